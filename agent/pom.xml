@@ -15,6 +15,7 @@
     <module>raft</module>
     <module>gossip</module>
     <module>catalog</module>
+    <module>access</module>
     <module>local</module>
     <module>dns</module>
     <module>platform</module>

@@ -55,6 +55,11 @@ class DependencyTest {
   }
 
   @Test
+  void accessDependsOnlyOnTheCatalog() {
+    dependsOnlyOn(ModuleClasses.ACCESS, ModuleClasses.CATALOG);
+  }
+
+  @Test
   void historyDependsOnNoOtherModule() {
     dependsOnlyOn(ModuleClasses.HISTORY);
   }

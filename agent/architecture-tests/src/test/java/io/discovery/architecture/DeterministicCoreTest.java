@@ -24,6 +24,7 @@ class DeterministicCoreTest {
     ModuleClasses.CATALOG,
     ModuleClasses.LOCAL,
     ModuleClasses.DNS,
+    ModuleClasses.ACCESS,
     ModuleClasses.HISTORY,
     ModuleClasses.SIMULATOR
   };

@@ -9,6 +9,7 @@ final class ModuleClasses {
   static final String RAFT = "io.discovery.raft..";
   static final String GOSSIP = "io.discovery.gossip..";
   static final String CATALOG = "io.discovery.catalog..";
+  static final String ACCESS = "io.discovery.access..";
   static final String LOCAL = "io.discovery.local..";
   static final String DNS = "io.discovery.dns..";
   static final String AGENT = "io.discovery.agent..";
@@ -23,6 +24,7 @@ final class ModuleClasses {
               "io.discovery.raft",
               "io.discovery.gossip",
               "io.discovery.catalog",
+              "io.discovery.access",
               "io.discovery.local",
               "io.discovery.dns",
               "io.discovery.agent",

@@ -14,10 +14,16 @@ final class RuntimeImage {
   /**
    * Modules that the code needs according to jdeps, except those that only optional integrations
    * use. {@code jdk.unsupported} contains Unsafe, which makes Netty's buffers fast, and the signal
-   * handling.
+   * handling; {@code jdk.net} tells the user at the other end of a Unix socket.
    */
   static final List<String> MODULES =
-      List.of("java.base", "java.logging", "java.management", "java.naming", "jdk.unsupported");
+      List.of(
+          "java.base",
+          "java.logging",
+          "java.management",
+          "java.naming",
+          "jdk.net",
+          "jdk.unsupported");
 
   private static final List<String> OPTIONS =
       List.of(
