@@ -95,7 +95,7 @@ public final class Agent implements AutoCloseable {
 
   /** Waits until the agent answers and has a leader. */
   public Agent ready() {
-    Eventually.so(
+    Eventually.awaitTrue(
         "the agent answers and has a leader; its log is in " + log(),
         () -> {
           if (!process.isAlive()) {
@@ -181,7 +181,7 @@ public final class Agent implements AutoCloseable {
 
   /** Sends the process a signal, named without SIG. */
   public void signal(String name) {
-    Command.of("kill", "-" + name, "" + process.pid()).run().well();
+    Command.of("kill", "-" + name, "" + process.pid()).run().requireSuccess();
   }
 
   /** Kills the process with SIGKILL, as a power failure would. */
@@ -194,7 +194,7 @@ public final class Agent implements AutoCloseable {
   public Duration awaitEnd() {
     long begun = System.nanoTime();
     try {
-      if (!process.waitFor(Eventually.PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+      if (!process.waitFor(Eventually.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
         process.destroyForcibly();
         throw new AssertionError("the agent does not end: " + logged());
       }

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A program that runs to completion. */
 public final class Command {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final List<String> line;
   private final Map<String, String> environment = new HashMap<>();
   private @Nullable Path directory;
-  private Duration patience = PATIENCE;
+  private Duration timeout = TIMEOUT;
 
   private Command(List<String> line) {
     this.line = line;
@@ -47,7 +47,7 @@ public final class Command {
 
   /** Sets the timeout. */
   public Command within(Duration time) {
-    patience = time;
+    timeout = time;
     return this;
   }
 
@@ -66,14 +66,14 @@ public final class Command {
    */
   public record Finished(int status, String out, String err) {
     /** Returns standard output and standard error. */
-    public String said() {
+    public String output() {
       return out + err;
     }
 
     /** Returns this result, or fails if the exit status is not 0. */
-    public Finished well() {
+    public Finished requireSuccess() {
       if (status != 0) {
-        throw new NotWell("status " + status + ": " + said());
+        throw new RetryableAssertionError("status " + status + ": " + output());
       }
       return this;
     }
@@ -93,7 +93,7 @@ public final class Command {
         builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
         builder.redirectOutput(out.toFile()).redirectError(err.toFile());
         Process process = builder.start();
-        if (!process.waitFor(patience.toSeconds(), TimeUnit.SECONDS)) {
+        if (!process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS)) {
           process.destroyForcibly();
           throw new AssertionError(line + " did not end: " + Files.readString(out));
         }

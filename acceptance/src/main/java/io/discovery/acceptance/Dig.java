@@ -13,7 +13,7 @@ public final class Dig {
 
   /** Returns the lines of {@code dig +short}. */
   public List<String> brief(String name, String type) {
-    return dig("+short", name, type).well().out().lines().toList();
+    return dig("+short", name, type).requireSuccess().out().lines().toList();
   }
 
   /** Returns the complete output of {@code dig}. */
@@ -22,7 +22,7 @@ public final class Dig {
     System.arraycopy(options, 0, all, 0, options.length);
     all[options.length] = name;
     all[options.length + 1] = type;
-    return dig(all).well().out();
+    return dig(all).requireSuccess().out();
   }
 
   private Command.Finished dig(String... arguments) {

@@ -28,12 +28,12 @@ public final class DnsAndHttpLoad implements AutoCloseable {
   public static final String FAILURE = "rcode 2";
 
   /** The result when no answer arrives. */
-  public static final String SILENCE = "silence";
+  public static final String NO_ANSWER = "silence";
 
   /** Resolvers retry after five seconds. */
-  private static final Duration PATIENCE = Duration.ofSeconds(4);
+  private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
-  private static final Duration BREATH = Duration.ofMillis(10);
+  private static final Duration REQUEST_INTERVAL = Duration.ofMillis(10);
   private static final int TYPE_SRV = 33;
   private static final int CLASS_IN = 1;
   private static final int RECURSION_DESIRED = 0x100;
@@ -43,7 +43,7 @@ public final class DnsAndHttpLoad implements AutoCloseable {
   private static final int CODE = 0xF;
   private static final int LONGEST = 4_096;
 
-  private final List<String> heard = new ArrayList<>();
+  private final List<String> results = new ArrayList<>();
   private final InetSocketAddress agent;
   private final byte[] name;
   private final Thread asking;
@@ -73,13 +73,13 @@ public final class DnsAndHttpLoad implements AutoCloseable {
   private void ask() {
     try (DatagramSocket socket = new DatagramSocket()) {
       socket.connect(agent);
-      socket.setSoTimeout(Math.toIntExact(PATIENCE.toMillis()));
+      socket.setSoTimeout(Math.toIntExact(TIMEOUT.toMillis()));
       for (short id = 1; !over; id++) {
         String answer = answer(socket, id);
-        synchronized (heard) {
-          heard.add(answer);
+        synchronized (results) {
+          results.add(answer);
         }
-        LockSupport.parkNanos(BREATH.toNanos());
+        LockSupport.parkNanos(REQUEST_INTERVAL.toNanos());
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -99,16 +99,16 @@ public final class DnsAndHttpLoad implements AutoCloseable {
     } catch (PortUnreachableException e) {
       return REFUSED;
     } catch (SocketTimeoutException e) {
-      return SILENCE;
+      return NO_ANSWER;
     }
     int code = answer.getShort(FLAGS) & CODE;
     return code == 0 ? answer.getShort(ANSWERS) + " answers" : "rcode " + code;
   }
 
   /** Returns the results so far, in order, such as {@code 3 answers}. */
-  public List<String> heard() {
-    synchronized (heard) {
-      return List.copyOf(heard);
+  public List<String> results() {
+    synchronized (results) {
+      return List.copyOf(results);
     }
   }
 

@@ -10,26 +10,26 @@ public final class Eventually {
    * Long enough for a busy machine on which servers hold repeated elections. The timeout is reached
    * only when something is wrong.
    */
-  public static final Duration PATIENCE = Duration.ofMinutes(2);
+  public static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  private static final Duration LEAST_BETWEEN_LOOKS = Duration.ofMillis(20);
+  private static final Duration MIN_POLL_INTERVAL = Duration.ofMillis(20);
 
   /**
    * A poll inside a container starts a process there, so frequent polls would slow down what the
    * test waits for.
    */
-  private static final int LOOKS_TAKE_ONE_PART_IN = 4;
+  private static final int POLL_TIME_DIVISOR = 4;
 
   private Eventually() {}
 
   /**
    * Polls once; may fail while the observed object does not exist yet. An {@link AssertionError}
-   * other than {@link NotWell} is final and ends the wait.
+   * other than {@link RetryableAssertionError} is final and ends the wait.
    */
   @FunctionalInterface
-  public interface Look<T> {
+  public interface Probe<T> {
     /** Returns the current value. */
-    T look() throws Exception;
+    T poll() throws Exception;
   }
 
   /**
@@ -39,36 +39,35 @@ public final class Eventually {
    * @return the last value
    * @throws AssertionError after the timeout; the message contains the last value
    */
-  public static <T> T see(String wanted, Look<T> look, Predicate<? super T> asWanted) {
-    return see(wanted, PATIENCE, look, asWanted);
+  public static <T> T await(String wanted, Probe<T> poll, Predicate<? super T> asWanted) {
+    return await(wanted, TIMEOUT, poll, asWanted);
   }
 
   /** Polls with another timeout, for conditions that take long even without a fault. */
-  public static <T> T see(
-      String wanted, Duration patience, Look<T> look, Predicate<? super T> asWanted) {
-    long end = System.nanoTime() + patience.toNanos();
+  public static <T> T await(
+      String wanted, Duration timeout, Probe<T> poll, Predicate<? super T> asWanted) {
+    long end = System.nanoTime() + timeout.toNanos();
     Object last;
     do {
       long begun = System.nanoTime();
       try {
-        T seen = look.look();
+        T seen = poll.poll();
         if (asWanted.test(seen)) {
           return seen;
         }
         last = seen;
-      } catch (Exception | NotWell e) {
+      } catch (Exception | RetryableAssertionError e) {
         last = e;
       }
       long took = System.nanoTime() - begun;
-      LockSupport.parkNanos(
-          Math.max(LEAST_BETWEEN_LOOKS.toNanos(), took * (LOOKS_TAKE_ONE_PART_IN - 1)));
+      LockSupport.parkNanos(Math.max(MIN_POLL_INTERVAL.toNanos(), took * (POLL_TIME_DIVISOR - 1)));
     } while (System.nanoTime() < end);
     throw new AssertionError(
-        "not within " + patience.toSeconds() + " s: " + wanted + "; seen last: " + last);
+        "not within " + timeout.toSeconds() + " s: " + wanted + "; seen last: " + last);
   }
 
   /** Polls until the condition is true. */
-  public static void so(String wanted, Look<Boolean> look) {
-    see(wanted, look, seen -> seen);
+  public static void awaitTrue(String wanted, Probe<Boolean> poll) {
+    await(wanted, poll, seen -> seen);
   }
 }

@@ -3,33 +3,33 @@ package io.discovery.acceptance;
 /** The network of a cluster's agents. Servers come first; places are counted from 1. */
 public interface HostNetwork {
   /** This machine's loopback, with one address for each agent: 127.0.0.1, 127.0.0.2 … */
-  HostNetwork LOOPBACK = place -> "127.0.0." + place;
+  HostNetwork LOOPBACK = slot -> "127.0.0." + slot;
 
   /** The same network with another copy of the distribution. */
   static HostNetwork loopback(Distribution distribution) {
     return new HostNetwork() {
       @Override
-      public String address(int place) {
-        return LOOPBACK.address(place);
+      public String address(int slot) {
+        return LOOPBACK.address(slot);
       }
 
       @Override
-      public Distribution distribution(int place) {
+      public Distribution distribution(int slot) {
         return distribution;
       }
     };
   }
 
   /** Returns the IP address at which other agents reach the agent of that place. */
-  String address(int place);
+  String address(int slot);
 
   /** Returns the agent's own IP address. */
-  default String bound(int place) {
-    return address(place);
+  default String bound(int slot) {
+    return address(slot);
   }
 
   /** Returns the distribution that is started there. */
-  default Distribution distribution(int place) {
+  default Distribution distribution(int slot) {
     return Distribution.BUILT;
   }
 
@@ -41,5 +41,5 @@ public interface HostNetwork {
    * @param http port of its HTTP API, on the loopback there
    * @param dns port of its DNS, on the loopback there
    */
-  default void open(int place, int server, int http, int dns) {}
+  default void open(int slot, int server, int http, int dns) {}
 }

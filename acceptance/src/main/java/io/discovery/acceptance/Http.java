@@ -10,32 +10,32 @@ import java.time.Duration;
 
 /** A client of one agent's HTTP API. */
 public final class Http {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final HttpClient client = HttpClient.newHttpClient();
   private final String address;
-  private final Duration patience;
+  private final Duration timeout;
 
   Http(int port) {
-    this(port, PATIENCE);
+    this(port, TIMEOUT);
   }
 
   /**
    * @param port of the loopback
-   * @param patience timeout of a request
+   * @param timeout timeout of a request
    */
-  public Http(int port, Duration patience) {
-    this("127.0.0.1", port, patience);
+  public Http(int port, Duration timeout) {
+    this("127.0.0.1", port, timeout);
   }
 
-  private Http(String host, int port, Duration patience) {
+  private Http(String host, int port, Duration timeout) {
     this.address = "http://" + host + ":" + port;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   /** Returns a client of an agent on another machine that listens at a public address. */
   public static Http at(String host, int port) {
-    return new Http(host, port, PATIENCE);
+    return new Http(host, port, TIMEOUT);
   }
 
   /** An answer. */
@@ -51,9 +51,9 @@ public final class Http {
     }
 
     /** Returns this answer, or fails if its status is not a success. */
-    public Reply well() {
+    public Reply requireSuccess() {
       if (status != 200) {
-        throw new NotWell("status " + status + ": " + body);
+        throw new RetryableAssertionError("status " + status + ": " + body);
       }
       return this;
     }
@@ -77,7 +77,7 @@ public final class Http {
   private Reply send(String method, String path, String body) throws IOException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(address + path))
-            .timeout(patience)
+            .timeout(timeout)
             .method(method, HttpRequest.BodyPublishers.ofString(body))
             .build();
     try {

@@ -24,7 +24,7 @@ public record Json(@Nullable Object value) {
       parser.nextToken();
       return new Json(read(parser));
     } catch (IOException e) {
-      throw new NotWell("not JSON: " + text + "; " + e.getMessage());
+      throw new RetryableAssertionError("not JSON: " + text + "; " + e.getMessage());
     }
   }
 

@@ -23,7 +23,7 @@ public final class Load implements AutoCloseable {
    * Pause between two requests of a client. The test needs no high rate; it checks that no request
    * fails.
    */
-  private static final Duration BREATH = Duration.ofMillis(20);
+  private static final Duration REQUEST_INTERVAL = Duration.ofMillis(20);
 
   private final List<Http> servers;
   private final AtomicInteger next = new AtomicInteger();
@@ -64,7 +64,7 @@ public final class Load implements AutoCloseable {
         // The write was not acknowledged; it may or may not have been committed.
         at++;
       }
-      LockSupport.parkNanos(BREATH.toNanos());
+      LockSupport.parkNanos(REQUEST_INTERVAL.toNanos());
     }
   }
 
@@ -94,7 +94,7 @@ public final class Load implements AutoCloseable {
       }
       reads.incrementAndGet();
       longestRead.accumulateAndGet(System.nanoTime() - begun, Math::max);
-      LockSupport.parkNanos(BREATH.toNanos());
+      LockSupport.parkNanos(REQUEST_INTERVAL.toNanos());
     }
   }
 
@@ -110,7 +110,7 @@ public final class Load implements AutoCloseable {
   /** Returns the acknowledged keys that this server does not have. */
   public List<Integer> lost(Http server) throws IOException {
     Set<String> there =
-        server.get("/v1/kv/load/?keys").well().json().elements().stream()
+        server.get("/v1/kv/load/?keys").requireSuccess().json().elements().stream()
             .map(Json::text)
             .collect(Collectors.toSet());
     return acknowledged().stream().filter(i -> !there.contains("load/" + i)).toList();

@@ -15,10 +15,10 @@ public final class Ports {
    * From this port on the kernel assigns ephemeral ports. It could assign such a port to another
    * program before the agent listens, or while the agent restarts.
    */
-  private static final int KERNELS = 32_768;
+  private static final int FIRST_EPHEMERAL = 32_768;
 
   /** Ports already returned; their users may not have opened them yet. */
-  private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
+  private static final Set<Integer> ALLOCATED = ConcurrentHashMap.newKeySet();
 
   private Ports() {}
 
@@ -26,8 +26,8 @@ public final class Ports {
   public static int free() {
     int port;
     do {
-      port = ThreadLocalRandom.current().nextInt(LOWEST, KERNELS);
-    } while (!isFree(port) || !GIVEN.add(port));
+      port = ThreadLocalRandom.current().nextInt(LOWEST, FIRST_EPHEMERAL);
+    } while (!isFree(port) || !ALLOCATED.add(port));
     return port;
   }
 

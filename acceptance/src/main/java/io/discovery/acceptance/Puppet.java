@@ -49,7 +49,7 @@ public final class Puppet {
             .with("LC_ALL", "C.UTF-8")
             .run();
     if (run.status() != 0 && run.status() != CHANGED) {
-      throw new AssertionError("puppet apply ended with " + run.status() + ": " + run.said());
+      throw new AssertionError("puppet apply ended with " + run.status() + ": " + run.output());
     }
     return run.status() == CHANGED;
   }

@@ -54,15 +54,15 @@ public final class PuppetAuthority {
     List<String> line = new ArrayList<>(List.of("openssl"));
     line.addAll(List.of(words.split(" ")));
     line.addAll(List.of(more));
-    Command.of(line.toArray(String[]::new)).in(directory).run().well();
+    Command.of(line.toArray(String[]::new)).in(directory).run().requireSuccess();
   }
 
-  private void sign(String by, String whom, String extensions) {
-    write(whom + ".ext", extensions);
+  private void sign(String by, String subject, String extensions) {
+    write(subject + ".ext", extensions);
     openssl(
         "x509 -req -days 99 -in %2$s.csr -CA %1$s.pem -CAkey %1$s.key -set_serial %3$d -extfile %2$s.ext -out %2$s.pem.new"
-            .formatted(by, whom, ++serial));
-    move(whom + ".pem");
+            .formatted(by, subject, ++serial));
+    move(subject + ".pem");
   }
 
   /** Issues or renews a node's key and certificate, one file after the other as Puppet does. */

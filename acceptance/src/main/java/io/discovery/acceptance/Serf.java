@@ -80,7 +80,7 @@ public final class Serf implements AutoCloseable {
   public void kill() {
     process.destroyForcibly();
     try {
-      if (!process.waitFor(Eventually.PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+      if (!process.waitFor(Eventually.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
         throw new AssertionError("serf does not end");
       }
     } catch (InterruptedException e) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** The servers of one cluster, each with its own address: 127.0.0.1, 127.0.0.2 … */
 public final class Servers implements AutoCloseable {
   private final Path directory;
-  private final int places;
+  private final int slots;
   private final int expect;
   private final IntFunction<String> more;
   private final List<String> options;
@@ -21,18 +21,18 @@ public final class Servers implements AutoCloseable {
   private final int gossipPort = Ports.free();
   private final List<Agent> running = new ArrayList<>();
   private final List<Agent> clients = new ArrayList<>();
-  private HostNetwork ground = HostNetwork.LOOPBACK;
+  private HostNetwork network = HostNetwork.LOOPBACK;
   private int raftMultiplier = 1;
-  private boolean strangers;
+  private boolean withoutJoin;
 
   /**
    * Creates a cluster without starting any server.
    *
-   * @param places maximum number of servers; each server is configured with the addresses of all
+   * @param slots maximum number of servers; each server is configured with the addresses of all
    * @param expect number of servers that form the cluster
    */
-  public Servers(String name, int places, int expect) {
-    this(name, places, expect, _ -> "\"log_level\": \"info\"");
+  public Servers(String name, int slots, int expect) {
+    this(name, slots, expect, _ -> "\"log_level\": \"info\"");
   }
 
   /**
@@ -41,46 +41,46 @@ public final class Servers implements AutoCloseable {
    * @param more further configuration keys by place, from 1 on
    * @param options command-line options of each agent
    */
-  public Servers(String name, int places, int expect, IntFunction<String> more, String... options) {
+  public Servers(String name, int slots, int expect, IntFunction<String> more, String... options) {
     this.more = more;
     this.options = List.of(options);
     this.directory = Distribution.directory(name);
-    this.places = places;
+    this.slots = slots;
     this.expect = expect;
   }
 
   /** Runs the servers on another network than the loopback; call before the first start. */
   public Servers on(HostNetwork another) {
-    ground = another;
+    network = another;
     return this;
   }
 
   /** Omits the other servers' addresses from the configurations; call before the first start. */
-  public Servers strangers() {
-    strangers = true;
+  public Servers withoutJoin() {
+    withoutJoin = true;
     return this;
   }
 
   /** Multiplies the timeouts between servers; call before the first start. */
-  public Servers patient(int times) {
+  public Servers withRaftMultiplier(int times) {
     raftMultiplier = times;
     return this;
   }
 
   /** Starts the next server, configured by its file alone. */
   public Agent start() {
-    int place = running.size() + 1;
+    int slot = running.size() + 1;
     int http = Ports.free();
     int dns = Ports.free();
-    Path own = directory.resolve("server" + place);
+    Path own = directory.resolve("server" + slot);
     try {
       Files.createDirectories(own.resolve("conf.d"));
-      Files.writeString(own.resolve("agent.json"), configuration(place, http, dns, own));
+      Files.writeString(own.resolve("agent.json"), configuration(slot, http, dns, own));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    ground.open(place, serverPort, http, dns);
-    Distribution there = ground.distribution(place);
+    network.open(slot, serverPort, http, dns);
+    Distribution there = network.distribution(slot);
     List<String> arguments = new ArrayList<>(options);
     arguments.add("-config-file=" + own.resolve("agent.json"));
     Agent started = Agent.of(there, own, http, dns, arguments.toArray(String[]::new));
@@ -90,7 +90,7 @@ public final class Servers implements AutoCloseable {
 
   /** Starts a client agent of these servers, with this node name. */
   public Agent client(String node) {
-    int place = places + clients.size() + 1;
+    int slot = slots + clients.size() + 1;
     int http = Ports.free();
     int dns = Ports.free();
     Path own = directory.resolve(node);
@@ -107,7 +107,7 @@ public final class Servers implements AutoCloseable {
         """
             .formatted(
                 addresses(),
-                ground.bound(place),
+                network.bound(slot),
                 node,
                 own.resolve("data"),
                 http,
@@ -120,10 +120,10 @@ public final class Servers implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    ground.open(place, serverPort, http, dns);
+    network.open(slot, serverPort, http, dns);
     Agent started =
         Agent.of(
-            ground.distribution(place),
+            network.distribution(slot),
             own,
             http,
             dns,
@@ -135,13 +135,13 @@ public final class Servers implements AutoCloseable {
 
   private String addresses() {
     List<String> addresses = new ArrayList<>();
-    for (int i = 1; i <= (strangers ? 0 : places); i++) {
-      addresses.add('"' + ground.address(i) + '"');
+    for (int i = 1; i <= (withoutJoin ? 0 : slots); i++) {
+      addresses.add('"' + network.address(i) + '"');
     }
     return String.join(", ", addresses);
   }
 
-  private String configuration(int place, int http, int dns, Path own) {
+  private String configuration(int slot, int http, int dns, Path own) {
     return """
     {
       "server": true,
@@ -161,16 +161,16 @@ public final class Servers implements AutoCloseable {
         .formatted(
             expect,
             addresses(),
-            ground.bound(place),
-            ground.address(place),
-            place,
+            network.bound(slot),
+            network.address(slot),
+            slot,
             raftMultiplier,
             own.resolve("data"),
             http,
             dns,
             serverPort,
             gossipPort,
-            more.apply(place));
+            more.apply(slot));
   }
 
   /** Returns the gossip port. */
@@ -189,13 +189,13 @@ public final class Servers implements AutoCloseable {
   }
 
   /** Returns the data directory of the server at that place, counted from 0. */
-  public Path data(int place) {
-    return directory.resolve("server" + (place + 1)).resolve("data");
+  public Path data(int slot) {
+    return directory.resolve("server" + (slot + 1)).resolve("data");
   }
 
   /** Deletes all data of the stopped server at that place. */
-  public void wipe(int place) {
-    try (Stream<Path> all = Files.walk(data(place))) {
+  public void wipe(int slot) {
+    try (Stream<Path> all = Files.walk(data(slot))) {
       for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(each);
       }
@@ -206,16 +206,17 @@ public final class Servers implements AutoCloseable {
 
   /** Returns the leader, as reported by the first server that has one; waits for an election. */
   public Agent leader() {
-    return running.get(Eventually.see("a leader", this::leaderPlace, found -> found >= 0));
+    return running.get(Eventually.await("a leader", this::leaderSlot, found -> found >= 0));
   }
 
-  private int leaderPlace() throws IOException {
+  private int leaderSlot() throws IOException {
     for (Agent each : running) {
       if (each.process().isAlive()) {
-        String address = Json.of(each.http().get("/v1/status/leader").well().body()).text();
-        for (int place = 1; place <= running.size(); place++) {
-          if (address.equals(ground.address(place) + ":" + serverPort)) {
-            return place - 1;
+        String address =
+            Json.of(each.http().get("/v1/status/leader").requireSuccess().body()).text();
+        for (int slot = 1; slot <= running.size(); slot++) {
+          if (address.equals(network.address(slot) + ":" + serverPort)) {
+            return slot - 1;
           }
         }
       }

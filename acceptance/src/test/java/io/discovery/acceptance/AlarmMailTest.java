@@ -29,7 +29,8 @@ class AlarmMailTest {
   }
 
   private String awaitMail(String words) {
-    return Eventually.see("a mail that contains " + words, this::mails, all -> all.contains(words));
+    return Eventually.await(
+        "a mail that contains " + words, this::mails, all -> all.contains(words));
   }
 
   private String mails() {
@@ -57,13 +58,13 @@ class AlarmMailTest {
           "web.json",
           "{\"service\": {\"name\": \"web\", \"check\": {\"id\": \"page\", \"ttl\": \"1h\"}}}");
       awaitMail("Subject: discovery: critical: web on nodea\n");
-      agent.http().put("/v1/agent/check/fail/page?note=still", "").well();
-      agent.http().put("/v1/agent/check/pass/page", "").well();
-      String well = "nothing is critical\nContent-Type: text/plain; charset=utf-8\n\n";
-      Eventually.see(
+      agent.http().put("/v1/agent/check/fail/page?note=still", "").requireSuccess();
+      agent.http().put("/v1/agent/check/pass/page", "").requireSuccess();
+      String requireSuccess = "nothing is critical\nContent-Type: text/plain; charset=utf-8\n\n";
+      Eventually.await(
           "a third mail",
           this::mails,
-          all -> all.split("To: ops", -1).length >= 4 && all.endsWith(well));
+          all -> all.split("To: ops", -1).length >= 4 && all.endsWith(requireSuccess));
       assertEquals(4, mails().split("To: ops", -1).length);
     }
   }

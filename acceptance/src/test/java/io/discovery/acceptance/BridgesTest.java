@@ -20,21 +20,21 @@ class BridgesTest {
 
   private Path modules() {
     Path checkout = Distribution.BUILT.home().resolve("../../../..").normalize();
-    Command.of(checkout.resolve("spec/bin/build-modules"), home.toString()).run().well();
+    Command.of(checkout.resolve("spec/bin/build-modules"), home.toString()).run().requireSuccess();
     return home.resolve("modules");
   }
 
   private Command.Finished puppet(Path modules, String... words) {
-    String[] places = {
+    String[] slots = {
       "--confdir=" + home.resolve("conf"),
       "--vardir=" + home.resolve("var"),
       "--modulepath=" + modules,
       "--color=false"
     };
-    String[] line = new String[1 + words.length + places.length];
+    String[] line = new String[1 + words.length + slots.length];
     line[0] = "puppet";
     System.arraycopy(words, 0, line, 1, words.length);
-    System.arraycopy(places, 0, line, 1 + words.length, places.length);
+    System.arraycopy(slots, 0, line, 1 + words.length, slots.length);
     // No proxy listens there, so a request that used it would fail.
     return Command.of(line)
         .with("LC_ALL", "C.UTF-8")
@@ -53,15 +53,15 @@ class BridgesTest {
           {"name": "db", "id": "ill", "port": 5434, "check": {"ttl": "1h"}}
         ]}
         """);
-    Eventually.see(
+    Eventually.await(
         "the catalog has all three instances",
-        () -> agent.http().get("/v1/health/service/db").well().json().elements(),
+        () -> agent.http().get("/v1/health/service/db").requireSuccess().json().elements(),
         found -> found.size() == 3);
-    agent.http().put("/v1/kv/hiera/node", "{\"words\": {\"a\": 1}}").well();
+    agent.http().put("/v1/kv/hiera/node", "{\"words\": {\"a\": 1}}").requireSuccess();
     agent
         .http()
         .put("/v1/kv/hiera/common", "words: { b: 2 }\nlookup_options: { words: { merge: deep } }\n")
-        .well();
+        .requireSuccess();
   }
 
   @Test
@@ -85,7 +85,7 @@ class BridgesTest {
               file { '%2$s.tagged': content => Deferred('discovery::json', [$tagged]) }
               """
                   .formatted(port, file))
-          .well();
+          .requireSuccess();
       assertEquals(
           "[one, two] 3 {node => nodea, address => 192.0.2.9, port => 5432, id => two,"
               + " tags => [b, a], datacenter => home}",
@@ -96,14 +96,16 @@ class BridgesTest {
               .map(one -> one.get("id").text())
               .toList());
 
-      Json words = Json.of(lookup(modules, port, "words", "--render-as", "json").well().out());
+      Json words =
+          Json.of(lookup(modules, port, "words", "--render-as", "json").requireSuccess().out());
       assertEquals("1", words.get("a").text());
       assertEquals("2", words.get("b").text());
       Command.Finished backends = lookup(modules, port, "backends.0.id", "--explain");
-      assertTrue(backends.well().out().contains("Requested the service 'db'"), backends.out());
+      assertTrue(
+          backends.requireSuccess().out().contains("Requested the service 'db'"), backends.out());
 
       // The fact waits for half a second; the agent of a busy machine may need longer.
-      Eventually.see(
+      Eventually.await(
           "the fact",
           () -> fact(port).replaceAll("\"quarantined\":\\[\\],|,\"version\":\"[^\"]+\"", ""),
           ("{\"discovery\":{\"datacenter\":\"home\",\"node\":\"nodea\",\"role\":\"server\","
@@ -157,7 +159,7 @@ class BridgesTest {
     return Command.of("facter", "--custom-dir", facts.toString(), "--json", "discovery")
         .with("DISCOVERY_HTTP_ADDR", "127.0.0.1:" + port)
         .run()
-        .well()
+        .requireSuccess()
         .out()
         .replaceAll("\\s", "");
   }

@@ -46,7 +46,7 @@ class BrokenConfigurationTest {
   /** Starts the agent and waits until its configuration is stored as the last good one. */
   private Agent startWithGoodConfiguration() throws IOException {
     Agent agent = start().ready();
-    Eventually.so("the configuration is stored", () -> Files.exists(state.resolve(KEPT)));
+    Eventually.awaitTrue("the configuration is stored", () -> Files.exists(state.resolve(KEPT)));
     return agent;
   }
 
@@ -56,7 +56,7 @@ class BrokenConfigurationTest {
   }
 
   private static String info(Agent agent) {
-    return agent.command("info").run().well().out();
+    return agent.command("info").run().requireSuccess().out();
   }
 
   @ParameterizedTest
@@ -80,13 +80,13 @@ class BrokenConfigurationTest {
       stop(agent);
       Files.writeString(file, configuration(keys));
       agent.start().ready();
-      Eventually.so(
+      Eventually.awaitTrue(
           "web is answered", () -> !agent.dig().brief("web.service.discovery", "SRV").isEmpty());
       String info = info(agent);
       assertTrue(info.contains("in_force = last good"), info);
       assertTrue(info.contains("refused = ") && info.contains(sentence), info);
       assertTrue(agent.logged().contains("configuration refused, the last good one is in force: "));
-      Eventually.so(
+      Eventually.awaitTrue(
           "the watch runs",
           () ->
               agent

@@ -24,22 +24,22 @@ class BrokenFilesTest {
     assertTrue(kinds.size() >= 36);
     try (Agent agent = Agent.server("broken")) {
       agent.drop("bystander.json", "{\"service\": {\"name\": \"bystander\", \"port\": 1}}");
-      Eventually.see("the bystander answers", () -> bystander(agent), ANSWER::equals);
+      Eventually.await("the bystander answers", () -> bystander(agent), ANSWER::equals);
       for (var kind : kinds.entrySet()) {
         kind.getValue().make(agent.definitions().resolve(kind.getKey()));
-        Eventually.so(kind + " is named", () -> agent.logged().contains(kind.getKey()));
+        Eventually.awaitTrue(kind + " is named", () -> agent.logged().contains(kind.getKey()));
         assertEquals(ANSWER, bystander(agent), "after " + kind.getKey());
       }
       agent.drop("later.json", "{\"service\": {\"name\": \"later\", \"port\": 2}}");
-      Eventually.so(
+      Eventually.awaitTrue(
           "a definition that is added later is in DNS",
           () -> !agent.dig().brief("later.service.discovery.", "SRV").isEmpty());
       int before = agent.logged().length();
       agent.signal("TERM");
       agent.awaitEnd();
       agent.start().ready();
-      Eventually.see("the bystander answers", () -> bystander(agent), ANSWER::equals);
-      Eventually.see(
+      Eventually.await("the bystander answers", () -> bystander(agent), ANSWER::equals);
+      Eventually.await(
           "the log names all files after a cold start",
           () -> unnamed(kinds, agent.logged().substring(before)),
           List::isEmpty);
@@ -51,7 +51,7 @@ class BrokenFilesTest {
     Command.Finished validate =
         Distribution.BUILT.command("validate", definitions.toString()).run();
     assertEquals(1, validate.status());
-    assertEquals(List.of(), unnamed(kinds, validate.said()));
+    assertEquals(List.of(), unnamed(kinds, validate.output()));
   }
 
   private static List<String> unnamed(Map<String, Broken.Maker> kinds, String text) {

@@ -20,7 +20,7 @@ class CertificatesTest {
   private static final int RENEWALS = 5;
 
   /** Longer timeouts avoid elections on a busy machine; this test is not about elections. */
-  private static final int PATIENT = 3;
+  private static final int RAFT_MULTIPLIER = 3;
 
   private final int https = Ports.free();
   private final PuppetAuthority authority;
@@ -29,32 +29,32 @@ class CertificatesTest {
     authority = new PuppetAuthority(Distribution.directory("authority"));
   }
 
-  private static String certname(int place) {
-    return "server" + place + ".example.test";
+  private static String certname(int slot) {
+    return "server" + slot + ".example.test";
   }
 
-  private String configuration(int place) {
-    return authority.configuration(certname(place))
+  private String configuration(int slot) {
+    return authority.configuration(certname(slot))
         + """
         ,
         "verify_incoming": true, "verify_outgoing": true, "verify_server_hostname": true,
         "server_certnames": ["%s", "%s", "%s"],
         "addresses": {"https": "127.0.0.%d"}
         """
-            .formatted(certname(1), certname(2), certname(3), place)
+            .formatted(certname(1), certname(2), certname(3), slot)
             .strip();
   }
 
   @Test
   void serversFormAClusterOverTls_renewACertificateUnderLoad_andDisconnectARevokedServer()
       throws Exception {
-    for (int place = 1; place <= SERVERS; place++) {
-      authority.issue(certname(place));
+    for (int slot = 1; slot <= SERVERS; slot++) {
+      authority.issue(certname(slot));
     }
     authority.issue("web.example.test");
     try (Servers servers =
         new Servers("tls", SERVERS, SERVERS, this::configuration, "-https-port=" + https)
-            .patient(PATIENT)) {
+            .withRaftMultiplier(RAFT_MULTIPLIER)) {
       for (int i = 0; i < SERVERS; i++) {
         servers.start();
       }
@@ -65,12 +65,12 @@ class CertificatesTest {
     }
   }
 
-  private Command curl(int place, String path, String... more) {
+  private Command curl(int slot, String path, String... more) {
     List<String> line = new ArrayList<>(List.of("curl", "-sS", "--max-time", "20", "--fail"));
     line.addAll(List.of("--cacert", authority.file("ca.pem")));
-    line.addAll(List.of("--resolve", certname(place) + ":" + https + ":127.0.0." + place));
+    line.addAll(List.of("--resolve", certname(slot) + ":" + https + ":127.0.0." + slot));
     line.addAll(List.of(more));
-    line.add("https://" + certname(place) + ":" + https + path);
+    line.add("https://" + certname(slot) + ":" + https + path);
     return Command.of(line.toArray(String[]::new));
   }
 
@@ -82,7 +82,7 @@ class CertificatesTest {
   }
 
   private void standardToolsConnect(Servers servers) {
-    assertTrue(curl(1, "/v1/status/leader", asWeb()).run().well().out().contains(":"));
+    assertTrue(curl(1, "/v1/status/leader", asWeb()).run().requireSuccess().out().contains(":"));
     assertNotEquals(0, curl(1, "/v1/status/leader").run().status(), "without a certificate");
     String shown =
         Command.of(
@@ -94,7 +94,7 @@ class CertificatesTest {
                 authority.file("ca.pem"),
                 "-verify_return_error")
             .run()
-            .said();
+            .output();
     assertTrue(shown.contains("CN = server1.example.test"), shown);
     Command members =
         Distribution.BUILT
@@ -104,7 +104,7 @@ class CertificatesTest {
             .with("CONSUL_CACERT", authority.file("ca.pem"))
             .with("CONSUL_CLIENT_CERT", authority.file("web.example.test.pem"))
             .with("CONSUL_CLIENT_KEY", authority.file("web.example.test.key"));
-    assertTrue(members.run().well().out().contains("server3"));
+    assertTrue(members.run().requireSuccess().out().contains("server3"));
   }
 
   /** Every HTTPS request makes a new TLS handshake; every write is forwarded to the leader. */
@@ -113,8 +113,8 @@ class CertificatesTest {
     AtomicInteger done = new AtomicInteger();
     ConcurrentLinkedQueue<String> failed = new ConcurrentLinkedQueue<>();
     List<Thread> callers = new ArrayList<>();
-    for (int place = 1; place <= SERVERS; place++) {
-      int at = place;
+    for (int slot = 1; slot <= SERVERS; slot++) {
+      int at = slot;
       callers.add(
           Thread.ofVirtual()
               .start(
@@ -123,7 +123,7 @@ class CertificatesTest {
                       Command.Finished put =
                           curl(at, "/v1/kv/load/" + at, asWeb("-X", "PUT", "-d", "x")).run();
                       if (put.status() != 0 || !put.out().equals("true")) {
-                        failed.add(put.said());
+                        failed.add(put.output());
                       }
                       done.incrementAndGet();
                     }
@@ -133,9 +133,9 @@ class CertificatesTest {
       int then = done.get();
       int before = renewals(servers.all().getFirst());
       authority.issue(certname(1));
-      Eventually.so(
+      Eventually.awaitTrue(
           "the new certificate is in force", () -> renewals(servers.all().getFirst()) > before);
-      Eventually.so("requests succeed", () -> done.get() > then + SERVERS);
+      Eventually.awaitTrue("requests succeed", () -> done.get() > then + SERVERS);
     }
     over.set(true);
     for (Thread each : callers) {
@@ -152,7 +152,7 @@ class CertificatesTest {
     Agent last = servers.all().getLast();
     authority.revoke(certname(SERVERS));
     authority.revoke("web.example.test");
-    Eventually.so(
+    Eventually.awaitTrue(
         "the other servers reject the revoked certificate",
         () ->
             servers
@@ -161,10 +161,10 @@ class CertificatesTest {
                     .logged()
                     .contains("certificate of server3.example.test is revoked")
                 && servers.all().get(1).logged().contains("is revoked"));
-    Eventually.so(
+    Eventually.awaitTrue(
         "a revoked client is refused",
         () -> curl(1, "/v1/status/leader", asWeb()).run().status() != 0);
-    Eventually.so(
+    Eventually.awaitTrue(
         "the other servers accept writes",
         () -> servers.all().getFirst().http().put("/v1/kv/without", "it").status() == 200);
     assertEquals(404, last.http().get("/v1/kv/without?stale").status());

@@ -27,9 +27,9 @@ class ChecksTest {
 
   /** Waits until a check has this status and output; returns the complete output. */
   private static String awaits(Agent agent, String check, String status, String output) {
-    return Eventually.see(
+    return Eventually.await(
             check + " is " + status + " with output " + output,
-            () -> agent.http().get("/v1/agent/checks").well().json().get(check),
+            () -> agent.http().get("/v1/agent/checks").requireSuccess().json().get(check),
             seen ->
                 seen.get("Status").text().equals(status)
                     && seen.get("Output").text().contains(output))
@@ -38,7 +38,7 @@ class ChecksTest {
   }
 
   private static void answered(Agent agent, String service, boolean wanted) {
-    Eventually.see(
+    Eventually.await(
         service + (wanted ? " is in DNS" : " is not in DNS"),
         () -> agent.dig().brief(service + ".service.home.discovery.", "SRV"),
         seen -> seen.isEmpty() != wanted);
@@ -83,9 +83,9 @@ class ChecksTest {
     String line =
         "discovery_check_value{check=\"workers\",label=\"procs\",service=\"workers\",unit=\"\"} "
             + processes;
-    Eventually.see(
+    Eventually.await(
         line,
-        () -> agent.http().get("/v1/agent/metrics?format=prometheus").well().body(),
+        () -> agent.http().get("/v1/agent/metrics?format=prometheus").requireSuccess().body(),
         seen -> seen.lines().anyMatch(line::equals));
   }
 
@@ -237,11 +237,14 @@ class ChecksTest {
       awaits(agent, "job", "critical", "");
       for (String[] told :
           new String[][] {{"pass", "passing"}, {"warn", "warning"}, {"fail", "critical"}}) {
-        Eventually.see(
+        Eventually.await(
             "job is " + told[1],
             () -> {
-              agent.http().put("/v1/agent/check/" + told[0] + "/job?note=said", "").well();
-              return agent.http().get("/v1/agent/checks").well().json().get("job");
+              agent
+                  .http()
+                  .put("/v1/agent/check/" + told[0] + "/job?note=said", "")
+                  .requireSuccess();
+              return agent.http().get("/v1/agent/checks").requireSuccess().json().get("job");
             },
             check -> check.get("Status").text().equals(told[1]));
       }
@@ -257,10 +260,10 @@ class ChecksTest {
 
   /** Reports repeatedly: on a busy machine the TTL may expire before the DNS query. */
   private static void answeredWhileItIsReported(Agent agent) {
-    Eventually.so(
+    Eventually.awaitTrue(
         "job is in DNS",
         () -> {
-          agent.http().put("/v1/agent/check/pass/job?note=done", "").well();
+          agent.http().put("/v1/agent/check/pass/job?note=done", "").requireSuccess();
           return !agent.dig().brief("job.service.home.discovery.", "SRV").isEmpty();
         });
   }

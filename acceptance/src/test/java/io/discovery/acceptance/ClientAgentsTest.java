@@ -29,7 +29,7 @@ class ClientAgentsTest {
       Agent other = servers.client("other").ready();
       one.ready();
       one.drop("web.json", "{\"service\": {\"name\": \"web\", \"port\": 80}}");
-      Eventually.so("it is in DNS at the other agent", () -> !ports(other, WEB).isEmpty());
+      Eventually.awaitTrue("it is in DNS at the other agent", () -> !ports(other, WEB).isEmpty());
       assertEquals(List.of("80"), ports(other, WEB));
       for (Agent victim : servers.all()) {
         killUnderLoad(victim, one, other);
@@ -52,12 +52,12 @@ class ClientAgentsTest {
     AtomicBoolean over = new AtomicBoolean();
     try (Load load = new Load(List.of(one))) {
       Thread names = Thread.ofVirtual().start(() -> ask(other, over, asked, wrong));
-      Eventually.so("reads and writes", () -> load.reads() > 50 && asked.get() > 10);
+      Eventually.awaitTrue("reads and writes", () -> load.reads() > 50 && asked.get() > 10);
       victim.kill();
       int reads = load.reads();
       int writes = load.acknowledged().size();
       int names0 = asked.get();
-      Eventually.so(
+      Eventually.awaitTrue(
           "reads, writes and DNS queries succeed",
           () ->
               load.reads() > reads + 50
@@ -85,32 +85,32 @@ class ClientAgentsTest {
 
   /** The servers do not depend on a client agent, so it restarts without waiting for its turn. */
   private static void restarts(Agent one) {
-    assertEquals("Restarted.\n", one.command("restart", "-safe").run().well().out());
+    assertEquals("Restarted.\n", one.command("restart", "-safe").run().requireSuccess().out());
   }
 
   /** Changes made during the outage take effect afterwards; everything else is unchanged. */
   private static void allDown(Servers servers, Agent one, Agent other) throws Exception {
     one.drop("old.json", "{\"service\": {\"name\": \"old\", \"port\": 81}}");
     String old = "old.service.consul";
-    Eventually.so("the service is in DNS", () -> ports(other, old).equals(List.of("81")));
+    Eventually.awaitTrue("the service is in DNS", () -> ports(other, old).equals(List.of("81")));
     servers.all().forEach(Agent::kill);
-    Eventually.so("the answer has an age", () -> age(other) > 1);
+    Eventually.awaitTrue("the answer has an age", () -> age(other) > 1);
     assertEquals(List.of("80"), ports(other, WEB));
     Http.Reply refused = other.http().get("/v1/catalog/nodes");
     assertEquals("500 No known Consul servers", refused.status() + " " + refused.body());
     one.remove("old.json");
     other.drop("new.json", "{\"service\": {\"name\": \"new\", \"port\": 82}}");
-    Eventually.so("the age grows", () -> age(other) > 5);
+    Eventually.awaitTrue("the age grows", () -> age(other) > 5);
     assertEquals(List.of("81"), ports(other, old), "no server could report the change");
     servers.all().forEach(server -> server.start());
-    Eventually.see(
+    Eventually.await(
         "the new service is in DNS",
         () -> ports(one, "new.service.consul"),
         found -> found.equals(List.of("82")));
-    Eventually.so("the removed service is not in DNS", () -> ports(other, old).isEmpty());
+    Eventually.awaitTrue("the removed service is not in DNS", () -> ports(other, old).isEmpty());
     assertEquals(List.of("80"), ports(other, WEB));
-    Eventually.so("the answer is current", () -> age(other) == 0);
-    assertTrue(other.http().get("/v1/catalog/nodes").well().body().contains("\"one\""));
+    Eventually.awaitTrue("the answer is current", () -> age(other) == 0);
+    assertTrue(other.http().get("/v1/catalog/nodes").requireSuccess().body().contains("\"one\""));
   }
 
   /** Agents that were members of another cluster for long register with the new one. */
@@ -120,21 +120,21 @@ class ClientAgentsTest {
       servers.wipe(i);
     }
     servers.all().forEach(server -> server.start());
-    Eventually.see(
+    Eventually.await(
         "each agent has registered its services anew",
         () -> other.http().get("/v1/catalog/services").body(),
         all -> all.contains("\"web\"") && all.contains("\"new\""));
-    Eventually.see("the service is in DNS", () -> ports(other, WEB), List.of("80")::equals);
+    Eventually.await("the service is in DNS", () -> ports(other, WEB), List.of("80")::equals);
   }
 
   private static void leaves(Agent one, Agent other) throws Exception {
-    one.command("leave").run().well();
+    one.command("leave").run().requireSuccess();
     one.awaitEnd();
     assertEquals(0, one.process().exitValue());
-    Eventually.so("its services are gone", () -> ports(other, WEB).isEmpty());
-    Eventually.see(
+    Eventually.awaitTrue("its services are gone", () -> ports(other, WEB).isEmpty());
+    Eventually.await(
         "its node is gone",
-        () -> other.http().get("/v1/catalog/nodes").well().body(),
+        () -> other.http().get("/v1/catalog/nodes").requireSuccess().body(),
         nodes -> !nodes.contains("\"one\""));
   }
 
@@ -142,7 +142,7 @@ class ClientAgentsTest {
   private static long age(Agent at) throws IOException {
     return at.http()
         .get("/v1/health/service/web?cached")
-        .well()
+        .requireSuccess()
         .headers()
         .firstValueAsLong("Age")
         .orElse(-1);

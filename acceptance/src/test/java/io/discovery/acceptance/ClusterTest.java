@@ -30,7 +30,7 @@ class ClusterTest {
         servers.start();
       }
       servers.all().forEach(Agent::ready);
-      String info = servers.all().getFirst().command("info").run().well().out();
+      String info = servers.all().getFirst().command("info").run().requireSuccess().out();
       assertTrue(info.contains("\tbootstrap = false\n"), info);
       for (Agent victim : servers.all()) {
         killUnderLoad(servers.all(), List.of(victim));
@@ -52,11 +52,12 @@ class ClusterTest {
       writers.add(Thread.ofVirtual().start(() -> write(at, over)));
     }
     int begun = acknowledged.size();
-    Eventually.so("writes are acknowledged", () -> acknowledged.size() >= begun + 60);
+    Eventually.awaitTrue("writes are acknowledged", () -> acknowledged.size() >= begun + 60);
     victims.forEach(Agent::kill);
     if (victims.size() < servers.size()) {
       int then = acknowledged.size();
-      Eventually.so("the other servers acknowledge writes", () -> acknowledged.size() >= then + 60);
+      Eventually.awaitTrue(
+          "the other servers acknowledge writes", () -> acknowledged.size() >= then + 60);
     }
     over.set(true);
     for (Thread writer : writers) {
@@ -85,7 +86,7 @@ class ClusterTest {
 
   private List<Integer> lost(Agent at) throws IOException {
     List<String> there =
-        at.http().get("/v1/kv/cluster/?keys").well().json().elements().stream()
+        at.http().get("/v1/kv/cluster/?keys").requireSuccess().json().elements().stream()
             .map(Json::text)
             .toList();
     return List.copyOf(acknowledged).stream().filter(i -> !there.contains("cluster/" + i)).toList();
@@ -93,7 +94,7 @@ class ClusterTest {
 
   private void aFourthJoins(Servers servers) throws Exception {
     Agent fourth = servers.start().ready();
-    Eventually.so("the new server is a voter", () -> voters(fourth).size() == SERVERS + 1);
+    Eventually.awaitTrue("the new server is a voter", () -> voters(fourth).size() == SERVERS + 1);
     assertEquals(List.of(), lost(fourth));
     String id = text(fourth, "/v1/agent/self", "Config", "NodeID");
     fourth.kill();
@@ -103,12 +104,18 @@ class ClusterTest {
             .getFirst()
             .command("operator", "raft", "remove-peer", "-id=" + id)
             .run()
-            .well()
+            .requireSuccess()
             .out();
     assertEquals("Removed peer with id \"" + id + "\"", removed.strip());
     assertEquals(SERVERS, voters(servers.all().getFirst()).size());
     String listed =
-        servers.all().getFirst().command("operator", "raft", "list-peers").run().well().out();
+        servers
+            .all()
+            .getFirst()
+            .command("operator", "raft", "list-peers")
+            .run()
+            .requireSuccess()
+            .out();
     assertFalse(listed.contains(id), listed);
   }
 
@@ -120,8 +127,10 @@ class ClusterTest {
     wiped.start().ready();
     String after = text(wiped, "/v1/agent/self", "Config", "NodeID");
     assertNotEquals(before, after);
-    Eventually.so("the new server is a voter", () -> voters(servers.leader()).contains(after));
-    Eventually.so("the former server is removed", () -> !voters(servers.leader()).contains(before));
+    Eventually.awaitTrue(
+        "the new server is a voter", () -> voters(servers.leader()).contains(after));
+    Eventually.awaitTrue(
+        "the former server is removed", () -> !voters(servers.leader()).contains(before));
     assertEquals(List.of(), lost(wiped));
   }
 
@@ -129,7 +138,7 @@ class ClusterTest {
     return at
         .http()
         .get("/v1/operator/raft/configuration")
-        .well()
+        .requireSuccess()
         .json()
         .get("Servers")
         .elements()
@@ -140,7 +149,7 @@ class ClusterTest {
   }
 
   private static String text(Agent at, String path, String... names) throws IOException {
-    Json found = at.http().get(path).well().json();
+    Json found = at.http().get(path).requireSuccess().json();
     for (String name : names) {
       found = found.get(name);
     }

@@ -31,10 +31,10 @@ class CrashTest {
           """
           {"service": {"name": "stable", "port": 1, "check": {"id": "told", "ttl": "3600s"}}}
           """);
-      Eventually.so(
+      Eventually.awaitTrue(
           "the check is registered",
           () -> agent.http().put("/v1/agent/check/pass/told", "").status() == 200);
-      Eventually.so("passing", () -> passing("stable") == 1);
+      Eventually.awaitTrue("passing", () -> passing("stable") == 1);
       for (int crash = 0; crash < CRASHES; crash++) {
         writeUntilKilledAfter(10 + 25 * crash);
         agent.start().ready();
@@ -50,7 +50,7 @@ class CrashTest {
     for (int i = 0; i < WRITERS; i++) {
       writers.add(Thread.ofVirtual().start(this::write));
     }
-    Eventually.so("enough is written", () -> acknowledged.size() >= target);
+    Eventually.awaitTrue("enough is written", () -> acknowledged.size() >= target);
     agent.kill();
     for (Thread writer : writers) {
       writer.join();
@@ -84,16 +84,16 @@ class CrashTest {
   }
 
   private void everythingIsThere() throws IOException {
-    Http.Reply keys = agent.http().get("/v1/kv/crash/?keys").well();
+    Http.Reply keys = agent.http().get("/v1/kv/crash/?keys").requireSuccess();
     assertTrue(keys.index() >= highestIndex.get(), keys.index() + " after " + highestIndex.get());
     List<String> there = keys.json().elements().stream().map(Json::text).toList();
-    Eventually.see(
+    Eventually.await(
         "all acknowledged keys are present",
-        () -> lost(there, agent.http().get("/v1/agent/services").well().json().names()),
+        () -> lost(there, agent.http().get("/v1/agent/services").requireSuccess().json().names()),
         List::isEmpty);
-    Eventually.see(
+    Eventually.await(
         "all services are in the catalog",
-        () -> lost(there, agent.http().get("/v1/catalog/services").well().json().names()),
+        () -> lost(there, agent.http().get("/v1/catalog/services").requireSuccess().json().names()),
         List::isEmpty);
   }
 
@@ -105,6 +105,6 @@ class CrashTest {
 
   private int passing(String service) throws IOException {
     String path = "/v1/health/service/" + service + "?passing";
-    return agent.http().get(path).well().json().elements().size();
+    return agent.http().get(path).requireSuccess().json().elements().size();
   }
 }

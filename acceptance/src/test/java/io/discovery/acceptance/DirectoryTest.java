@@ -65,13 +65,13 @@ class DirectoryTest {
     agent.drop("good.json", service("good", 84));
     answers("good", 84);
     agent.drop("good.json", "{\"service\": {\"name\": \"good\", \"port\": 99999}}");
-    Eventually.so("the log names the file", () -> agent.logged().contains("good.json"));
+    Eventually.awaitTrue("the log names the file", () -> agent.logged().contains("good.json"));
     answers("good", 84);
     Command.Finished validate =
         Distribution.BUILT.command("validate", agent.definitions().toString()).run();
     assertEquals(1, validate.status());
-    assertTrue(validate.said().contains("good.json"), validate.said());
-    assertTrue(validate.said().contains("99999"), validate.said());
+    assertTrue(validate.output().contains("good.json"), validate.output());
+    assertTrue(validate.output().contains("99999"), validate.output());
     agent.drop("good.json", service("good", 85));
     answers("good", 85);
     agent.remove("good.json");
@@ -84,7 +84,7 @@ class DirectoryTest {
     agent.signal("HUP");
     answers("hup", 86);
     agent.remove("hup.json");
-    agent.command("reload").run().well();
+    agent.command("reload").run().requireSuccess();
     gone("hup");
   }
 
@@ -97,9 +97,9 @@ class DirectoryTest {
           "args": ["true"], "interval": "60s"}}
         """);
     agent.drop("early.json", service("early", 87));
-    Eventually.see(
+    Eventually.await(
         "the check belongs to the service",
-        () -> agent.http().get("/v1/health/checks/early").well().json(),
+        () -> agent.http().get("/v1/health/checks/early").requireSuccess().json(),
         checks -> checks.where("CheckID", "early_up").get("Status").text().equals("passing"));
     answers("early", 87);
     agent.remove("early_check.json");
@@ -108,14 +108,14 @@ class DirectoryTest {
   }
 
   private void answers(String name, int port) {
-    Eventually.see(
+    Eventually.await(
         name + " at " + port,
         () -> srv(name),
         List.of("1 1 " + port + " nodea.node.home.discovery.")::equals);
   }
 
   private void gone(String name) {
-    Eventually.see(name + " gone", () -> srv(name), List::isEmpty);
+    Eventually.await(name + " gone", () -> srv(name), List::isEmpty);
   }
 
   private List<String> srv(String name) {

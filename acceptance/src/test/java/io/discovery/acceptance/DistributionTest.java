@@ -18,15 +18,15 @@ class DistributionTest {
 
   @Test
   void theBuiltDistributionStartsFromItsCache() {
-    String said = Distribution.BUILT.command("version", "-v").run().well().out();
-    assertTrue(said.contains(IN_USE), said);
+    String output = Distribution.BUILT.command("version", "-v").run().requireSuccess().out();
+    assertTrue(output.contains(IN_USE), output);
   }
 
   @Test
   void aCopyInAnotherDirectoryStartsFromItsCache() {
     Distribution copy = copy("copy of it");
-    String said = copy.command("version", "-v").run().well().out();
-    assertTrue(said.contains(IN_USE), said);
+    String output = copy.command("version", "-v").run().requireSuccess().out();
+    assertTrue(output.contains(IN_USE), output);
     try (Agent agent = Agent.server(copy, Distribution.directory("copied"), List.of()).ready()) {
       assertEquals(List.of("127.0.0.1"), agent.dig().brief("nodea.node.home.discovery.", "A"));
       assertTrue(isMapped(agent, "agent.aot"), "the agent's own cache is not in use");
@@ -48,7 +48,7 @@ class DistributionTest {
             "-http-port=" + http,
             "-dns-port=" + dns,
             "-serf-lan-port=" + Ports.free())) {
-      Eventually.so("its cache is in use", () -> isMapped(agent, "client.aot"));
+      Eventually.awaitTrue("its cache is in use", () -> isMapped(agent, "client.aot"));
     }
   }
 
@@ -59,9 +59,13 @@ class DistributionTest {
     Files.createSymbolicLink(absolute, Distribution.BUILT.launcher());
     Path relative = directory.resolve("relative");
     Files.createSymbolicLink(relative, Path.of("absolute"));
-    assertTrue(Command.of(relative, "version").run().well().out().startsWith("discovery v"));
+    assertTrue(
+        Command.of(relative, "version").run().requireSuccess().out().startsWith("discovery v"));
     String byName =
-        Command.of("sh", "-c", "PATH=" + directory + ":$PATH; relative version").run().well().out();
+        Command.of("sh", "-c", "PATH=" + directory + ":$PATH; relative version")
+            .run()
+            .requireSuccess()
+            .out();
     assertTrue(byName.startsWith("discovery v"), byName);
   }
 
@@ -71,18 +75,22 @@ class DistributionTest {
     for (String cache : List.of("agent.aot", "verbs.aot")) {
       Files.writeString(copy.home().resolve("lib").resolve(cache), "no cache");
     }
-    Command.Finished damaged = copy.command("version", "-v").run().well();
+    Command.Finished damaged = copy.command("version", "-v").run().requireSuccess();
     assertFalse(damaged.out().contains(IN_USE), damaged.out());
     assertTrue(damaged.out().startsWith("discovery v"), damaged.out());
     Files.delete(copy.home().resolve("lib").resolve("verbs.aot"));
-    Command.Finished missing = copy.command("version", "-v").run().well();
+    Command.Finished missing = copy.command("version", "-v").run().requireSuccess();
     assertFalse(missing.out().contains(IN_USE), missing.out());
   }
 
   @Test
   void optionsOfOtherJavaProgramsAreIgnored() {
     Command.Finished version =
-        Distribution.BUILT.command("version").with("JAVA_TOOL_OPTIONS", "-Xmx1k").run().well();
+        Distribution.BUILT
+            .command("version")
+            .with("JAVA_TOOL_OPTIONS", "-Xmx1k")
+            .run()
+            .requireSuccess();
     assertEquals("", version.err());
   }
 
@@ -98,12 +106,14 @@ class DistributionTest {
             .with("LANG", "C")
             .run();
     assertEquals(1, validate.status());
-    assertTrue(validate.said().contains("prüfung.json"), validate.said());
+    assertTrue(validate.output().contains("prüfung.json"), validate.output());
   }
 
   private static Distribution copy(String name) {
     Path to = Distribution.directory("moved").resolve(name);
-    Command.of("cp", "-r", Distribution.BUILT.home().toString(), to.toString()).run().well();
+    Command.of("cp", "-r", Distribution.BUILT.home().toString(), to.toString())
+        .run()
+        .requireSuccess();
     return new Distribution(to);
   }
 

@@ -11,16 +11,17 @@ class EventuallyTest {
   void temporaryFailuresArePolledAgainAndAssertionErrorsEndTheWait() {
     AtomicInteger looks = new AtomicInteger();
     Command.Finished seen =
-        Eventually.see(
+        Eventually.await(
             "it ends well",
-            () -> new Command.Finished(looks.getAndIncrement() == 0 ? 9 : 0, "", "").well(),
+            () ->
+                new Command.Finished(looks.getAndIncrement() == 0 ? 9 : 0, "", "").requireSuccess(),
             _ -> true);
     assertEquals(0, seen.status());
     assertEquals(2, looks.get());
     assertThrows(
         AssertionError.class,
         () ->
-            Eventually.so(
+            Eventually.awaitTrue(
                 "it is right",
                 () -> {
                   looks.incrementAndGet();

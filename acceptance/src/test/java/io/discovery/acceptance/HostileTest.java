@@ -43,7 +43,7 @@ class HostileTest {
   private static final int IDLE = 5_000;
 
   /** Some ten KiB for each connection, and growth steps of the heap, KiB. */
-  private static final long MOST_FOR_IDLE = 256 << 10;
+  private static final long MAX_FOR_IDLE = 256 << 10;
 
   /** Valid beginnings of incomplete messages: a length, a TLS record, an empty ClientHello. */
   private static final byte[][] BEGINNINGS = {
@@ -108,7 +108,7 @@ class HostileTest {
         }
       }
       long grown = memory(agent) - before;
-      assertTrue(grown < MOST_FOR_IDLE, "the memory has grown by " + grown + " KiB");
+      assertTrue(grown < MAX_FOR_IDLE, "the memory has grown by " + grown + " KiB");
       int lines = agent.logged().split("\n", -1).length;
       assertTrue(lines < 100, "the log has " + lines + " lines");
     }
@@ -126,7 +126,7 @@ class HostileTest {
       for (int round = 0; round < MORE_FLOODS; round++) {
         flood(port, FIRST_FLOODS + round);
       }
-      Eventually.see(
+      Eventually.await(
           "KiB are no more than before, " + before,
           () -> memory(agent),
           after -> after - before < NOTHING);

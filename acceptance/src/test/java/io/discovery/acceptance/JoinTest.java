@@ -15,21 +15,22 @@ class JoinTest {
 
   @Test
   void oneCommandJoinsThreeServersToACluster() throws Exception {
-    try (Servers servers = new Servers("join", SERVERS, SERVERS).strangers()) {
+    try (Servers servers = new Servers("join", SERVERS, SERVERS).withoutJoin()) {
       for (int i = 0; i < SERVERS; i++) {
         servers.start();
       }
       Agent first = servers.all().getFirst();
       String port = ":" + servers.gossipPort();
       Command.Finished joined =
-          Eventually.see(
+          Eventually.await(
               "all can be joined",
               () ->
                   first
                       .command("join", "127.0.0.1" + port, "127.0.0.2" + port, "127.0.0.3" + port)
                       .run(),
-              said -> said.out().contains("contacting 3 nodes"));
-      assertEquals("Successfully joined cluster by contacting 3 nodes.\n", joined.well().out());
+              output -> output.out().contains("contacting 3 nodes"));
+      assertEquals(
+          "Successfully joined cluster by contacting 3 nodes.\n", joined.requireSuccess().out());
       servers.all().forEach(Agent::ready);
       for (Agent each : servers.all()) {
         looksAsInTheSeed(each, servers);
@@ -37,7 +38,7 @@ class JoinTest {
       Agent last = servers.all().getLast();
       last.kill();
       last.start();
-      Eventually.see(
+      Eventually.await(
           "a restarted server finds the others without a configured address",
           () -> last.command("members", "-status=alive").run().out().lines().count(),
           lines -> lines == SERVERS + 1);
@@ -46,19 +47,19 @@ class JoinTest {
 
   private static void looksAsInTheSeed(Agent agent, Servers servers) throws Exception {
     List<String> lines =
-        Eventually.see(
+        Eventually.await(
             "the agent lists all members",
-            () -> agent.command("members").run().well().out().lines().toList(),
+            () -> agent.command("members").run().requireSuccess().out().lines().toList(),
             all -> all.stream().filter(line -> line.contains(" alive ")).count() == SERVERS);
     assertTrue(
         Pattern.matches("Node +Address +Status +Type +Build +Protocol +DC", lines.getFirst()),
         lines.toString());
-    for (int place = 1; place <= SERVERS; place++) {
-      String address = "127\\.0\\.0\\." + place + ":" + servers.gossipPort();
-      String line = "server" + place + " +" + address + " +alive +server +\\S+ +2 +home";
-      assertTrue(Pattern.matches(line, lines.get(place)), lines.toString());
+    for (int slot = 1; slot <= SERVERS; slot++) {
+      String address = "127\\.0\\.0\\." + slot + ":" + servers.gossipPort();
+      String line = "server" + slot + " +" + address + " +alive +server +\\S+ +2 +home";
+      assertTrue(Pattern.matches(line, lines.get(slot)), lines.toString());
     }
-    Eventually.see(
+    Eventually.await(
         "all servers in DNS",
         () -> agent.dig().brief("consul.service.home.consul.", "ANY"),
         answers -> answers.size() == SERVERS);

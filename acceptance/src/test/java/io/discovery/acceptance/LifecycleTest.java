@@ -50,9 +50,9 @@ class LifecycleTest {
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start();
     try {
-      Eventually.so(
+      Eventually.awaitTrue(
           "the agent answers", () -> new Http(port).get("/v1/status/leader").status() == 200);
-      Command.of("kill", "-INT", "" + agent.pid()).run().well();
+      Command.of("kill", "-INT", "" + agent.pid()).run().requireSuccess();
       assertTrue(agent.waitFor(SOON), "it ends");
     } finally {
       agent.destroyForcibly();
@@ -82,9 +82,9 @@ class LifecycleTest {
                   "-serf-lan-port=" + Ports.free())
               .run();
       assertNotEquals(0, refused.status());
-      assertTrue(refused.said().contains("" + holder.port()), refused.said());
-      assertTrue(refused.said().contains("-http-port"), refused.said());
-      assertTrue(refused.said().contains("" + ProcessHandle.current().pid()), refused.said());
+      assertTrue(refused.output().contains("" + holder.port()), refused.output());
+      assertTrue(refused.output().contains("-http-port"), refused.output());
+      assertTrue(refused.output().contains("" + ProcessHandle.current().pid()), refused.output());
     }
   }
 
@@ -100,23 +100,25 @@ class LifecycleTest {
     Command.Finished refused = startWith(config);
     assertNotEquals(0, refused.status());
     String key = config.substring(2, config.indexOf('"', 2));
-    assertTrue(refused.said().contains(key), refused.said());
+    assertTrue(refused.output().contains(key), refused.output());
   }
 
   @Test
   void anUnknownKeyIsReportedWithTheMostSimilarOne() throws Exception {
     Command.Finished refused = startWith("{\"datacentre\": \"home\"}");
     assertNotEquals(0, refused.status());
-    assertTrue(refused.said().contains("datacentre"), refused.said());
-    assertTrue(refused.said().contains("datacenter"), refused.said());
-    assertTrue(refused.said().contains("given.json"), refused.said());
+    assertTrue(refused.output().contains("datacentre"), refused.output());
+    assertTrue(refused.output().contains("datacenter"), refused.output());
+    assertTrue(refused.output().contains("given.json"), refused.output());
   }
 
   @Test
   void theFirstWriteIsAcknowledgedWithoutAnElectionTimeout() throws Exception {
     try (Agent agent = Agent.server("first-write")) {
-      assertEquals("true", agent.http().put("/v1/kv/first", "light").well().body().strip());
-      assertEquals("light", agent.command("kv", "get", "first").run().well().out().strip());
+      assertEquals(
+          "true", agent.http().put("/v1/kv/first", "light").requireSuccess().body().strip());
+      assertEquals(
+          "light", agent.command("kv", "get", "first").run().requireSuccess().out().strip());
     }
   }
 
@@ -124,7 +126,7 @@ class LifecycleTest {
   void everyVerbHasHelp() {
     for (String verb :
         List.of("agent", "members", "validate", "reload", "catalog", "info", "version", "kv")) {
-      Command.Finished help = Distribution.BUILT.command(verb, "--help").run().well();
+      Command.Finished help = Distribution.BUILT.command(verb, "--help").run().requireSuccess();
       assertTrue(help.out().contains(verb), help.out());
     }
   }

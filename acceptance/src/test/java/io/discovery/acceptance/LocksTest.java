@@ -38,15 +38,15 @@ class LocksTest {
   }
 
   private String session(String body) throws IOException {
-    return agent.http().put("/v1/session/create", body).well().json().get("ID").text();
+    return agent.http().put("/v1/session/create", body).requireSuccess().json().get("ID").text();
   }
 
   private boolean ask(String query, String value) throws IOException {
-    return agent.http().put(KEY + query, value).well().body().strip().equals("true");
+    return agent.http().put(KEY + query, value).requireSuccess().body().strip().equals("true");
   }
 
   private Json entry() throws IOException {
-    return agent.http().get(KEY).well().json().get(0);
+    return agent.http().get(KEY).requireSuccess().json().get(0);
   }
 
   @Test
@@ -68,14 +68,14 @@ class LocksTest {
       // After the end of a session the lock is free after the delay, which a crash of the server
       // does not shorten.
       assertTrue(ask("?acquire=" + first, "first"));
-      agent.http().put("/v1/session/destroy/" + first, "").well();
+      agent.http().put("/v1/session/destroy/" + first, "").requireSuccess();
       long ended = System.nanoTime();
       assertEquals("null", entry().get("Session").text());
       assertFalse(ask("?acquire=" + second, "second"));
       agent.kill();
       agent.start().ready();
       assertEquals("second", agent.http().get("/v1/session/list").json().get(0).get("Name").text());
-      Eventually.so("the delay is over", () -> ask("?acquire=" + second, "second"));
+      Eventually.awaitTrue("the delay is over", () -> ask("?acquire=" + second, "second"));
       assertTrue(System.nanoTime() - ended >= 5_000_000_000L, "not before");
       assertEquals(4, entry().get("LockIndex").number());
       assertEquals(second, entry().get("Session").text());
@@ -112,11 +112,11 @@ class LocksTest {
   private void takeTurns(AtomicLong inside, AtomicLong highest) throws IOException {
     String session = session("{\"LockDelay\": \"0s\", \"TTL\": \"1h\"}");
     for (int turn = 0; turn < TURNS; turn++) {
-      Eventually.so("the lock is free", () -> ask("?acquire=" + session, session));
+      Eventually.awaitTrue("the lock is free", () -> ask("?acquire=" + session, session));
       assertEquals(1, inside.incrementAndGet(), "one at a time");
       long number = entry().get("LockIndex").number();
       assertTrue(number > highest.getAndSet(number), "fencing");
-      agent.http().put("/v1/session/renew/" + session, "").well();
+      agent.http().put("/v1/session/renew/" + session, "").requireSuccess();
       inside.decrementAndGet();
       assertTrue(ask("?release=" + session, ""));
     }
@@ -126,14 +126,14 @@ class LocksTest {
   void aSessionThatIsNotRenewedLosesTheLock() throws Exception {
     try (agent) {
       String id =
-          Eventually.see(
+          Eventually.await(
               "a session that takes the lock before it ends",
               () -> {
                 String brief = session("{\"LockDelay\": \"0s\", \"TTL\": \"500ms\"}");
                 return ask("?acquire=" + brief, "") ? brief : "";
               },
               taken -> !taken.isEmpty());
-      Eventually.see(
+      Eventually.await(
           "the session ends after twice its TTL",
           () -> agent.http().get("/v1/session/info/" + id).json().elements(),
           List::isEmpty);
@@ -152,16 +152,16 @@ class LocksTest {
         runs.add(run("lock", "jobs", work));
       }
       for (CompletableFuture<Command.Finished> run : runs) {
-        run.join().well();
+        run.join().requireSuccess();
       }
       assertEquals("in\nout\n".repeat(CLIENTS), Files.readString(seen));
 
       CompletableFuture<Command.Finished> lost = run("lock", "-n=2", "jobs", "sleep 600");
-      Eventually.so(
+      Eventually.awaitTrue(
           "the command holds the lock",
           () -> agent.http().get("/v1/kv/jobs/.lock?raw").body().contains("true"));
       String id = agent.http().get("/v1/session/list").json().get(0).get("ID").text();
-      agent.http().put("/v1/session/destroy/" + id, "").well();
+      agent.http().put("/v1/session/destroy/" + id, "").requireSuccess();
       assertEquals(1, lost.join().status());
       assertTrue(lost.join().err().contains("The lock is lost"), lost.join().err());
     }

@@ -31,7 +31,7 @@ class LogTest {
   }
 
   private static void awaitLine(Agent agent, String line) {
-    Eventually.so("the log has: " + line, () -> !lines(agent, line).isEmpty());
+    Eventually.awaitTrue("the log has: " + line, () -> !lines(agent, line).isEmpty());
   }
 
   @Test
@@ -54,20 +54,27 @@ class LogTest {
     try (Agent agent = Agent.server("log")) {
       agent.drop("web.json", WEB.formatted(80));
       awaitLine(agent, "service registered id=web ");
-      agent.http().put("/v1/catalog/register", BACKUP).well();
+      agent.http().put("/v1/catalog/register", BACKUP).requireSuccess();
       // Any change that the agent makes to its node by itself is complete before this answer.
       agent.drop("web.json", WEB.formatted(81));
       awaitLine(agent, "service changed id=web ");
-      assertTrue(agent.http().get("/v1/catalog/service/backup").well().body().contains("backup"));
+      assertTrue(
+          agent
+              .http()
+              .get("/v1/catalog/service/backup")
+              .requireSuccess()
+              .body()
+              .contains("backup"));
       awaitLine(agent, "service registered id=backup name=backup source=catalog; ");
       agent.signal("TERM");
       agent.awaitEnd();
       agent.start().ready();
       awaitLine(
           agent, "reason=\"not registered with this node's agent\"; register it with the agent");
-      Eventually.so(
+      Eventually.awaitTrue(
           "the full sync after the start has removed the service",
-          () -> agent.http().get("/v1/catalog/service/backup").well().body().equals("[]"));
+          () ->
+              agent.http().get("/v1/catalog/service/backup").requireSuccess().body().equals("[]"));
       assertEquals(
           1, lines(agent, "service registered id=web ").size(), "web is not registered again");
     }

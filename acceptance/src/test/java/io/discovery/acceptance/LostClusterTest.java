@@ -39,7 +39,7 @@ class LostClusterTest {
   void threeCommandsRestoreTheClusterFromTheLastAutomaticSnapshot() throws Exception {
     try (Servers servers =
         new Servers("lost", SERVERS, SERVERS, _ -> "\"snapshots\": {\"every\": \"2s\"}")
-            .patient(3)) {
+            .withRaftMultiplier(3)) {
       for (int i = 0; i < SERVERS; i++) {
         servers.start();
       }
@@ -47,11 +47,11 @@ class LostClusterTest {
       Agent client = servers.client("web1").ready();
       client.drop("web.json", "{\"service\": {\"name\": \"web\", \"port\": 80}}");
       answers(client, "web", true);
-      String holder = Eventually.see("a session", () -> session(client), id -> !id.isEmpty());
+      String holder = Eventually.await("a session", () -> session(client), id -> !id.isEmpty());
       assertTrue(acquire(client, holder));
-      client.http().put("/v1/kv/colour", "blue").well();
-      long index = client.http().get("/v1/kv/colour").well().index();
-      Eventually.see(
+      client.http().put("/v1/kv/colour", "blue").requireSuccess();
+      long index = client.http().get("/v1/kv/colour").requireSuccess().index();
+      Eventually.await(
           "a snapshot that contains the key",
           () -> row(list(servers.all().getFirst()), "current"),
           found -> !found.isEmpty() && Long.parseLong(found.get(3)) >= index);
@@ -65,13 +65,14 @@ class LostClusterTest {
 
       runCommands(servers);
 
-      assertEquals("blue", client.http().get("/v1/kv/colour?raw").well().body());
-      assertEquals(List.of(), client.http().get("/v1/session/list").well().json().elements());
+      assertEquals("blue", client.http().get("/v1/kv/colour?raw").requireSuccess().body());
+      assertEquals(
+          List.of(), client.http().get("/v1/session/list").requireSuccess().json().elements());
       assertEquals("null", client.http().get(LOCK).json().get(0).get("Session").text());
       answers(client, "shop", true);
       answers(client, "web", false);
-      String next = Eventually.see("another session", () -> session(client), id -> !id.isEmpty());
-      Eventually.so("the lock is free after its delay", () -> acquire(client, next));
+      String next = Eventually.await("another session", () -> session(client), id -> !id.isEmpty());
+      Eventually.awaitTrue("the lock is free after its delay", () -> acquire(client, next));
     }
   }
 
@@ -93,11 +94,11 @@ class LostClusterTest {
     assertTrue(commands.get(2).startsWith(restore), commands.get(2));
     assertEquals(
         "Restored snapshot\n",
-        any.command("snapshot", "restore", last.getFirst()).run().well().out());
+        any.command("snapshot", "restore", last.getFirst()).run().requireSuccess().out());
   }
 
   private static String list(Agent at) {
-    return at.command("snapshot", "list").run().well().out();
+    return at.command("snapshot", "list").run().requireSuccess().out();
   }
 
   /** Returns the cells of the newest snapshot of that cluster, or none. */
@@ -112,20 +113,30 @@ class LostClusterTest {
   private static String session(Agent at) throws IOException {
     return at.http()
         .put("/v1/session/create", "{\"LockDelay\": \"1s\"}")
-        .well()
+        .requireSuccess()
         .json()
         .get("ID")
         .text();
   }
 
   private static boolean acquire(Agent at, String session) throws IOException {
-    return at.http().put(LOCK + "?acquire=" + session, "").well().body().strip().equals("true");
+    return at.http()
+        .put(LOCK + "?acquire=" + session, "")
+        .requireSuccess()
+        .body()
+        .strip()
+        .equals("true");
   }
 
   private static void answers(Agent at, String service, boolean is) {
-    Eventually.see(
+    Eventually.await(
         service + (is ? " is answered" : " is not answered"),
-        () -> at.http().get("/v1/health/service/" + service + "?passing").well().json().elements(),
+        () ->
+            at.http()
+                .get("/v1/health/service/" + service + "?passing")
+                .requireSuccess()
+                .json()
+                .elements(),
         found -> found.isEmpty() != is);
   }
 }

@@ -50,11 +50,11 @@ class MembersTest {
       web.kill();
       answered(other, List.of());
       // Sent at once: this agent may not have received the failure yet.
-      other.http().put("/v1/agent/force-leave/web1?prune", "").well();
+      other.http().put("/v1/agent/force-leave/web1?prune", "").requireSuccess();
       assertFalse(nodes(other).contains("web1"));
-      other.command("leave").run().well();
+      other.command("leave").run().requireSuccess();
       Agent first = servers.all().getFirst();
-      Eventually.see(
+      Eventually.await(
           "only the servers are in the catalog",
           () -> nodes(first),
           List.of("server1", "server2", "server3")::equals);
@@ -84,7 +84,7 @@ class MembersTest {
     member(other, "web1", FAILED);
     web.start().ready();
     member(other, "web1", ALIVE);
-    web.command("restart").run().well();
+    web.command("restart").run().requireSuccess();
     over.set(true);
     asking.join();
     assertEquals(Set.of(there), answers);
@@ -96,20 +96,20 @@ class MembersTest {
    * minute.
    */
   private static void member(Agent at, String node, long status) {
-    Eventually.see(
+    Eventually.await(
         node + " is " + status,
-        () -> at.http().get("/v1/agent/members").well().json(),
+        () -> at.http().get("/v1/agent/members").requireSuccess().json(),
         members -> members.where("Name", node).get("Status").text().equals("" + status));
   }
 
   private static void answered(Agent at, List<String> records) {
-    Eventually.see("in DNS: " + records, () -> at.dig().brief(NAME, "SRV"), records::equals);
+    Eventually.await("in DNS: " + records, () -> at.dig().brief(NAME, "SRV"), records::equals);
   }
 
   private static void healthy(Agent at, String node, String status) {
-    Eventually.see(
+    Eventually.await(
         node + " is " + status,
-        () -> at.http().get("/v1/health/node/" + node).well().json(),
+        () -> at.http().get("/v1/health/node/" + node).requireSuccess().json(),
         checks -> checks.where("CheckID", "serfHealth").get("Status").text().equals(status));
   }
 
@@ -117,7 +117,7 @@ class MembersTest {
   private static List<String> types(Agent at) {
     return at.command("members")
         .run()
-        .well()
+        .requireSuccess()
         .out()
         .lines()
         .skip(1)
@@ -128,7 +128,7 @@ class MembersTest {
   }
 
   private static List<String> nodes(Agent at) throws IOException {
-    return at.http().get("/v1/catalog/nodes").well().json().elements().stream()
+    return at.http().get("/v1/catalog/nodes").requireSuccess().json().elements().stream()
         .map(node -> node.get("Node").text())
         .toList();
   }
@@ -137,14 +137,15 @@ class MembersTest {
     Agent last = servers.all().getLast();
     last.kill();
     Agent first = servers.all().getFirst();
-    Eventually.so(
+    Eventually.awaitTrue(
         "the server has failed",
         () -> first.command("members", "-status=failed").run().out().contains("server" + SERVERS));
-    first.command("force-leave", "server" + SERVERS).run().well();
-    Eventually.so(
+    first.command("force-leave", "server" + SERVERS).run().requireSuccess();
+    Eventually.awaitTrue(
         "the server is removed from the voters",
         () -> {
-          String peers = first.command("operator", "raft", "list-peers").run().well().out();
+          String peers =
+              first.command("operator", "raft", "list-peers").run().requireSuccess().out();
           assertTrue(peers.contains("server1"), peers);
           return !peers.contains("server" + SERVERS);
         });

@@ -25,11 +25,11 @@ class PuppetWatchTest {
     try (Agent agent = node.start().ready()) {
       assertTrue(node.apply(manifest(watch())));
       assertFalse(node.apply(manifest(watch())), "a second run changes nothing");
-      agent.command("kv", "put", "greeting", "hello").run().well();
-      Eventually.see("the handler", this::handled, all -> all.contains("\"Value\":\"aGVsbG8=\""));
+      agent.command("kv", "put", "greeting", "hello").run().requireSuccess();
+      Eventually.await("the handler", this::handled, all -> all.contains("\"Value\":\"aGVsbG8=\""));
       assertTrue(watched(agent).contains("greeting"), "named in the metrics");
       assertTrue(node.apply(manifest("")));
-      Eventually.so("the watch is gone", () -> !watched(agent).contains("greeting"));
+      Eventually.awaitTrue("the watch is gone", () -> !watched(agent).contains("greeting"));
     }
   }
 
@@ -40,22 +40,23 @@ class PuppetWatchTest {
     String db = "discovery::service { 'db': announce => 'at_once' }\n";
     node.apply(manifest(web + db));
     try (Agent agent = node.start().ready()) {
-      Eventually.so("both services are registered", () -> services(agent).equals("db web"));
-      agent.http().put("/v1/agent/service/deregister/web", "").well();
+      Eventually.awaitTrue("both services are registered", () -> services(agent).equals("db web"));
+      agent.http().put("/v1/agent/service/deregister/web", "").requireSuccess();
       assertTrue(node.apply(manifest(web)));
-      Eventually.so("db is gone", () -> !services(agent).contains("db"));
+      Eventually.awaitTrue("db is gone", () -> !services(agent).contains("db"));
       assertEquals("", services(agent));
     }
   }
 
   private static String services(Agent agent) throws IOException {
-    String all = agent.http().get("/v1/agent/services").well().body();
+    String all = agent.http().get("/v1/agent/services").requireSuccess().body();
     return String.join(
         " ", Stream.of("db", "web").filter(id -> all.contains("\"" + id + "\"")).toList());
   }
 
   private static String watched(Agent agent) throws IOException {
-    String metrics = agent.http().get("/v1/agent/metrics?format=prometheus").well().body();
+    String metrics =
+        agent.http().get("/v1/agent/metrics?format=prometheus").requireSuccess().body();
     return String.join(
         "\n",
         metrics.lines().filter(line -> line.startsWith("discovery_watch_runs_total")).toList());

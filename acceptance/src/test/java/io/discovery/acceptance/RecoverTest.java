@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 @Tag("system")
 class RecoverTest {
   /** Elections are not what is tested, and the machine may do a dozen things beside. */
-  private static final int PATIENT = 3;
+  private static final int RAFT_MULTIPLIER = 3;
 
   @Test
   void theClusterIsRecoveredFromOneServerAndTheOthersRejoinAsNewServers() throws Exception {
-    try (Servers servers = new Servers("recover", 3, 3).patient(PATIENT)) {
+    try (Servers servers = new Servers("recover", 3, 3).withRaftMultiplier(RAFT_MULTIPLIER)) {
       for (int i = 0; i < 3; i++) {
         servers.start();
       }
@@ -30,27 +30,27 @@ class RecoverTest {
       refusedWhileItRuns(servers);
       servers.all().forEach(Agent::kill);
 
-      String shown = recover(left, servers.data(0)).well().out();
+      String shown = recover(left, servers.data(0)).requireSuccess().out();
       assertTrue(shown.contains("Nothing was changed"), shown);
       assertTrue(shown.contains("50 keys") && shown.contains("1 of 3 servers is complete"), shown);
-      String both = recover(left, servers.data(0), servers.data(1)).well().out();
+      String both = recover(left, servers.data(0), servers.data(1)).requireSuccess().out();
       assertTrue(both.contains("Nothing that was acknowledged is lost"), both);
 
-      String done = recover(left, Path.of("-yes"), servers.data(0)).well().out();
+      String done = recover(left, Path.of("-yes"), servers.data(0)).requireSuccess().out();
       assertTrue(done.contains("raft.before-1"), done);
       left.start().ready();
-      assertEquals("v7", left.http().get("/v1/kv/recover/7?raw").well().body());
+      assertEquals("v7", left.http().get("/v1/kv/recover/7?raw").requireSuccess().body());
       assertTrue(write(left, 50, 51) > before, "indexes never go back");
 
       formerServersAreRefused(servers);
       for (int i = 1; i < 3; i++) {
         Files.move(servers.data(i).resolve("raft"), servers.data(i).resolve("mine"));
         Agent fresh = servers.all().get(i).start().ready();
-        assertEquals("v7", fresh.http().get("/v1/kv/recover/7?raw").well().body());
+        assertEquals("v7", fresh.http().get("/v1/kv/recover/7?raw").requireSuccess().body());
       }
-      Eventually.see(
+      Eventually.await(
           "all three vote",
-          () -> left.command("operator", "raft", "list-peers").run().well().out(),
+          () -> left.command("operator", "raft", "list-peers").run().requireSuccess().out(),
           listed -> listed.lines().filter(each -> each.contains(" true ")).count() == 3);
     }
   }
@@ -89,8 +89,8 @@ class RecoverTest {
   /** Writes the keys and returns the index of the last one. */
   private static long write(Agent at, int from, int to) throws IOException {
     for (int i = from; i < to; i++) {
-      assertEquals("true", at.http().put("/v1/kv/recover/" + i, "v" + i).well().body());
+      assertEquals("true", at.http().put("/v1/kv/recover/" + i, "v" + i).requireSuccess().body());
     }
-    return at.http().get("/v1/kv/recover/" + (to - 1)).well().index();
+    return at.http().get("/v1/kv/recover/" + (to - 1)).requireSuccess().index();
   }
 }

@@ -41,42 +41,51 @@ class ReleasedDataTest {
       keysAndLocks(a);
       services(a);
       String id = Files.readString(client.resolve("data/node-id"));
-      Eventually.so(
+      Eventually.awaitTrue(
           "the client agent's service is registered on the same node",
           () -> statuses(b, "db").equals(List.of("serfHealth passing", "db-ttl passing")));
       assertEquals(
-          id, a.http().get("/v1/catalog/node/nodeb").well().json().get("Node").get("ID").text());
-      a.command("snapshot", "restore", resource("released.snap").toString()).run().well();
+          id,
+          a.http()
+              .get("/v1/catalog/node/nodeb")
+              .requireSuccess()
+              .json()
+              .get("Node")
+              .get("ID")
+              .text());
+      a.command("snapshot", "restore", resource("released.snap").toString()).run().requireSuccess();
       keys(a);
     }
   }
 
   private static void keysAndLocks(Agent a) throws IOException {
     keys(a);
-    Json lock = a.http().get("/v1/kv/lock/leader").well().json().get(0);
+    Json lock = a.http().get("/v1/kv/lock/leader").requireSuccess().json().get(0);
     assertEquals(SESSION, lock.get("Session").text());
-    Http.Reply sessions = a.http().get("/v1/session/list").well();
+    Http.Reply sessions = a.http().get("/v1/session/list").requireSuccess();
     assertEquals("held", sessions.json().get(0).get("Name").text());
     assertTrue(a.http().get("/v1/kv/?keys").index() > 0);
-    assertTrue(a.http().put("/v1/kv/new", "after the upgrade").well().body().contains("true"));
+    assertTrue(
+        a.http().put("/v1/kv/new", "after the upgrade").requireSuccess().body().contains("true"));
     assertTrue(a.http().get("/v1/kv/new").index() > LAST_INDEX);
   }
 
   private static void keys(Agent a) throws IOException {
-    assertEquals(299, a.http().get("/v1/kv/app/?keys").well().json().elements().size());
-    assertEquals("value 77", a.http().get("/v1/kv/app/key77?raw").well().body());
-    assertEquals("77", a.http().get("/v1/kv/app/key77").well().json().get(0).get("Flags").text());
+    assertEquals(299, a.http().get("/v1/kv/app/?keys").requireSuccess().json().elements().size());
+    assertEquals("value 77", a.http().get("/v1/kv/app/key77?raw").requireSuccess().body());
+    assertEquals(
+        "77", a.http().get("/v1/kv/app/key77").requireSuccess().json().get(0).get("Flags").text());
     assertEquals("AP/+IGJpbmFyeSANCg==", value(a, "/v1/kv/binary"));
-    assertEquals("käse", a.http().get("/v1/kv/umlaut/%C3%BC%20%2F?raw").well().body());
-    assertEquals("after", a.http().get("/v1/kv/after/snapshot?raw").well().body());
+    assertEquals("käse", a.http().get("/v1/kv/umlaut/%C3%BC%20%2F?raw").requireSuccess().body());
+    assertEquals("after", a.http().get("/v1/kv/after/snapshot?raw").requireSuccess().body());
   }
 
   private static String value(Agent a, String path) throws IOException {
-    return a.http().get(path).well().json().get(0).get("Value").text();
+    return a.http().get(path).requireSuccess().json().get(0).get("Value").text();
   }
 
   private static void services(Agent a) throws IOException {
-    Eventually.so(
+    Eventually.awaitTrue(
         "checks keep their status",
         () ->
             statuses(a, "web").equals(List.of("serfHealth passing", "web-ttl passing"))
@@ -88,12 +97,18 @@ class ReleasedDataTest {
                             "serfHealth passing",
                             "_service_maintenance:api-2 critical")));
     assertEquals(List.of("service:print passing"), statuses(a, "print"));
-    Json autopilot = a.http().get("/v1/operator/autopilot/configuration").well().json();
+    Json autopilot = a.http().get("/v1/operator/autopilot/configuration").requireSuccess().json();
     assertEquals("11s", autopilot.get("ServerStabilizationTime").text());
   }
 
   private static List<String> statuses(Agent agent, String service) throws IOException {
-    return agent.http().get("/v1/health/service/" + service).well().json().elements().stream()
+    return agent
+        .http()
+        .get("/v1/health/service/" + service)
+        .requireSuccess()
+        .json()
+        .elements()
+        .stream()
         .flatMap(each -> each.get("Checks").elements().stream())
         .map(each -> each.get("CheckID").text() + " " + each.get("Status").text())
         .toList();
@@ -119,7 +134,9 @@ class ReleasedDataTest {
   private static Path unpack(String name) {
     Path directory = Distribution.directory("released-" + name);
     Path archive = resource(name + ".tar.gz");
-    Command.of("tar", "-C", directory.toString(), "-xzf", archive.toString()).run().well();
+    Command.of("tar", "-C", directory.toString(), "-xzf", archive.toString())
+        .run()
+        .requireSuccess();
     return directory;
   }
 

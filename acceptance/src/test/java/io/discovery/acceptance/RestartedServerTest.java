@@ -33,7 +33,7 @@ class RestartedServerTest {
         servers.start();
       }
       Agent asked = servers.leader();
-      Eventually.so(
+      Eventually.awaitTrue(
           "all are healthy",
           () -> asked.dig().brief("web.service.consul", "SRV").size() == SERVERS);
       Agent restarted =
@@ -43,15 +43,20 @@ class RestartedServerTest {
         restarted.signal("USR1");
         restarted.awaitEnd();
         restarted.start().ready();
-        Eventually.so("the check has run again", () -> results(restarted) > before);
+        Eventually.awaitTrue("the check has run again", () -> results(restarted) > before);
         questions.end();
-        assertEquals(Set.of(SERVERS + " answers"), Set.copyOf(questions.heard()));
+        assertEquals(Set.of(SERVERS + " answers"), Set.copyOf(questions.results()));
       }
     }
   }
 
   /** Returns the number of results of the service's check, including those before a restart. */
   private static int results(Agent at) throws IOException {
-    return at.http().get("/v1/agent/check/service:web/history").well().json().elements().size();
+    return at.http()
+        .get("/v1/agent/check/service:web/history")
+        .requireSuccess()
+        .json()
+        .elements()
+        .size();
   }
 }

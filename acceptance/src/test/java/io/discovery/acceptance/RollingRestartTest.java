@@ -25,7 +25,7 @@ class RollingRestartTest {
   private static final int SERVERS = 3;
 
   /** Longer timeouts avoid elections on a busy machine; this test is not about elections. */
-  private static final int PATIENT = 3;
+  private static final int RAFT_MULTIPLIER = 3;
 
   /** The service of the servers themselves. */
   private static final String NAME = "consul.service.consul";
@@ -51,7 +51,7 @@ class RollingRestartTest {
     try (Servers servers =
         new Servers("restart", SERVERS, SERVERS)
             .on(HostNetwork.loopback(new Distribution(home)))
-            .patient(PATIENT)) {
+            .withRaftMultiplier(RAFT_MULTIPLIER)) {
       for (int i = 0; i < SERVERS; i++) {
         servers.start();
       }
@@ -66,10 +66,11 @@ class RollingRestartTest {
 
       install(home, "");
       restartAllAtOnce(servers.all());
-      Eventually.so(
+      Eventually.awaitTrue(
           "the cluster has agreed on the higher level",
           () -> any.http().put(AUTOPILOT, "{\"MinQuorum\": 3}").status() == 200);
-      String shown = any.command("operator", "autopilot", "get-config").run().well().out();
+      String shown =
+          any.command("operator", "autopilot", "get-config").run().requireSuccess().out();
       assertTrue(shown.contains("MinQuorum = 3"), shown);
     }
   }
@@ -92,11 +93,11 @@ class RollingRestartTest {
   private static void dnsAnswersDuring(List<Agent> servers, Agent client, Executable meanwhile)
       throws Exception {
     for (Agent each : servers) {
-      Eventually.so(
+      Eventually.awaitTrue(
           "the server's DNS has all servers",
           () -> each.dig().brief(NAME, "SRV").size() == SERVERS);
     }
-    Eventually.so(
+    Eventually.awaitTrue(
         "the client agent's DNS has all servers",
         () -> client.dig().brief(NAME, "SRV").size() == SERVERS);
     List<DnsAndHttpLoad> toServers = new ArrayList<>();
@@ -105,12 +106,12 @@ class RollingRestartTest {
       meanwhile.run();
       toServers.forEach(DnsAndHttpLoad::end);
       toClient.end();
-      assertEquals(Set.of(ALL), Set.copyOf(toClient.heard()));
+      assertEquals(Set.of(ALL), Set.copyOf(toClient.results()));
     }
     for (DnsAndHttpLoad each : toServers) {
-      Set<String> others = new HashSet<>(each.heard());
+      Set<String> others = new HashSet<>(each.results());
       others.removeAll(
-          List.of(ALL, DnsAndHttpLoad.REFUSED, DnsAndHttpLoad.FAILURE, DnsAndHttpLoad.SILENCE));
+          List.of(ALL, DnsAndHttpLoad.REFUSED, DnsAndHttpLoad.FAILURE, DnsAndHttpLoad.NO_ANSWER));
       assertEquals(Set.of(), others);
     }
   }
@@ -118,7 +119,7 @@ class RollingRestartTest {
   private static void restartAllAtOnce(List<Agent> servers) throws Exception {
     List<Command.Finished> done = new ArrayList<>();
     try (Load load = new Load(servers)) {
-      Eventually.so("writes are acknowledged", () -> load.acknowledged().size() > 50);
+      Eventually.awaitTrue("writes are acknowledged", () -> load.acknowledged().size() > 50);
       List<CompletableFuture<Command.Finished>> restarts = new ArrayList<>();
       long begun = System.nanoTime();
       for (Agent each : servers) {
@@ -131,10 +132,10 @@ class RollingRestartTest {
                 task -> Thread.ofVirtual().start(task)));
       }
       for (CompletableFuture<Command.Finished> each : restarts) {
-        done.add(each.get().well());
+        done.add(each.get().requireSuccess());
       }
       int then = load.acknowledged().size();
-      Eventually.so("writes go on", () -> load.acknowledged().size() > then + 50);
+      Eventually.awaitTrue("writes go on", () -> load.acknowledged().size() > then + 50);
       load.end();
       assertEquals(List.of(), load.unanswered());
       System.out.printf(
@@ -148,6 +149,6 @@ class RollingRestartTest {
         assertEquals(List.of(), load.lost(each.http()));
       }
     }
-    done.forEach(each -> assertTrue(each.out().contains("Restarted."), each::said));
+    done.forEach(each -> assertTrue(each.out().contains("Restarted."), each::output));
   }
 }

@@ -24,9 +24,9 @@ class ScriptCheckTest {
             {"c3", "critical", "who knows"}
           }) {
         Json check =
-            Eventually.see(
+            Eventually.await(
                 expected[0] + " is " + expected[1],
-                () -> agent.http().get("/v1/agent/checks").well().json().get(expected[0]),
+                () -> agent.http().get("/v1/agent/checks").requireSuccess().json().get(expected[0]),
                 seen -> seen.get("Output").text().contains(expected[2]));
         assertEquals(expected[1], check.get("Status").text());
       }
@@ -38,16 +38,16 @@ class ScriptCheckTest {
     String mark = "mark" + UUID.randomUUID().toString().replace("-", "");
     try (Agent agent = Agent.server("grandchild")) {
       agent.drop("stubborn.json", stubborn(mark, "1s"));
-      Eventually.so("the grandchild runs", () -> !Processes.with(mark).isEmpty());
+      Eventually.awaitTrue("the grandchild runs", () -> !Processes.with(mark).isEmpty());
       Json check =
-          Eventually.see(
+          Eventually.await(
               "the check timed out",
-              () -> agent.http().get("/v1/agent/checks").well().json().get("stubborn"),
+              () -> agent.http().get("/v1/agent/checks").requireSuccess().json().get("stubborn"),
               seen -> seen.get("Output").text().toLowerCase(Locale.ROOT).contains("time"));
       assertEquals("critical", check.get("Status").text());
-      Eventually.see("the grandchild is gone", () -> Processes.with(mark), List::isEmpty);
+      Eventually.await("the grandchild is gone", () -> Processes.with(mark), List::isEmpty);
       // The check runs every second, so a process that was just killed may not be reaped yet.
-      Eventually.see("no zombie stays", () -> zombiesOf(agent), List::isEmpty);
+      Eventually.await("no zombie stays", () -> zombiesOf(agent), List::isEmpty);
     }
   }
 
@@ -56,10 +56,10 @@ class ScriptCheckTest {
     String mark = "mark" + UUID.randomUUID().toString().replace("-", "");
     try (Agent agent = Agent.server("remains")) {
       agent.drop("stubborn.json", stubborn(mark, "600s"));
-      Eventually.so("the grandchild runs", () -> !Processes.with(mark).isEmpty());
+      Eventually.awaitTrue("the grandchild runs", () -> !Processes.with(mark).isEmpty());
       agent.signal("TERM");
       agent.awaitEnd();
-      Eventually.see("the grandchild is gone", () -> Processes.with(mark), List::isEmpty);
+      Eventually.await("the grandchild is gone", () -> Processes.with(mark), List::isEmpty);
     }
   }
 
@@ -73,9 +73,9 @@ class ScriptCheckTest {
             "args": ["sh", "-c", "head -c 1000000 /dev/zero | tr '\\\\0' x"]}}
           """);
       Json check =
-          Eventually.see(
+          Eventually.await(
               "the check passes",
-              () -> agent.http().get("/v1/agent/checks").well().json().get("noisy"),
+              () -> agent.http().get("/v1/agent/checks").requireSuccess().json().get("noisy"),
               seen -> seen.get("Status").text().equals("passing"));
       int length = check.get("Output").text().length();
       assertTrue(length > 1_000 && length < 5_000, "kept " + length);

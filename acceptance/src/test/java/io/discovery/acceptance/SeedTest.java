@@ -47,7 +47,7 @@ class SeedTest {
         healthShows(agent, "passing", "TCP connect localhost:" + listener.port() + ": Success");
         theServersThemselvesAreAService(agent);
       }
-      Eventually.see("no answer", () -> agent.dig().brief(NAME, "SRV"), List::isEmpty);
+      Eventually.await("no answer", () -> agent.dig().brief(NAME, "SRV"), List::isEmpty);
       healthShows(agent, "critical", "connection refused");
       try (Listener listener = new Listener(MASTER_PORT)) {
         answers(agent);
@@ -58,7 +58,7 @@ class SeedTest {
   }
 
   private static void answers(Agent agent) {
-    Eventually.see(
+    Eventually.await(
         "the seed's answer", () -> agent.dig().brief(NAME, "SRV"), List.of(ANSWER)::equals);
     List<String> address = List.of("127.0.0.1");
     assertEquals(address, agent.dig().brief("puppetmaster.example.lan.node.home.consul.", "A"));
@@ -73,9 +73,9 @@ class SeedTest {
 
   private static void healthShows(Agent agent, String status, String inOutput) {
     Json instance =
-        Eventually.see(
+        Eventually.await(
             "the check is " + status,
-            () -> agent.http().get(HEALTH).well().json().get(0),
+            () -> agent.http().get(HEALTH).requireSuccess().json().get(0),
             seen -> check(seen, "puppetmaster_tcp").get("Status").text().equals(status));
     assertEquals("puppetmaster.example.lan", instance.get("Node").get("Node").text());
     assertEquals("", instance.get("Node").get("Meta").get("consul-network-segment").text());
@@ -101,7 +101,7 @@ class SeedTest {
   private static void theServersThemselvesAreAService(Agent agent) throws IOException {
     assertEquals(
         List.of("puppetmaster"),
-        agent.http().get("/v1/agent/services").well().json().names(),
+        agent.http().get("/v1/agent/services").requireSuccess().json().names(),
         "the agent does not list its own service");
     assertEquals(List.of("127.0.0.1"), agent.dig().brief("consul.service.home.consul.", "A"));
     assertTrue(agent.dig().brief("consul.service.home.consul.", "ANY").contains("127.0.0.1"));
@@ -110,7 +110,7 @@ class SeedTest {
     assertTrue(
         srv.getFirst()
             .matches("1 1 [0-9]+ puppetmaster\\.example\\.lan\\.node\\.home\\.consul\\."));
-    List<String> members = agent.command("members").run().well().out().lines().toList();
+    List<String> members = agent.command("members").run().requireSuccess().out().lines().toList();
     List<String> columns = List.of("Node", "Address", "Status", "Type", "Build", "Protocol", "DC");
     assertEquals(columns, words(members.getFirst()).subList(0, columns.size()));
     List<String> row = words(members.get(1));
@@ -124,7 +124,7 @@ class SeedTest {
                 "-c",
                 "curl -s http://127.0.0.1:" + agent.httpPort() + HEALTH + " | jq -r .[].Service.ID")
             .run()
-            .well()
+            .requireSuccess()
             .out();
     assertEquals("puppetmaster", jq.strip());
   }
@@ -138,12 +138,12 @@ class SeedTest {
     try (var files = Files.list(master.etc().resolve("puppet.d"))) {
       assertEquals(List.of(), files.toList());
     }
-    Eventually.see("no answer", () -> agent.dig().brief(NAME, "SRV"), List::isEmpty);
-    Eventually.see(
+    Eventually.await("no answer", () -> agent.dig().brief(NAME, "SRV"), List::isEmpty);
+    Eventually.await(
         "gone from the catalog",
-        () -> agent.http().get("/v1/catalog/services").well().json().names(),
+        () -> agent.http().get("/v1/catalog/services").requireSuccess().json().names(),
         List.of("consul")::equals);
-    assertEquals(0, agent.http().get(HEALTH).well().json().elements().size());
+    assertEquals(0, agent.http().get(HEALTH).requireSuccess().json().elements().size());
     assertTrue(agent.dig().full(NAME, "SRV").contains("status: NXDOMAIN"));
   }
 

@@ -22,24 +22,25 @@ class SerfTest {
       Agent one = servers.start();
       Agent two = servers.start();
       servers.all().forEach(Agent::ready);
-      String place = "127.0.0.1:" + servers.gossipPort();
-      try (Serf serf = Serf.start("stranger", SERF, place)) {
+      String slot = "127.0.0.1:" + servers.gossipPort();
+      try (Serf serf = Serf.start("stranger", SERF, slot)) {
         bothSeeEachOther(serf, one, two);
         eventsAndQueriesAreExchanged(serf, two);
         assertTrue(one.dig().brief("stranger.node.home.consul", "A").isEmpty());
-        assertFalse(one.http().get("/v1/catalog/nodes").well().body().contains("stranger"));
+        assertFalse(
+            one.http().get("/v1/catalog/nodes").requireSuccess().body().contains("stranger"));
         serf.kill();
         awaitStatus(one, "stranger", "failed");
         awaitStatus(two, "stranger", "failed");
       }
-      try (Serf serf = Serf.start("stranger", SERF, place)) {
+      try (Serf serf = Serf.start("stranger", SERF, slot)) {
         bothSeeEachOther(serf, one, two);
         two.kill();
-        Eventually.see(
+        Eventually.await(
             "serf has detected the failure", () -> serf.sees("server2"), "failed"::equals);
         two.start();
-        Eventually.see("server2 is alive again", () -> serf.sees("server2"), "alive"::equals);
-        serf.ask("leave").well();
+        Eventually.await("server2 is alive again", () -> serf.sees("server2"), "alive"::equals);
+        serf.ask("leave").requireSuccess();
         awaitStatus(one, "stranger", "left");
       }
     }
@@ -49,27 +50,27 @@ class SerfTest {
     for (Agent each : new Agent[] {one, two}) {
       awaitStatus(each, serf.name(), "alive");
     }
-    Eventually.see("serf sees one", () -> serf.sees("server1"), "alive"::equals);
-    Eventually.see("serf sees two", () -> serf.sees("server2"), "alive"::equals);
+    Eventually.await("serf sees one", () -> serf.sees("server1"), "alive"::equals);
+    Eventually.await("serf sees two", () -> serf.sees("server2"), "alive"::equals);
   }
 
   private static void eventsAndQueriesAreExchanged(Serf serf, Agent agent) throws IOException {
-    serf.ask("event", "deploy", "v42").well();
-    Eventually.so(
+    serf.ask("event", "deploy", "v42").requireSuccess();
+    Eventually.awaitTrue(
         "the event of serf",
         () -> agent.http().get("/v1/event/list?name=deploy").body().contains("\"djQy\""));
-    agent.command("event", "-name=hello", "there").run().well();
-    Eventually.so(
+    agent.command("event", "-name=hello", "there").run().requireSuccess();
+    Eventually.awaitTrue(
         "the event of the agent", () -> serf.logged().contains("user-event: consul:event:hello"));
     // A member whose packet is late or lost has not answered this query, so it is repeated.
-    Eventually.see(
+    Eventually.await(
         "all answer",
-        () -> serf.ask("query", "-timeout=3s", "anybody").well().out(),
+        () -> serf.ask("query", "-timeout=3s", "anybody").requireSuccess().out(),
         answers -> answers.contains("Total Acks: 3"));
   }
 
   private static void awaitStatus(Agent at, String member, String status) {
-    Eventually.see(
+    Eventually.await(
         member + " is " + status,
         () -> at.command("members", "-status=" + status).run().out(),
         listed -> listed.contains(member + " "));
@@ -82,33 +83,35 @@ class SerfTest {
       Agent one = servers.start();
       Agent two = servers.start();
       servers.all().forEach(Agent::ready);
-      String place = "127.0.0.1:" + servers.gossipPort();
-      try (Serf friend = Serf.start("friend", SERF, place, "-encrypt=" + KEY);
-          Serf _ = Serf.start("stranger", SERF, place, "-encrypt=" + OTHER_KEY);
-          Serf _ = Serf.start("plain", SERF, place)) {
-        bothSeeEachOther(friend, one, two);
-        Eventually.so(
+      String slot = "127.0.0.1:" + servers.gossipPort();
+      try (Serf peer = Serf.start("friend", SERF, slot, "-encrypt=" + KEY);
+          Serf _ = Serf.start("stranger", SERF, slot, "-encrypt=" + OTHER_KEY);
+          Serf _ = Serf.start("plain", SERF, slot)) {
+        bothSeeEachOther(peer, one, two);
+        Eventually.awaitTrue(
             "members with other keys are refused", () -> one.logged().contains("compare encrypt"));
-        String members = one.command("members").run().well().out();
+        String members = one.command("members").run().requireSuccess().out();
         assertFalse(members.contains("stranger") || members.contains("plain"), members);
-        keysAreReplaced(one, friend);
+        keysAreReplaced(one, peer);
       }
     }
   }
 
-  private static void keysAreReplaced(Agent agent, Serf friend) {
+  private static void keysAreReplaced(Agent agent, Serf peer) {
     assertEquals(1, agent.command("keyring", "-use=" + OTHER_KEY).run().status(), "too early");
     String _ = keyring(agent, "-install=" + OTHER_KEY);
     String _ = keyring(agent, "-use=" + OTHER_KEY);
     String _ = keyring(agent, "-remove=" + KEY);
     String left = keyring(agent, "-list");
     assertTrue(left.contains(OTHER_KEY + " [3/3]") && !left.contains(KEY), left);
-    assertTrue(friend.ask("keys", "-list").well().out().contains(OTHER_KEY));
+    assertTrue(peer.ask("keys", "-list").requireSuccess().out().contains(OTHER_KEY));
   }
 
   /** Repeats the command until all members answer in time. */
   private static String keyring(Agent agent, String option) {
-    return Eventually.see(
-        "all do " + option, () -> agent.command("keyring", option).run().well().out(), _ -> true);
+    return Eventually.await(
+        "all do " + option,
+        () -> agent.command("keyring", option).run().requireSuccess().out(),
+        _ -> true);
   }
 }

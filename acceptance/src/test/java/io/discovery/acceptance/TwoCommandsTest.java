@@ -37,7 +37,7 @@ class TwoCommandsTest {
             .start();
     try {
       Dig dig = new Dig(dns);
-      Eventually.so(
+      Eventually.awaitTrue(
           "the output explains how to stop", () -> Files.readString(log).contains("Ctrl-C"));
       assertFalse(Files.readString(log).contains("Building"), "it is built already");
       assertTrue(Files.readString(log).contains("-p " + dns), Files.readString(log));
@@ -51,7 +51,7 @@ class TwoCommandsTest {
       breakable(dig, List.of("1 1 4242 " + node(dig)));
     } finally {
       run.destroy();
-      assertTrue(run.waitFor(Eventually.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+      assertTrue(run.waitFor(Eventually.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     }
     assertEquals(List.of(), Processes.with("-http-port=" + http));
   }
@@ -59,13 +59,13 @@ class TwoCommandsTest {
   @Test
   void helpListsTheCommands() {
     for (String command : List.of("./run", "./test")) {
-      Command.Finished help = Command.of(command, "--help").in(PROJECT).run().well();
+      Command.Finished help = Command.of(command, "--help").in(PROJECT).run().requireSuccess();
       assertTrue(help.out().contains(command), help.out());
     }
   }
 
   private static void breakable(Dig dig, List<String> answer) {
-    Eventually.see(
+    Eventually.await(
         "breakable answers " + answer,
         () -> dig.brief("breakable.service.discovery.", "SRV"),
         answer::equals);
@@ -74,7 +74,7 @@ class TwoCommandsTest {
   /** Returns the name of this machine's node from the server's own service. */
   private static String node(Dig dig) throws IOException {
     String srv =
-        Eventually.see(
+        Eventually.await(
                 "the server's own service",
                 () -> dig.brief("consul.service.discovery.", "SRV"),
                 answer -> !answer.isEmpty())

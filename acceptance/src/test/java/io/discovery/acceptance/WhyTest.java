@@ -77,13 +77,13 @@ class WhyTest {
   }
 
   private static String pool() {
-    String ill =
+    String unhealthy =
         "{\"id\": \"pool%1$d\", \"name\": \"pool\", \"port\": %1$d, \"protect_threshold\": 60, "
             + "\"check\": {\"ttl\": \"1h\"}}";
     return "{\"services\": [{\"name\": \"pool\", \"port\": 3}, "
-        + ill.formatted(1)
+        + unhealthy.formatted(1)
         + ", "
-        + ill.formatted(2)
+        + unhealthy.formatted(2)
         + "]}";
   }
 
@@ -93,7 +93,7 @@ class WhyTest {
     first = agent(directory, "server1", 1, true);
     second = agent(directory, "server2", 2, true);
     client = agent(directory, "client", 3, false);
-    Eventually.see(
+    Eventually.await(
         "a leader",
         () -> first.http().get("/v1/status/leader").body(),
         leader -> leader.contains(":"));
@@ -101,7 +101,7 @@ class WhyTest {
     client.drop("far.json", service("\"name\": \"far\", \"prot\": 80"));
     client.drop("near.json", service("\"name\": \"near\", \"port\": 80"));
     client.drop("sick.json", service(script("sick", "echo fever; exit 2")));
-    Eventually.see("the client's service", () -> dig("near"), found -> !found.isEmpty());
+    Eventually.await("the client's service", () -> dig("near"), found -> !found.isEmpty());
   }
 
   @AfterAll
@@ -112,7 +112,7 @@ class WhyTest {
   }
 
   /** Starts an agent with its own address for other agents, as on separate machines. */
-  private static Agent agent(Path directory, String name, int place, boolean server) {
+  private static Agent agent(Path directory, String name, int slot, boolean server) {
     int http = Ports.free();
     int dns = Ports.free();
     Path own = directory.resolve(name);
@@ -132,7 +132,7 @@ class WhyTest {
               .formatted(
                   server,
                   server ? "\"bootstrap_expect\": 2," : "",
-                  place,
+                  slot,
                   name,
                   own.resolve("data"),
                   http,
@@ -166,10 +166,10 @@ class WhyTest {
    * @param link of the step that explains the cause
    */
   private Json explained(String name, String link, String text, String remedy) {
-    return Eventually.see(
+    return Eventually.await(
         name + ": " + text + "; " + remedy,
         () -> {
-          Json explanation = first.http().get("/v1/agent/why/" + name).well().json();
+          Json explanation = first.http().get("/v1/agent/why/" + name).requireSuccess().json();
           if (dig(name).isEmpty() == isAnswered(explanation)) {
             // One of the two answers is from before the change.
             throw new IllegalStateException("dig has another result: " + explanation);
@@ -218,10 +218,10 @@ class WhyTest {
   @Order(2)
   void dnsReturnsAllInstancesWhenTooFewAreHealthy() throws IOException {
     assertEquals(List.of("1", "2", "3"), dig("pool").stream().sorted().toList());
-    String marked = first.http().get("/v1/health/service/pool?passing").well().body();
+    String marked = first.http().get("/v1/health/service/pool?passing").requireSuccess().body();
     assertEquals(2, marked.split("\"Protected\":true", -1).length - 1, marked);
-    first.http().put("/v1/agent/check/pass/service:pool1", "").well();
-    Eventually.so("enough instances are healthy", () -> dig("pool").size() == 2);
+    first.http().put("/v1/agent/check/pass/service:pool1", "").requireSuccess();
+    Eventually.awaitTrue("enough instances are healthy", () -> dig("pool").size() == 2);
   }
 
   @ParameterizedTest
@@ -234,7 +234,7 @@ class WhyTest {
       })
   void aWrongNameIsReportedWithASuggestion(String name, String text, String remedy)
       throws IOException {
-    Json explanation = first.http().get("/v1/agent/why/" + name).well().json();
+    Json explanation = first.http().get("/v1/agent/why/" + name).requireSuccess().json();
     Json step = step(explanation, "question");
     assertTrue(step.get("Text").text().contains(text), explanation::toString);
     assertTrue(step.get("Mend").text().contains(remedy), explanation::toString);
@@ -247,34 +247,34 @@ class WhyTest {
     first
         .command("maint", "-enable", "-service=out", "-reason=new disk", "-author=al", "-for=30m")
         .run()
-        .well();
+        .requireSuccess();
     explained("out", "intervention", "it is under maintenance by al until 2", "-service out");
-    first.command("drain", "-service=drained", "-for=30m", "-author=al").run().well();
+    first.command("drain", "-service=drained", "-for=30m", "-author=al").run().requireSuccess();
     explained("drained", "intervention", "it is drained by al until 2", "discovery drain -disable");
-    first.http().put("/v1/agent/service/maintenance/out?enable=false", "").well();
-    Eventually.so("it is back", () -> dig("out").equals(List.of("1")));
+    first.http().put("/v1/agent/service/maintenance/out?enable=false", "").requireSuccess();
+    Eventually.awaitTrue("it is back", () -> dig("out").equals(List.of("1")));
   }
 
   @Test
   @Order(2)
   void aServiceDeregisteredOverTheApiIsMissingUntilAReload() throws IOException {
-    first.http().put("/v1/agent/service/deregister/gone", "").well();
+    first.http().put("/v1/agent/service/deregister/gone", "").requireSuccess();
     explained("gone", "definition", "it was deregistered over the API", "discovery reload");
-    first.http().put("/v1/agent/reload", "").well();
-    Eventually.so("it is back", () -> dig("gone").equals(List.of("1")));
+    first.http().put("/v1/agent/reload", "").requireSuccess();
+    Eventually.awaitTrue("it is back", () -> dig("gone").equals(List.of("1")));
   }
 
   @Test
   @Order(2)
   void repeatedRemovalByAnotherWriterIsReported() {
-    Eventually.so(
+    Eventually.awaitTrue(
         "the repeated removal is reported",
         () -> {
           first
               .http()
               .put("/v1/catalog/deregister", "{\"Node\": \"server1\", \"ServiceID\": \"tugged\"}")
-              .well();
-          Json explanation = first.http().get("/v1/agent/why/tugged").well().json();
+              .requireSuccess();
+          Json explanation = first.http().get("/v1/agent/why/tugged").requireSuccess().json();
           return step(explanation.get("Instances").get(0), "registration")
               .get("Text")
               .text()
@@ -284,7 +284,7 @@ class WhyTest {
 
   /** Polls until the output contains the text: the queried agent may still be starting. */
   private static void awaitOutput(Agent at, String text, String... words) {
-    Eventually.see(
+    Eventually.await(
         String.join(" ", words) + " prints " + text,
         () -> at.command(words).run(),
         answer -> answer.out().contains(text));
@@ -342,8 +342,10 @@ class WhyTest {
     second.kill();
     first.drop("late.json", service("\"name\": \"late\", \"port\": 1"));
     explained("late", "registration", "the catalog accepts no changes now", "discovery members");
-    Json well = explained("well", "registration", "it is in the catalog", "");
-    assertTrue(isAnswered(well));
-    assertTrue(step(well, "cluster").get("Text").text().contains("no leader"), well::toString);
+    Json requireSuccess = explained("well", "registration", "it is in the catalog", "");
+    assertTrue(isAnswered(requireSuccess));
+    assertTrue(
+        step(requireSuccess, "cluster").get("Text").text().contains("no leader"),
+        requireSuccess::toString);
   }
 }

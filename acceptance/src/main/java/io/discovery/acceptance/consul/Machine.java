@@ -33,20 +33,20 @@ public final class Machine implements AutoCloseable {
       """;
 
   private final Namespaces network;
-  private final int place;
+  private final int slot;
   private final String name;
   private final Path directory;
 
   /**
    * Creates a machine on which nothing runs yet.
    *
-   * @param place position in the network, from 1 on
+   * @param slot position in the network, from 1 on
    * @param hosts the text of {@code /etc/hosts}
    * @param consul Consul's command
    */
-  public Machine(Namespaces network, int place, String name, String hosts, Path consul) {
+  public Machine(Namespaces network, int slot, String name, String hosts, Path consul) {
     this.network = network;
-    this.place = place;
+    this.slot = slot;
     this.name = name;
     this.directory = Distribution.directory("consul-" + name);
     try {
@@ -72,7 +72,9 @@ public final class Machine implements AutoCloseable {
   }
 
   private void copy(Path from) {
-    Command.of("cp", "-a", from.toString(), directory.resolve("etc").toString()).run().well();
+    Command.of("cp", "-a", from.toString(), directory.resolve("etc").toString())
+        .run()
+        .requireSuccess();
   }
 
   private void append(String file, String line) throws IOException {
@@ -93,7 +95,7 @@ public final class Machine implements AutoCloseable {
 
   /** Returns its address in the network. */
   public String address() {
-    return network.address(place);
+    return network.address(slot);
   }
 
   /** Writes a file of the machine; files below {@code /usr/local/sbin} are executable. */
@@ -117,7 +119,7 @@ public final class Machine implements AutoCloseable {
    * running.
    */
   public Command.Finished run(String commands) {
-    String[] enter = {"ip", "netns", "exec", network.name(place), "unshare", "--uts"};
+    String[] enter = {"ip", "netns", "exec", network.name(slot), "unshare", "--uts"};
     String[] bash = {"bash", "-euc", ENTER, "enter", directory.toString(), name, commands};
     String[] line = new String[enter.length + bash.length];
     System.arraycopy(enter, 0, line, 0, enter.length);
@@ -127,13 +129,13 @@ public final class Machine implements AutoCloseable {
 
   /** Opens a UDP socket on the machine. */
   public DatagramSocket datagrams() {
-    return network.datagrams(place);
+    return network.datagrams(slot);
   }
 
   /** Ends all processes of the machine. */
   @Override
   public void close() {
-    String running = Command.of("ip", "netns", "pids", network.name(place)).run().out();
+    String running = Command.of("ip", "netns", "pids", network.name(slot)).run().out();
     running.lines().forEach(pid -> Command.of("kill", "-KILL", pid).run());
   }
 }

@@ -31,10 +31,10 @@ public final class Prober implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofMillis(100);
 
   /** How long to wait for answers after the last query; resolvers retry after this time. */
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** Each query has its own 16-bit id. */
-  private static final int MOST_QUESTIONS = 0xFFFF;
+  private static final int MAX_QUESTIONS = 0xFFFF;
 
   private static final int HEADER = 12;
   private static final int FLAGS = 2;
@@ -75,11 +75,11 @@ public final class Prober implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     asking = Thread.ofVirtual().start(this::ask);
-    Thread.ofVirtual().start(this::hear);
+    Thread.ofVirtual().start(this::receive);
   }
 
   private void ask() {
-    while (!over && questions.size() + expected.size() < MOST_QUESTIONS) {
+    while (!over && questions.size() + expected.size() < MAX_QUESTIONS) {
       for (Map.Entry<String, Set<String>> each : expected.entrySet()) {
         byte[] question;
         synchronized (answers) {
@@ -111,16 +111,16 @@ public final class Prober implements AutoCloseable {
     return question.putShort((short) TYPE_A).putShort((short) CLASS_IN).array();
   }
 
-  private void hear() {
+  private void receive() {
     byte[] bytes = new byte[LONGEST];
     while (!socket.isClosed()) {
       try {
         DatagramPacket packet = new DatagramPacket(bytes, LONGEST);
         socket.receive(packet);
         ByteBuffer answer = ByteBuffer.wrap(bytes, 0, packet.getLength());
-        int id = answer.getShort(0) & MOST_QUESTIONS;
+        int id = answer.getShort(0) & MAX_QUESTIONS;
         synchronized (answers) {
-          answers.set(id, judged(answer, questions.get(id).expected()));
+          answers.set(id, evaluated(answer, questions.get(id).expected()));
         }
       } catch (SocketException e) {
         // The socket was closed, or nothing listens.
@@ -131,7 +131,7 @@ public final class Prober implements AutoCloseable {
   }
 
   /** Returns an empty text if all addresses are present. */
-  private static String judged(ByteBuffer answer, Set<String> expected) throws IOException {
+  private static String evaluated(ByteBuffer answer, Set<String> expected) throws IOException {
     int code = answer.getShort(FLAGS) & CODE;
     if (code != 0) {
       return "rcode " + code;
@@ -187,7 +187,7 @@ public final class Prober implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    long until = System.nanoTime() + PATIENCE.toNanos();
+    long until = System.nanoTime() + TIMEOUT.toNanos();
     while (!allAnswered() && System.nanoTime() < until) {
       LockSupport.parkNanos(INTERVAL.toNanos());
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Runs a register client and a lock client at each server and checks their histories. */
 final class ClientObservers implements AutoCloseable {
   /** Timeout of a request. */
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private final List<RegisterClient> writers = new ArrayList<>();
   private final List<LockClient> lockers = new ArrayList<>();
@@ -27,8 +27,8 @@ final class ClientObservers implements AutoCloseable {
     AtomicLong values = new AtomicLong();
     for (Agent server : cluster.servers()) {
       int port = server.httpPort();
-      writers.add(new RegisterClient(writers.size(), new Http(port, PATIENCE), values));
-      lockers.add(new LockClient(new Http(port, PATIENCE)));
+      writers.add(new RegisterClient(writers.size(), new Http(port, TIMEOUT), values));
+      lockers.add(new LockClient(new Http(port, TIMEOUT)));
     }
     List<Client> all = new ArrayList<>(writers);
     all.addAll(lockers);
@@ -36,8 +36,8 @@ final class ClientObservers implements AutoCloseable {
   }
 
   /** Lets the clients run for this time. */
-  void goOnFor(Duration time) {
-    clients.goOnFor(time);
+  void runFor(Duration time) {
+    clients.runFor(time);
   }
 
   /** Waits until each client was served once more. */
@@ -51,14 +51,14 @@ final class ClientObservers implements AutoCloseable {
    * @param operations number of register operations
    * @param tenures number of periods in which a client held the lock
    */
-  record Testimony(int operations, int tenures) {}
+  record Summary(int operations, int tenures) {}
 
   /**
    * Stops the clients and checks their histories.
    *
    * @throws AssertionError if a history is inconsistent
    */
-  Testimony testify() {
+  Summary verify() {
     clients.close();
     Map<String, List<Operation>> registers = new TreeMap<>();
     for (RegisterClient each : writers) {
@@ -67,10 +67,10 @@ final class ClientObservers implements AutoCloseable {
               (key, seen) -> registers.computeIfAbsent(key, _ -> new ArrayList<>()).addAll(seen));
     }
     List<LockTenure> tenures = lockers.stream().flatMap(each -> each.history().stream()).toList();
-    List<String> wrong = new ArrayList<>(LockExclusivity.judge(tenures));
+    List<String> wrong = new ArrayList<>(LockExclusivity.check(tenures));
     registers.forEach(
         (key, history) -> {
-          Verdict verdict = Linearizability.judge(history);
+          Verdict verdict = Linearizability.check(history);
           if (!(verdict instanceof Verdict.Linearizable)) {
             wrong.add(key + ": " + verdict);
           }
@@ -78,7 +78,7 @@ final class ClientObservers implements AutoCloseable {
     if (!wrong.isEmpty()) {
       throw new AssertionError(String.join("\n", wrong));
     }
-    return new Testimony(registers.values().stream().mapToInt(List::size).sum(), tenures.size());
+    return new Summary(registers.values().stream().mapToInt(List::size).sum(), tenures.size());
   }
 
   @Override

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 /** Runs clients, each in its own thread. */
 final class Clients implements AutoCloseable {
   /** Maximum pause between two requests of a client. The clients observe; they generate no load. */
-  private static final int MOST_THINKING_MILLIS = 60;
+  private static final int MAX_THINK_MILLIS = 60;
 
   private final CountDownLatch over = new CountDownLatch(1);
   private final List<Thread> threads = new ArrayList<>();
@@ -32,12 +32,11 @@ final class Clients implements AutoCloseable {
       if (client.act()) {
         served.incrementAndGet(number);
       }
-    } while (!goOnFor(
-        Duration.ofMillis(ThreadLocalRandom.current().nextInt(MOST_THINKING_MILLIS))));
+    } while (!runFor(Duration.ofMillis(ThreadLocalRandom.current().nextInt(MAX_THINK_MILLIS))));
   }
 
   /** Pauses for this time; returns whether the clients were stopped. */
-  boolean goOnFor(Duration time) {
+  boolean runFor(Duration time) {
     try {
       return over.await(time.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
@@ -48,7 +47,7 @@ final class Clients implements AutoCloseable {
   /** Waits until each client was served once more. */
   void areServed() {
     List<Integer> before = served();
-    Eventually.see(
+    Eventually.await(
         "all clients are served",
         this::served,
         now -> {

@@ -20,10 +20,10 @@ final class Cluster implements AutoCloseable {
   /** Bytes; more than a log reserves at a time, less than the maximum size of a value. */
   private static final int LARGE = 300_000;
 
-  private static final Duration NO_PATIENCE = Duration.ofSeconds(1);
+  private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
 
   private final int size;
-  private final List<Integer> places;
+  private final List<Integer> slots;
   private final Network network;
   private final Servers servers;
   private final List<Agent> clients = new ArrayList<>();
@@ -47,16 +47,16 @@ final class Cluster implements AutoCloseable {
    */
   Cluster(String name, int size, int expect, int clients) {
     this.size = size;
-    places = IntStream.rangeClosed(1, size + clients).boxed().toList();
-    network = Network.of(places.size());
+    slots = IntStream.rangeClosed(1, size + clients).boxed().toList();
+    network = Network.of(slots.size());
     servers = new Servers(name, size, expect).on(network);
   }
 
   /** Starts all servers. */
   void start() {
-    for (int place = 1; place <= size; place++) {
+    for (int slot = 1; slot <= size; slot++) {
       if (Namespaces.ALLOWED) {
-        disks.add(new SmallDisk(servers.data(place - 1)));
+        disks.add(new SmallDisk(servers.data(slot - 1)));
       }
       servers.start();
     }
@@ -74,8 +74,8 @@ final class Cluster implements AutoCloseable {
     return servers.all();
   }
 
-  Agent at(int place) {
-    return place > size ? clients.get(place - size - 1) : servers.all().get(place - 1);
+  Agent at(int slot) {
+    return slot > size ? clients.get(slot - size - 1) : servers.all().get(slot - 1);
   }
 
   /** Returns the place of the leader; waits for an election. */
@@ -85,7 +85,7 @@ final class Cluster implements AutoCloseable {
 
   /** Partitions the network: only agents of the same group reach each other. Groups may overlap. */
   void split(List<Integer> one, List<Integer> other) {
-    network.lose(Losses.between(places.size(), List.of(one, other)));
+    network.lose(Losses.between(slots.size(), List.of(one, other)));
   }
 
   /** Partitions the servers at random into a majority and a minority. */
@@ -103,61 +103,61 @@ final class Cluster implements AutoCloseable {
   }
 
   private List<Integer> shuffled() {
-    List<Integer> all = new ArrayList<>(places);
+    List<Integer> all = new ArrayList<>(slots);
     Collections.shuffle(all);
     return all;
   }
 
   /** Drops all packets to and from a server. */
-  void isolate(int place) {
-    split(List.of(place), places.stream().filter(each -> each != place).toList());
+  void isolate(int slot) {
+    split(List.of(slot), slots.stream().filter(each -> each != slot).toList());
   }
 
   /** Drops all packets to a server; its own packets arrive. */
-  void deafen(int place) {
-    network.lose(Losses.to(places.size(), place));
+  void dropInbound(int slot) {
+    network.lose(Losses.to(slots.size(), slot));
   }
 
   /** Drops all packets from a server; it still receives. */
-  void silence(int place) {
-    silence(place, Losses.ALL);
+  void dropOutbound(int slot) {
+    dropOutbound(slot, Losses.ALL);
   }
 
   /** Drops this percentage of the packets from a server; it receives everything. */
-  void silence(int place, int percent) {
-    network.lose(Losses.from(places.size(), place, percent));
+  void dropOutbound(int slot, int percent) {
+    network.lose(Losses.from(slots.size(), slot, percent));
   }
 
   /** Drops this percentage of all packets. */
   void lose(int percent) {
-    network.lose(Losses.of(places.size(), percent));
+    network.lose(Losses.of(slots.size(), percent));
   }
 
   /** Stops a process with SIGSTOP; the process cannot notice the pause. */
-  void pause(int place) {
-    if (!dead.contains(place)) {
-      at(place).signal("STOP");
-      paused.add(place);
+  void pause(int slot) {
+    if (!dead.contains(slot)) {
+      at(slot).signal("STOP");
+      paused.add(slot);
     }
   }
 
   /** Kills an agent with SIGKILL. */
-  void kill(int place) {
-    at(place).kill();
-    dead.add(place);
-    paused.remove(place);
+  void kill(int slot) {
+    at(slot).kill();
+    dead.add(slot);
+    paused.remove(slot);
   }
 
   /** Kills all servers with SIGKILL. */
   void killAll() {
-    places.subList(0, size).forEach(this::kill);
+    slots.subList(0, size).forEach(this::kill);
   }
 
   /** Fills the disk of a server, if this process may mount file systems. */
-  void fillDisk(int place) {
+  void fillDisk(int slot) {
     if (!disks.isEmpty()) {
-      disks.get(place - 1).fill();
-      useUpReserve(new Http(at(place).httpPort(), NO_PATIENCE));
+      disks.get(slot - 1).fill();
+      useUpReserve(new Http(at(slot).httpPort(), SHORT_TIMEOUT));
     }
   }
 
@@ -177,9 +177,9 @@ final class Cluster implements AutoCloseable {
   void heal() {
     network.lose(Losses.NONE);
     disks.forEach(SmallDisk::free);
-    paused.forEach(place -> at(place).signal("CONT"));
+    paused.forEach(slot -> at(slot).signal("CONT"));
     paused.clear();
-    dead.forEach(place -> at(place).start());
+    dead.forEach(slot -> at(slot).start());
     dead.clear();
   }
 

@@ -5,8 +5,8 @@ enum Fault {
   MAJORITY_AND_MINORITY,
   HALVES_THAT_SHARE_ONE,
   ISOLATED,
-  DEAF,
-  SILENT,
+  INBOUND_DROPPED,
+  OUTBOUND_DROPPED,
   LOSSES,
   PAUSED,
   KILLED,
@@ -21,13 +21,13 @@ enum Fault {
    *
    * @param leader place of the current leader, or of the last leader before the faults
    */
-  void strike(Cluster cluster, int leader) {
+  void inject(Cluster cluster, int leader) {
     switch (this) {
       case MAJORITY_AND_MINORITY -> cluster.halve();
       case HALVES_THAT_SHARE_ONE -> cluster.bridge();
       case ISOLATED -> cluster.isolate(leader);
-      case DEAF -> cluster.deafen(leader);
-      case SILENT -> cluster.silence(leader);
+      case INBOUND_DROPPED -> cluster.dropInbound(leader);
+      case OUTBOUND_DROPPED -> cluster.dropOutbound(leader);
       case LOSSES -> cluster.lose(LOST);
       case PAUSED -> cluster.pause(leader);
       case KILLED -> cluster.kill(leader);

@@ -10,13 +10,13 @@ import java.util.Map;
  *
  * @param percent lost packets by direction; directions without an entry lose none
  */
-record Losses(Map<Way, Integer> percent) {
+record Losses(Map<Link, Integer> percent) {
   static final int ALL = 100;
 
   static final Losses NONE = new Losses(Map.of());
 
   /** The direction from the agent of one place to that of another. */
-  record Way(int from, int to) {}
+  record Link(int from, int to) {}
 
   Losses {
     percent = Map.copyOf(percent);
@@ -27,13 +27,13 @@ record Losses(Map<Way, Integer> percent) {
     int of(int from, int to);
   }
 
-  private static Losses everywhere(int places, Share share) {
-    Map<Way, Integer> percent = new HashMap<>();
-    for (int from = 1; from <= places; from++) {
-      for (int to = 1; to <= places; to++) {
+  private static Losses everywhere(int slots, Share share) {
+    Map<Link, Integer> percent = new HashMap<>();
+    for (int from = 1; from <= slots; from++) {
+      for (int to = 1; to <= slots; to++) {
         int lost = from == to ? 0 : share.of(from, to);
         if (lost > 0) {
-          percent.put(new Way(from, to), lost);
+          percent.put(new Link(from, to), lost);
         }
       }
     }
@@ -41,9 +41,9 @@ record Losses(Map<Way, Integer> percent) {
   }
 
   /** Only agents of the same group reach each other. Groups may overlap. */
-  static Losses between(int places, Collection<List<Integer>> groups) {
+  static Losses between(int slots, Collection<List<Integer>> groups) {
     return everywhere(
-        places,
+        slots,
         (from, to) ->
             groups.stream().anyMatch(group -> group.contains(from) && group.contains(to))
                 ? 0
@@ -51,17 +51,17 @@ record Losses(Map<Way, Integer> percent) {
   }
 
   /** Drops all packets to an agent; its own packets arrive. */
-  static Losses to(int places, int deaf) {
-    return everywhere(places, (_, to) -> to == deaf ? ALL : 0);
+  static Losses to(int slots, int deaf) {
+    return everywhere(slots, (_, to) -> to == deaf ? ALL : 0);
   }
 
   /** Drops this percentage of the packets from an agent, which receives everything. */
-  static Losses from(int places, int speaker, int share) {
-    return everywhere(places, (from, _) -> from == speaker ? share : 0);
+  static Losses from(int slots, int sender, int share) {
+    return everywhere(slots, (from, _) -> from == sender ? share : 0);
   }
 
   /** Drops this percentage of packets in all directions, at random. */
-  static Losses of(int places, int share) {
-    return everywhere(places, (_, _) -> share);
+  static Losses of(int slots, int share) {
+    return everywhere(slots, (_, _) -> share);
   }
 }

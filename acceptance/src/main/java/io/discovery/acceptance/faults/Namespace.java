@@ -47,7 +47,7 @@ final class Namespace implements AutoCloseable {
 
   Namespace(String name) {
     this.name = name;
-    Command.of("ip", "netns", "add", name).run().well();
+    Command.of("ip", "netns", "add", name).run().requireSuccess();
     ip("link", "set", "lo", "up");
     within(this::enter);
   }
@@ -92,7 +92,7 @@ final class Namespace implements AutoCloseable {
     line[1] = "-n";
     line[2] = name;
     System.arraycopy(words, 0, line, 3, words.length);
-    Command.of(line).run().well();
+    Command.of(line).run().requireSuccess();
   }
 
   /** Returns a distribution whose command runs inside the namespace. */

@@ -25,26 +25,26 @@ public final class Namespaces implements Network {
 
   private static final AtomicInteger MADE = new AtomicInteger();
 
-  private final Namespace middle;
-  private final List<Namespace> places = new ArrayList<>();
-  private final List<Relay> doors = new ArrayList<>();
+  private final Namespace hub;
+  private final List<Namespace> slots = new ArrayList<>();
+  private final List<Relay> relays = new ArrayList<>();
 
   /** Creates this number of places, each with an address in one network. */
   public Namespaces(int count) {
     String run = System.getProperty("acceptance.run", "by-hand");
     String name =
         "discovery-%s-%d-%d".formatted(run, ProcessHandle.current().pid(), MADE.getAndIncrement());
-    middle = new Namespace(name);
-    middle.ip("link", "add", "switch", "type", "bridge");
-    middle.ip("link", "set", "switch", "up");
-    for (int place = 1; place <= count; place++) {
-      String port = "to" + place;
-      Namespace there = new Namespace(name + "-" + place);
-      places.add(there);
-      there.ip("link", "add", "eth0", "type", "veth", "peer", "name", port, "netns", middle.name());
-      there.ip("address", "add", address(place) + "/24", "dev", "eth0");
+    hub = new Namespace(name);
+    hub.ip("link", "add", "switch", "type", "bridge");
+    hub.ip("link", "set", "switch", "up");
+    for (int slot = 1; slot <= count; slot++) {
+      String port = "to" + slot;
+      Namespace there = new Namespace(name + "-" + slot);
+      slots.add(there);
+      there.ip("link", "add", "eth0", "type", "veth", "peer", "name", port, "netns", hub.name());
+      there.ip("address", "add", address(slot) + "/24", "dev", "eth0");
       there.ip("link", "set", "eth0", "up");
-      middle.ip("link", "set", port, "master", "switch", "up");
+      hub.ip("link", "set", port, "master", "switch", "up");
     }
   }
 
@@ -59,33 +59,34 @@ public final class Namespaces implements Network {
   }
 
   @Override
-  public String address(int place) {
-    return "10.0.0." + place;
+  public String address(int slot) {
+    return "10.0.0." + slot;
   }
 
   /** Returns the name of a place's namespace for ip-netns(8). */
-  public String name(int place) {
-    return places.get(place - 1).name();
+  public String name(int slot) {
+    return slots.get(slot - 1).name();
   }
 
   /** Opens a UDP socket inside a place's namespace. */
-  public DatagramSocket datagrams(int place) {
-    return places.get(place - 1).datagrams();
+  public DatagramSocket datagrams(int slot) {
+    return slots.get(slot - 1).datagrams();
   }
 
   @Override
-  public Distribution distribution(int place) {
-    return places.get(place - 1).distribution();
+  public Distribution distribution(int slot) {
+    return slots.get(slot - 1).distribution();
   }
 
   @Override
-  public void open(int place, int server, int http, int dns) {
-    Namespace there = places.get(place - 1);
+  public void open(int slot, int server, int http, int dns) {
+    Namespace there = slots.get(slot - 1);
     for (int port : new int[] {http, dns}) {
-      doors.add(
+      relays.add(
           new Relay(
               new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
-              _ -> new Relay.Onward(there.connect(port), Relay.Hold.NOTHING, Relay.Hold.NOTHING)));
+              _ ->
+                  new Relay.Upstream(there.connect(port), Relay.Hold.NOTHING, Relay.Hold.NOTHING)));
     }
   }
 
@@ -110,22 +111,25 @@ public final class Namespaces implements Network {
                     .collect(Collectors.joining("\n")));
     try {
       Path file = Files.writeString(Files.createTempFile("faults", ".nft"), rules);
-      Command.of("ip", "netns", "exec", middle.name(), "nft", "-f", file.toString()).run().well();
+      Command.of("ip", "netns", "exec", hub.name(), "nft", "-f", file.toString())
+          .run()
+          .requireSuccess();
       Files.delete(file);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private String rule(Losses.Way way, int percent) {
-    String lot = percent == Losses.ALL ? "" : "numgen random mod 100 < " + percent;
-    return "ip saddr %s ip daddr %s %s drop".formatted(address(way.from()), address(way.to()), lot);
+  private String rule(Losses.Link way, int percent) {
+    String draw = percent == Losses.ALL ? "" : "numgen random mod 100 < " + percent;
+    return "ip saddr %s ip daddr %s %s drop"
+        .formatted(address(way.from()), address(way.to()), draw);
   }
 
   @Override
   public void close() {
-    doors.forEach(Relay::close);
-    places.forEach(Namespace::close);
-    middle.close();
+    relays.forEach(Relay::close);
+    slots.forEach(Namespace::close);
+    hub.close();
   }
 }

@@ -13,9 +13,9 @@ interface Network extends HostNetwork, AutoCloseable {
   /**
    * Creates the most realistic network that this machine permits.
    *
-   * @param places maximum number of servers
+   * @param slots maximum number of servers
    */
-  static Network of(int places) {
-    return Namespaces.ALLOWED ? new Namespaces(places) : new Proxies(places);
+  static Network of(int slots) {
+    return Namespaces.ALLOWED ? new Namespaces(slots) : new Proxies(slots);
   }
 }

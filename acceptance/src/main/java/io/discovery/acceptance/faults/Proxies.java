@@ -18,51 +18,51 @@ final class Proxies implements Network {
   /** Minimum time before TCP retransmits a packet, ns. */
   private static final long AGAIN_NANOS = 200_000_000L;
 
-  private final int places;
+  private final int slots;
   private final List<Relay> relays = new ArrayList<>();
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private Losses losses = Losses.NONE;
 
-  Proxies(int places) {
-    this.places = places;
+  Proxies(int slots) {
+    this.slots = slots;
   }
 
   @Override
-  public String address(int place) {
-    return "127.0.1." + place;
+  public String address(int slot) {
+    return "127.0.1." + slot;
   }
 
   @Override
-  public String bound(int place) {
-    return "127.0.0." + place;
+  public String bound(int slot) {
+    return "127.0.0." + slot;
   }
 
   @Override
-  public void open(int place, int server, int http, int dns) {
+  public void open(int slot, int server, int http, int dns) {
     relays.add(
         new Relay(
-            new InetSocketAddress(address(place), server),
-            accepted -> onward(accepted, place, new InetSocketAddress(bound(place), server))));
+            new InetSocketAddress(address(slot), server),
+            accepted -> upstream(accepted, slot, new InetSocketAddress(bound(slot), server))));
   }
 
   /** A server connects from its own address; the receiver sees the advertised one. */
-  private Relay.Onward onward(SocketChannel accepted, int to, InetSocketAddress there)
+  private Relay.Upstream upstream(SocketChannel accepted, int to, InetSocketAddress there)
       throws IOException {
     String caller = ((InetSocketAddress) accepted.getRemoteAddress()).getAddress().getHostAddress();
-    for (int from = 1; from <= places; from++) {
+    for (int from = 1; from <= slots; from++) {
       if (caller.equals(bound(from))) {
-        Losses.Way way = new Losses.Way(from, to);
-        Losses.Way back = new Losses.Way(to, from);
+        Losses.Link way = new Losses.Link(from, to);
+        Losses.Link back = new Losses.Link(to, from);
         SocketChannel socket = SocketChannel.open().bind(new InetSocketAddress(address(from), 0));
         socket.connect(there);
-        return new Relay.Onward(socket, () -> pass(way), () -> pass(back));
+        return new Relay.Upstream(socket, () -> pass(way), () -> pass(back));
       }
     }
     throw new IOException("no server has the address " + caller);
   }
 
-  private void pass(Losses.Way way) throws InterruptedException {
+  private void pass(Losses.Link way) throws InterruptedException {
     lock.lock();
     try {
       while (lost(way)) {
@@ -77,7 +77,7 @@ final class Proxies implements Network {
     }
   }
 
-  private boolean lost(Losses.Way way) {
+  private boolean lost(Losses.Link way) {
     return ThreadLocalRandom.current().nextInt(Losses.ALL) < losses.percent().getOrDefault(way, 0);
   }
 

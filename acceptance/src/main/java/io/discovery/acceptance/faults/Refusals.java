@@ -13,7 +13,7 @@ final class Refusals {
   private Refusals() {}
 
   /** Returns whether the request was not executed and never will be. */
-  static boolean certain(Http.Reply reply) {
+  static boolean isDefinite(Http.Reply reply) {
     return reply.body().equals(NO_LEADER)
         || reply.status() == TOO_MANY_REQUESTS
         || reply.status() == INSUFFICIENT_STORAGE;

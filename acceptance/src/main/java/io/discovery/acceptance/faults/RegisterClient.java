@@ -58,26 +58,27 @@ final class RegisterClient implements Client {
   @Override
   public boolean act() {
     String key = KEYS.get(below(KEYS.size()));
-    int lot = below(10);
+    int draw = below(10);
     Seen seen = known.get(key);
-    if (lot < READS || seen == null) {
+    if (draw < READS || seen == null) {
       return read(key);
     }
     // The next operation changes the value, so the recorded one is outdated.
     known.remove(key);
-    if (lot >= READS + WRITES) {
+    if (draw >= READS + WRITES) {
       long value = values.incrementAndGet();
       return write(
           key,
-          new Operation.Act.Replace(seen.value(), value),
+          new Operation.Action.Replace(seen.value(), value),
           () -> server.put(PREFIX + key + "?cas=" + seen.index(), "" + value));
     }
     if (below(ONE_IN_DELETES) == 0) {
       return write(
-          key, new Operation.Act.Write(Operation.ABSENT), () -> server.delete(PREFIX + key));
+          key, new Operation.Action.Write(Operation.ABSENT), () -> server.delete(PREFIX + key));
     }
     long value = values.incrementAndGet();
-    return write(key, new Operation.Act.Write(value), () -> server.put(PREFIX + key, "" + value));
+    return write(
+        key, new Operation.Action.Write(value), () -> server.put(PREFIX + key, "" + value));
   }
 
   private static int below(int bound) {
@@ -99,7 +100,7 @@ final class RegisterClient implements Client {
     Seen seen = reply.status() == 404 ? Seen.NOTHING : seen(reply.json().get(0));
     known.put(key, seen);
     Operation.Answer answer = new Operation.Answer.Value(seen.value());
-    remember(key, new Operation.Act.Read(), called, answer);
+    remember(key, new Operation.Action.Read(), called, answer);
     return true;
   }
 
@@ -110,7 +111,7 @@ final class RegisterClient implements Client {
         entry.get("ModifyIndex").number());
   }
 
-  private boolean write(String key, Operation.Act act, Question question) {
+  private boolean write(String key, Operation.Action act, Question question) {
     long called = System.nanoTime();
     Operation.Answer answer = answer(question);
     if (answer != null) {
@@ -127,13 +128,13 @@ final class RegisterClient implements Client {
         boolean done = Boolean.TRUE.equals(reply.json().value());
         return done ? new Operation.Answer.Done() : new Operation.Answer.Conflict();
       }
-      return Refusals.certain(reply) ? null : new Operation.Answer.Unknown();
+      return Refusals.isDefinite(reply) ? null : new Operation.Answer.Unknown();
     } catch (IOException e) {
       return new Operation.Answer.Unknown();
     }
   }
 
-  private void remember(String key, Operation.Act act, long called, Operation.Answer answer) {
+  private void remember(String key, Operation.Action act, long called, Operation.Answer answer) {
     long returned =
         answer instanceof Operation.Answer.Unknown ? Operation.NEVER : System.nanoTime();
     history

@@ -24,14 +24,14 @@ final class Relay implements AutoCloseable {
   /**
    * The target of a connection.
    *
-   * @param there called before each chunk to the target
-   * @param back called before each chunk from the target
+   * @param outbound called before each chunk to the target
+   * @param inbound called before each chunk from the target
    */
-  record Onward(SocketChannel socket, Hold there, Hold back) {}
+  record Upstream(SocketChannel socket, Hold outbound, Hold inbound) {}
 
   /** Determines the target of a connection. */
   interface Route {
-    Onward from(SocketChannel accepted) throws IOException;
+    Upstream from(SocketChannel accepted) throws IOException;
   }
 
   Relay(InetSocketAddress at, Route route) {
@@ -57,11 +57,12 @@ final class Relay implements AutoCloseable {
 
   private void connect(SocketChannel accepted) {
     try (accepted) {
-      Onward onward = route.from(accepted);
-      try (SocketChannel there = onward.socket()) {
-        Thread back = Thread.ofVirtual().start(() -> carry(there, accepted, onward.back()));
-        carry(accepted, there, onward.there());
-        back.join();
+      Upstream upstream = route.from(accepted);
+      try (SocketChannel outbound = upstream.socket()) {
+        Thread inbound =
+            Thread.ofVirtual().start(() -> carry(outbound, accepted, upstream.inbound()));
+        carry(accepted, outbound, upstream.outbound());
+        inbound.join();
       }
     } catch (IOException | InterruptedException e) {
       // The client sees a closed connection.

@@ -27,7 +27,7 @@ final class SmallDisk implements AutoCloseable {
     }
     Command.of("mount", "-t", "tmpfs", "-o", "size=" + BYTES, "tmpfs", directory.toString())
         .run()
-        .well();
+        .requireSuccess();
   }
 
   /** Fills the file system completely. */
@@ -53,6 +53,6 @@ final class SmallDisk implements AutoCloseable {
   @Override
   public void close() {
     // Processes with open files keep the file system; its mount point is free.
-    Command.of("umount", "--lazy", directory.toString()).run().well();
+    Command.of("umount", "--lazy", directory.toString()).run().requireSuccess();
   }
 }

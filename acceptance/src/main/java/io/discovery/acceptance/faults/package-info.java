@@ -14,7 +14,7 @@
  *
  * <p>Invariants: the histories of clients must be consistent under every fault; clients must be
  * served only after all faults have ended, within {@link
- * io.discovery.acceptance.Eventually#PATIENCE}. An operation counts as refused only if the answer
+ * io.discovery.acceptance.Eventually#TIMEOUT}. An operation counts as refused only if the answer
  * guarantees that it will never be executed.
  */
 @NullMarked

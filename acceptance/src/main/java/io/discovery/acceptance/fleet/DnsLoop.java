@@ -27,11 +27,11 @@ public final class DnsLoop {
    * One answer.
    *
    * @param millis time of the query since the loop began
-   * @param heard the number of records, a code such as {@code rcode3}, {@code silent}, {@code
+   * @param result the number of records, a code such as {@code rcode3}, {@code silent}, {@code
    *     refused}
    * @param port {@code open} or {@code shut} for an answer with records, else {@code -}
    */
-  public record Answer(long millis, String heard, String port) {
+  public record Answer(long millis, String result, String port) {
     static Answer of(String line) {
       String[] words = line.split(" ", 3);
       return new Answer(Long.parseLong(words[0]), words[1], words[2]);
@@ -39,7 +39,7 @@ public final class DnsLoop {
 
     /** Returns whether the answer has an endpoint of the service. */
     public boolean answered() {
-      return !heard.equals("0") && Character.isDigit(heard.charAt(0));
+      return !result.equals("0") && Character.isDigit(result.charAt(0));
     }
 
     /** Returns whether the answer names an endpoint that accepts no connection. */
@@ -56,14 +56,14 @@ public final class DnsLoop {
         .shell(
             "rm -f %5$s && systemd-run -q --unit=dns-loop-%1$s ruby %2$s %3$s %4$d %5$s"
                 .formatted(service, PROGRAM, name, port, file))
-        .well();
+        .requireSuccess();
     DnsLoop loop = new DnsLoop(machine, file);
-    Eventually.so("the loop asks", () -> loop.heard().size() > 1);
+    Eventually.awaitTrue("the loop asks", () -> loop.result().size() > 1);
     return loop;
   }
 
   /** Returns all answers so far, in order. */
-  public List<Answer> heard() {
+  public List<Answer> result() {
     // The loop creates the file when it begins.
     return machine
         .run("cat", file)
@@ -76,8 +76,10 @@ public final class DnsLoop {
 
   /** Ends the loop and returns all answers. */
   public List<Answer> end() {
-    machine.run("systemctl", "stop", file.substring(file.lastIndexOf('/') + 1) + ".service").well();
-    return heard();
+    machine
+        .run("systemctl", "stop", file.substring(file.lastIndexOf('/') + 1) + ".service")
+        .requireSuccess();
+    return result();
   }
 
   private static String program() {

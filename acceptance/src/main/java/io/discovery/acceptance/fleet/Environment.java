@@ -32,7 +32,7 @@ public final class Environment {
 
   /** Copies a file of this machine into the environment. */
   public void copy(Path from, String path) {
-    server.shell("mkdir -p \"$(dirname '%s/%s')\"".formatted(directory(), path)).well();
+    server.shell("mkdir -p \"$(dirname '%s/%s')\"".formatted(directory(), path)).requireSuccess();
     server.copy(from, directory() + "/" + path);
   }
 

@@ -16,15 +16,15 @@ import java.util.Properties;
  */
 record Images(String node, String server) {
   /** On a bare machine the images are still being built while the first tests run. */
-  private static final Duration PATIENCE = Duration.ofMinutes(15);
+  private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
   /** Waits until the images exist. */
   static Images made(Path project) {
     Path names = project.resolve("target/acceptance/images.properties");
     Properties properties =
-        Eventually.see(
+        Eventually.await(
             "the images that " + names + " names; ./test makes them",
-            PATIENCE,
+            TIMEOUT,
             () -> read(names),
             read -> !read.isEmpty());
     String failed = properties.getProperty("failed");

@@ -32,10 +32,10 @@ final class Machine implements AutoCloseable {
   static final String DOMAIN = "example.test";
 
   /** Timeout of a program inside the machine, sufficient on a busy host. */
-  private static final Duration PATIENCE = Duration.ofMinutes(6);
+  private static final Duration TIMEOUT = Duration.ofMinutes(6);
 
   /** Timeout of a boot, which takes two seconds on an idle host. */
-  private static final Duration BOOT_PATIENCE = Duration.ofMinutes(2);
+  private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(2);
 
   private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
 
@@ -74,9 +74,9 @@ final class Machine implements AutoCloseable {
     }
     container.start();
     Machine machine = new Machine(container, name);
-    Eventually.see(
+    Eventually.await(
         name + " has booted",
-        BOOT_PATIENCE,
+        BOOT_TIMEOUT,
         () -> machine.run("systemctl", "is-system-running", "--wait").out().strip(),
         "running"::equals);
     return machine;
@@ -106,7 +106,7 @@ final class Machine implements AutoCloseable {
   Finished run(String... line) {
     String[] bounded = new String[line.length + 2];
     bounded[0] = "timeout";
-    bounded[1] = PATIENCE.toSeconds() + "s";
+    bounded[1] = TIMEOUT.toSeconds() + "s";
     System.arraycopy(line, 0, bounded, 2, line.length);
     try {
       ExecResult result = container.execInContainer(StandardCharsets.UTF_8, bounded);
@@ -135,7 +135,7 @@ final class Machine implements AutoCloseable {
 
   /** Writes a world-readable file. */
   void write(String path, String text) {
-    shell("mkdir -p \"$(dirname '%s')\"".formatted(path)).well();
+    shell("mkdir -p \"$(dirname '%s')\"".formatted(path)).requireSuccess();
     container.copyFileToContainer(Transferable.of(text, 0644), path);
   }
 
@@ -147,18 +147,19 @@ final class Machine implements AutoCloseable {
   /** Puts a package into the machine's package source and replaces other versions. */
   void offer(Path debianPackage) {
     String file = debianPackage.getFileName().toString();
-    shell("rm -f /srv/packages/" + file.replaceFirst("_.*", "_") + "*").well();
+    shell("rm -f /srv/packages/" + file.replaceFirst("_.*", "_") + "*").requireSuccess();
     copy(debianPackage, "/srv/packages/" + file);
     index();
   }
 
   /** Updates apt's index of the package source. */
   void index() {
-    shell("cd /srv/packages && apt-ftparchive packages . > Packages && apt-get update -qq").well();
+    shell("cd /srv/packages && apt-ftparchive packages . > Packages && apt-get update -qq")
+        .requireSuccess();
   }
 
   String read(String path) {
-    return run("cat", path).well().out();
+    return run("cat", path).requireSuccess().out();
   }
 
   /** Saves the journal, then ends the machine. */

@@ -85,7 +85,7 @@ public final class Node implements AutoCloseable {
 
   /** Removes the packages with matching file names from the node's package source. */
   public void withdraw(String glob) {
-    machine.shell("rm /srv/packages/" + glob).well();
+    machine.shell("rm /srv/packages/" + glob).requireSuccess();
     machine.index();
   }
 
@@ -94,7 +94,7 @@ public final class Node implements AutoCloseable {
     List<String> line = new ArrayList<>(List.of("puppet", "agent", "-t", "--color=false"));
     line.addAll(List.of(options));
     Finished finished = machine.run(line.toArray(String[]::new));
-    return new PuppetRun(finished.status(), finished.said());
+    return new PuppetRun(finished.status(), finished.output());
   }
 
   /** Returns the output of {@code systemctl}, whatever its status. */
@@ -102,7 +102,7 @@ public final class Node implements AutoCloseable {
     String[] line = new String[words.length + 1];
     line[0] = "systemctl";
     System.arraycopy(words, 0, line, 1, words.length);
-    return machine.run(line).said().strip();
+    return machine.run(line).output().strip();
   }
 
   /** Returns one property of a unit. */
@@ -114,7 +114,7 @@ public final class Node implements AutoCloseable {
   public List<String> dig(String name, String type) {
     return machine
         .run("dig", "+short", "+tries=2", "+time=5", "@127.0.0.1", "-p", "8600", name, type)
-        .well()
+        .requireSuccess()
         .out()
         .lines()
         .toList();
@@ -122,13 +122,16 @@ public final class Node implements AutoCloseable {
 
   /** Waits for an output of {@code dig +short}. */
   public List<String> dig(String name, String type, String wanted, Predicate<List<String>> is) {
-    return Eventually.see(name + " " + type + ": " + wanted, () -> dig(name, type), is);
+    return Eventually.await(name + " " + type + ": " + wanted, () -> dig(name, type), is);
   }
 
   /** Returns the agent's HTTP answer, which must be a success. */
   public Json http(String path) {
     return Json.of(
-        machine.run("curl", "-sS", "--fail", "http://127.0.0.1:" + HTTP_PORT + path).well().out());
+        machine
+            .run("curl", "-sS", "--fail", "http://127.0.0.1:" + HTTP_PORT + path)
+            .requireSuccess()
+            .out());
   }
 
   /**
@@ -140,7 +143,7 @@ public final class Node implements AutoCloseable {
 
   /** Waits until the check with this id is as expected. */
   public Json check(String id, Predicate<Json> wanted, String words) {
-    return Eventually.see(
+    return Eventually.await(
         "check " + id + " " + words, () -> http("/v1/agent/checks").get(id), wanted);
   }
 

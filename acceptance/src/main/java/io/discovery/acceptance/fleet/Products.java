@@ -19,11 +19,11 @@ record Products(Path agent, Path modules) {
   static final Path PROJECT = Distribution.BUILT.home().resolve("../../../..").normalize();
 
   /** Long enough for a whole build, when a developer starts a single test. */
-  private static final Duration PATIENCE = Duration.ofMinutes(15);
+  private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
   /** Builds the packages from the distribution that the build has just made. */
   static Products built() {
-    Command.of("./run", "--package").in(PROJECT).within(PATIENCE).run().well();
+    Command.of("./run", "--package").in(PROJECT).within(TIMEOUT).run().requireSuccess();
     return new Products(agentPackage(), PROJECT.resolve("target/puppet/modules"));
   }
 
@@ -37,14 +37,15 @@ record Products(Path agent, Path modules) {
                 version,
                 out.toString())
             .run()
-            .well()
+            .requireSuccess()
             .out()
             .strip();
     return Path.of(path);
   }
 
   private static Path agentPackage() {
-    String architecture = Command.of("dpkg", "--print-architecture").run().well().out().strip();
+    String architecture =
+        Command.of("dpkg", "--print-architecture").run().requireSuccess().out().strip();
     Path directory = PROJECT.resolve("agent/dist/target");
     try (DirectoryStream<Path> found =
         Files.newDirectoryStream(directory, "discovery_*_" + architecture + ".deb")) {

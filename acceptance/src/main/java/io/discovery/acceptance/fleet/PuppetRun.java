@@ -12,7 +12,7 @@ public record PuppetRun(int status, String output) {
   private static final int CHANGED = 2;
 
   /** Returns this result, or fails if the run had failures. */
-  public PuppetRun well() {
+  public PuppetRun requireSuccess() {
     if ((status != 0 && status != CHANGED) || !errors().isEmpty()) {
       throw new AssertionError("the run ended with " + status + ": " + output);
     }
@@ -21,7 +21,7 @@ public record PuppetRun(int status, String output) {
 
   /** Returns whether the run changed something without failures. */
   public boolean changed() {
-    return well().status == CHANGED;
+    return requireSuccess().status == CHANGED;
   }
 
   /** Returns the lines that are errors. */

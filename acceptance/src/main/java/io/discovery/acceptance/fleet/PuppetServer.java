@@ -11,7 +11,7 @@ public final class PuppetServer {
   static final String ENVIRONMENTS = "/etc/puppet/code/environments/";
 
   /** Its JVM compiles Ruby for a minute of CPU time; the other processor is left to other tests. */
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private static final String STATUS =
       "https://puppet." + Machine.DOMAIN + ":8140/status/v1/simple";
@@ -30,10 +30,10 @@ public final class PuppetServer {
     machine.offer(products.agent());
     PuppetServer server = new PuppetServer(machine, Node.of(machine));
     server.environment("production");
-    machine.run("systemctl", "start", "--no-block", "puppetserver").well();
-    Eventually.see(
+    machine.run("systemctl", "start", "--no-block", "puppetserver").requireSuccess();
+    Eventually.await(
         "the Puppet server runs",
-        PATIENCE,
+        TIMEOUT,
         () -> machine.run("curl", "-sk", STATUS).out(),
         "running"::equals);
     return server;
@@ -41,7 +41,7 @@ public final class PuppetServer {
 
   /** Creates an environment that is a copy of {@code examples/control-repo}. */
   public Environment environment(String name) {
-    machine.shell("mkdir -p " + ENVIRONMENTS).well();
+    machine.shell("mkdir -p " + ENVIRONMENTS).requireSuccess();
     machine.copy(Products.PROJECT.resolve("examples/control-repo"), ENVIRONMENTS + name);
     return new Environment(machine, name);
   }

@@ -46,17 +46,17 @@ class MoveFromConsulTest {
     Path consul = PROJECT.resolve("acceptance/target/consul");
     Command.of(PROJECT.resolve("acceptance/src/main/sh/fetch-consul"), consul.toString())
         .run()
-        .well();
+        .requireSuccess();
     Namespaces network = new Namespaces(4);
     this.network = network;
     StringBuilder hosts = new StringBuilder("127.0.0.1 localhost\n");
-    for (int place = 1; place <= 4; place++) {
-      String name = name(place);
-      hosts.append("%s %s.example.lan %s%n".formatted(network.address(place), name, name));
+    for (int slot = 1; slot <= 4; slot++) {
+      String name = name(slot);
+      hosts.append("%s %s.example.lan %s%n".formatted(network.address(slot), name, name));
     }
-    for (int place = 1; place <= 4; place++) {
+    for (int slot = 1; slot <= 4; slot++) {
       Path command = consul.resolve("usr/bin/consul");
-      site.add(new Machine(network, place, name(place), hosts.toString(), command));
+      site.add(new Machine(network, slot, name(slot), hosts.toString(), command));
     }
     for (Machine each : site) {
       String role =
@@ -70,11 +70,11 @@ class MoveFromConsulTest {
       declare(each, "only-" + each.name());
     }
     declare(site.getLast(), "frail");
-    site.forEach(each -> each.run("systemctl start consul").well());
+    site.forEach(each -> each.run("systemctl start consul").requireSuccess());
   }
 
-  private static String name(int place) {
-    return String.valueOf((char) ('a' + place - 1));
+  private static String name(int slot) {
+    return String.valueOf((char) ('a' + slot - 1));
   }
 
   private static String configuration(String address, String role) {
@@ -120,43 +120,44 @@ class MoveFromConsulTest {
     Machine b = site.get(1);
     Machine c = site.get(2);
     Machine d = site.get(3);
-    site.forEach(each -> each.run(page.commands("servers-file")).well());
+    site.forEach(each -> each.run(page.commands("servers-file")).requireSuccess());
     site.forEach(each -> answers(each, "127.0.0.1", 53));
     site.forEach(each -> probers.add(new Prober(each.datagrams(), "127.0.0.1", names())));
 
-    a.run("consul kv put color green").well();
+    a.run("consul kv put color green").requireSuccess();
     for (Machine each : List.of(a, b, c)) {
       each.write(SERVER, page.file(SERVER));
       install(each);
     }
     answers(a, "127.0.0.1", 9600, List.of("only-a", "only-b", "only-c"), 3);
-    a.run(page.commands("kv")).well();
+    a.run(page.commands("kv")).requireSuccess();
     a.write(COPY, page.file(COPY));
-    a.run(page.commands("copy")).well();
-    Eventually.see(
+    a.run(page.commands("copy")).requireSuccess();
+    Eventually.await(
         "only the servers' own service differs",
-        () -> a.run(page.commands("compare")).well().out().lines().toList(),
-        said -> said.stream().filter(line -> line.endsWith("differs")).toList().equals(DIFFERS));
+        () -> a.run(page.commands("compare")).requireSuccess().out().lines().toList(),
+        output ->
+            output.stream().filter(line -> line.endsWith("differs")).toList().equals(DIFFERS));
 
-    List.of(a, b, c).forEach(each -> each.run(page.commands("resolver")).well());
-    d.run(page.commands("resolver-without-agent")).well();
+    List.of(a, b, c).forEach(each -> each.run(page.commands("resolver")).requireSuccess());
+    d.run(page.commands("resolver-without-agent")).requireSuccess();
     Prober both = withBothServers(a);
     replace(b, "away");
     replace(c, "away");
     aCheckOfConsulCounts(d, b);
-    Eventually.so(
-        "a resolver with both servers misses an answer", () -> saysThatThereIsNone(both, "only-b"));
+    Eventually.awaitTrue(
+        "a resolver with both servers misses an answer", () -> answersNegatively(both, "only-b"));
 
     install(d);
-    d.run(page.commands("resolver")).well();
+    d.run(page.commands("resolver")).requireSuccess();
     replace(d, "away");
-    a.run(page.commands("copied")).well();
+    a.run(page.commands("copied")).requireSuccess();
     replace(a, "away-from-a");
     answers(a, "127.0.0.1", 8600);
 
     probers.forEach(each -> assertTrue(each.asked() > 500, each.asked() + " questions"));
     assertEquals(List.of(), probers.stream().flatMap(each -> each.end().stream()).toList());
-    assertEquals("green\n", d.run("discovery kv get color").well().out());
+    assertEquals("green\n", d.run("discovery kv get color").requireSuccess().out());
     assertEquals(Set.of(), page.unused());
   }
 
@@ -164,15 +165,15 @@ class MoveFromConsulTest {
     for (String path : List.of("/etc/discovery/agent.json", "/etc/discovery/conf.d/ports.json")) {
       each.write(path, page.file(path));
     }
-    each.run(page.commands("install")).well();
+    each.run(page.commands("install")).requireSuccess();
   }
 
   private void replace(Machine each, String away) {
-    each.run(page.commands(away)).well();
-    each.run(page.commands("replace")).well();
+    each.run(page.commands(away)).requireSuccess();
+    each.run(page.commands("replace")).requireSuccess();
   }
 
-  private static boolean saysThatThereIsNone(Prober prober, String service) {
+  private static boolean answersNegatively(Prober prober, String service) {
     return prober.faults().stream()
         .anyMatch(fault -> fault.endsWith(service + ".service.consul: rcode 3"));
   }
@@ -199,7 +200,7 @@ class MoveFromConsulTest {
 
   private static void answers(
       Machine at, String server, int port, List<String> services, int instances) {
-    Eventually.see(
+    Eventually.await(
         at.name() + " resolves " + services,
         () -> ask(at, server, port, services),
         told -> told.size() == instances);
@@ -214,15 +215,15 @@ class MoveFromConsulTest {
   }
 
   /** A critical service of a Consul agent is not in DNS, even on machines without Consul. */
-  private static void aCheckOfConsulCounts(Machine sick, Machine asking) {
-    sick.run("touch /run/frail-is-down").well();
-    Eventually.see(
+  private static void aCheckOfConsulCounts(Machine unhealthy, Machine asking) {
+    unhealthy.run("touch /run/frail-is-down").requireSuccess();
+    Eventually.await(
         "the service is gone", () -> ask(asking, "127.0.0.1", 53, List.of("frail")), List::isEmpty);
-    sick.run("rm /run/frail-is-down").well();
-    Eventually.see(
+    unhealthy.run("rm /run/frail-is-down").requireSuccess();
+    Eventually.await(
         "the service is in DNS again",
         () -> ask(asking, "127.0.0.1", 53, List.of("frail")),
-        told -> told.equals(List.of(sick.address())));
+        told -> told.equals(List.of(unhealthy.address())));
   }
 
   /**
@@ -235,7 +236,7 @@ class MoveFromConsulTest {
               --no-resolv --listen-address=127.0.0.2 --bind-interfaces --pid-file=/run/both.pid \\
               --server=/consul/127.0.0.1#8600 --server=/consul/127.0.0.1#9600
             """)
-        .well();
+        .requireSuccess();
     answers(at, "127.0.0.2", 53);
     Prober both = new Prober(at.datagrams(), "127.0.0.2", names());
     controls.add(both);

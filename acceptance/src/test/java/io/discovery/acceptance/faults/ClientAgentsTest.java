@@ -43,13 +43,13 @@ class ClientAgentsTest {
    * probing, and a suspicion of four seconds that lasts six times as long if no other member
    * confirms it.
    */
-  private static final Duration LONGEST_SUSPICION = Duration.ofSeconds(2 + 6 * 4);
+  private static final Duration MAX_SUSPICION = Duration.ofSeconds(2 + 6 * 4);
 
   /**
    * The longest time between the last message of a server and its end: one every two seconds, later
    * under load.
    */
-  private static final Duration HEARD_BEFORE = Duration.ofSeconds(4);
+  private static final Duration MAX_LAST_CONTACT = Duration.ofSeconds(4);
 
   private static final String ONE = "1 1 80 web1.node.home.consul.";
   private static final String TWO = "1 1 80 web2.node.home.consul.";
@@ -98,7 +98,7 @@ class ClientAgentsTest {
   }
 
   private static void answered(Agent at, String name, String... records) {
-    Eventually.see(name + " is in DNS", () -> records(at, name), List.of(records)::equals);
+    Eventually.await(name + " is in DNS", () -> records(at, name), List.of(records)::equals);
   }
 
   /** Changes made during the outage take effect afterwards; everything else is unchanged. */
@@ -137,16 +137,16 @@ class ClientAgentsTest {
    * @param alone first time at which it could certainly reach none
    */
   private static void answersAsLastKnown(Agent at, long begun, long alone, Duration old) {
-    Eventually.see(
+    Eventually.await(
         "the data reaches the age",
-        old.plus(Eventually.PATIENCE),
+        old.plus(Eventually.TIMEOUT),
         () -> {
           assertEquals(List.of(ONE, TWO), records(at, "web"), "as last known");
           Duration least = since(alone);
-          Http.Reply stale = at.http().get("/v1/health/service/web?stale").well();
+          Http.Reply stale = at.http().get("/v1/health/service/web?stale").requireSuccess();
           long age = stale.headers().firstValueAsLong("X-Consul-LastContact").orElse(-1);
-          Duration most = since(begun).plus(HEARD_BEFORE);
-          if (least.compareTo(HEARD_BEFORE) > 0) {
+          Duration most = since(begun).plus(MAX_LAST_CONTACT);
+          if (least.compareTo(MAX_LAST_CONTACT) > 0) {
             assertTrue(
                 least.toMillis() <= age && age <= most.toMillis(),
                 () -> "the reported age is %d ms, expected %s to %s".formatted(age, least, most));
@@ -159,11 +159,11 @@ class ClientAgentsTest {
   private static void packetLossIsNoFailure(Cluster cluster, Agent other) throws IOException {
     Map<String, Long> before = healthSince(other);
     assertEquals(SERVERS + 3, before.size(), before::toString);
-    cluster.silence(SERVERS + 1, LOST);
+    cluster.dropOutbound(SERVERS + 1, LOST);
     long end = System.nanoTime() + A_WHILE.toNanos();
-    Eventually.see(
+    Eventually.await(
         "no agent fails during the losses",
-        A_WHILE.plus(Eventually.PATIENCE),
+        A_WHILE.plus(Eventually.TIMEOUT),
         () -> {
           assertEquals(List.of(ONE, TWO), records(other, "web"));
           return System.nanoTime();
@@ -176,7 +176,8 @@ class ClientAgentsTest {
   /** Returns the index at which the health of each node's agent last changed. */
   private static Map<String, Long> healthSince(Agent at) throws IOException {
     Map<String, Long> all = new TreeMap<>();
-    for (Json check : at.http().get("/v1/health/state/passing").well().json().elements()) {
+    for (Json check :
+        at.http().get("/v1/health/state/passing").requireSuccess().json().elements()) {
       if (check.get("CheckID").text().equals("serfHealth")) {
         all.put(check.get("Node").text(), check.get("ModifyIndex").number());
       }
@@ -209,7 +210,7 @@ class ClientAgentsTest {
       long alone = System.nanoTime();
       answered(other, "web", TWO);
       out.add(since(begun));
-      answersAsLastKnown(victim, begun, alone, HEARD_BEFORE);
+      answersAsLastKnown(victim, begun, alone, MAX_LAST_CONTACT);
       explained(other, "the agent of web1 did not answer (timeout after 1s)");
       begun = System.nanoTime();
       cluster.heal();
@@ -219,28 +220,28 @@ class ClientAgentsTest {
     explained(other, "nothing on web1 declares a service");
     report("from the isolation of a host until it is out of DNS", out);
     report("from the end of the isolation until it is in DNS", in);
-    assertTrue(Collections.max(out).compareTo(LONGEST_SUSPICION) <= 0, out::toString);
+    assertTrue(Collections.max(out).compareTo(MAX_SUSPICION) <= 0, out::toString);
   }
 
   /**
    * Requests an explanation of a missing service on web1, which only the agent of web1 can give.
    */
   private static void explained(Agent at, String text) {
-    Eventually.see(
+    Eventually.await(
         "the explanation contains " + text,
-        () -> at.http().get("/v1/agent/why/none?node=web1").well().body(),
+        () -> at.http().get("/v1/agent/why/none?node=web1").requireSuccess().body(),
         answer -> answer.contains(text));
   }
 
   private static void nothingIsLostOrResurrected(Cluster cluster) throws IOException {
-    for (int place = 1; place <= SERVERS + 3; place++) {
-      Agent each = cluster.at(place);
+    for (int slot = 1; slot <= SERVERS + 3; slot++) {
+      Agent each = cluster.at(slot);
       answered(each, "web", ONE, TWO);
       answered(each, "new", NEW);
       answered(each, "old");
       assertEquals(
           List.of("consul", "new", "web"),
-          each.http().get("/v1/catalog/services").well().json().names());
+          each.http().get("/v1/catalog/services").requireSuccess().json().names());
     }
   }
 

@@ -42,15 +42,15 @@ class FaultsTest {
         // Isolation is tested below. ClusterTest also kills all servers at once, and five starts
         // are slow.
         for (Fault fault : EnumSet.complementOf(EnumSet.of(Fault.ISOLATED, Fault.ALL_KILLED))) {
-          fault.strike(cluster, cluster.leader());
-          observers.goOnFor(A_WHILE);
+          fault.inject(cluster, cluster.leader());
+          observers.runFor(A_WHILE);
           cluster.heal();
           observers.areServed();
         }
         anIsolatedServerReportsItsStaleness(cluster);
         cluster.heal();
         observers.areServed();
-        ClientObservers.Testimony seen = observers.testify();
+        ClientObservers.Summary seen = observers.verify();
         System.out.println(seen);
         assertTrue(
             seen.operations() > 100 && seen.tenures() > 3,
@@ -73,21 +73,21 @@ class FaultsTest {
         }
         try (ClientObservers observers = new ClientObservers(cluster)) {
           for (int i = 0; i < FAULTS_OF_A_CLUSTER; i++) {
-            strikeTwice(cluster, observers);
+            injectTwice(cluster, observers);
           }
-          System.out.println(observers.testify());
+          System.out.println(observers.verify());
         }
       }
     }
   }
 
-  private static void strikeTwice(Cluster cluster, ClientObservers observers) {
+  private static void injectTwice(Cluster cluster, ClientObservers observers) {
     int leader = cluster.leader();
     List<Fault> faults = new ArrayList<>(EnumSet.allOf(Fault.class));
     Collections.shuffle(faults);
     System.out.println(faults.subList(0, 2) + " leader=" + leader);
-    faults.subList(0, 2).forEach(fault -> fault.strike(cluster, leader));
-    observers.goOnFor(A_WHILE.multipliedBy(1 + ThreadLocalRandom.current().nextInt(3)));
+    faults.subList(0, 2).forEach(fault -> fault.inject(cluster, leader));
+    observers.runFor(A_WHILE.multipliedBy(1 + ThreadLocalRandom.current().nextInt(3)));
     cluster.heal();
     observers.areServed();
   }
@@ -102,12 +102,12 @@ class FaultsTest {
     assertTrue(cluster.leader() > 0, "three are enough");
     cluster.heal();
     for (Agent each : cluster.servers()) {
-      Eventually.see("all five are one cluster", () -> members(each), all -> all.size() == 5);
+      Eventually.await("all five are one cluster", () -> members(each), all -> all.size() == 5);
     }
   }
 
   private static Set<String> members(Agent at) throws IOException {
-    Json answer = at.http().get("/v1/operator/raft/configuration").well().json();
+    Json answer = at.http().get("/v1/operator/raft/configuration").requireSuccess().json();
     Set<String> all = new TreeSet<>();
     answer.get("Servers").elements().forEach(server -> all.add(server.get("ID").text()));
     return all;
@@ -124,13 +124,13 @@ class FaultsTest {
     Http.Reply read = http.get("/v1/kv/isolated");
     assertEquals("500 " + Refusals.NO_LEADER, read.status() + " " + read.body());
     Http.Reply stale =
-        Eventually.see(
+        Eventually.await(
             "the server reports the time since its last contact",
-            () -> http.get("/v1/kv/?keys&stale").well(),
+            () -> http.get("/v1/kv/?keys&stale").requireSuccess(),
             reply -> number(reply, "X-Consul-LastContact") >= A_WHILE.toMillis());
     long alone = Duration.ofNanos(System.nanoTime() - begun).toMillis();
-    long said = number(stale, "X-Consul-LastContact");
-    assertTrue(said <= alone, said + " of " + alone + " ms");
+    long output = number(stale, "X-Consul-LastContact");
+    assertTrue(output <= alone, output + " of " + alone + " ms");
     assertEquals("false", stale.headers().firstValue("X-Consul-KnownLeader").orElse(""));
   }
 

@@ -41,10 +41,10 @@ class FullDiskTest {
       refused(agent.command("keyring", "-install=" + ANOTHER));
 
       disk.free();
-      agent.http().put("/v1/agent/service/register", "{\"Name\": \"next\"}").well();
+      agent.http().put("/v1/agent/service/register", "{\"Name\": \"next\"}").requireSuccess();
       agent.kill();
       agent.start().ready();
-      String services = agent.http().get("/v1/agent/services").well().body();
+      String services = agent.http().get("/v1/agent/services").requireSuccess().body();
       assertTrue(services.contains("\"web\"") && services.contains("\"next\""), services);
     }
   }
@@ -57,7 +57,7 @@ class FullDiskTest {
 
   private static void refused(Command command) {
     Command.Finished finished = command.run();
-    assertEquals(1, finished.status(), finished.said());
-    assertTrue(finished.err().contains("free some space"), finished.said());
+    assertEquals(1, finished.status(), finished.output());
+    assertTrue(finished.err().contains("free some space"), finished.output());
   }
 }

@@ -31,10 +31,11 @@ class BridgesTest {
 
   @BeforeAll
   void theServersHostHasAnAgent() {
-    host.puppet().well();
+    host.puppet().requireSuccess();
     assertEquals(0, host.puppet().status());
     host.check("puppet_tcp", "passing");
-    host.run("discovery", "kv", "put", "puppet/common", "{\"probe::word\": \"stored\"}").well();
+    host.run("discovery", "kv", "put", "puppet/common", "{\"probe::word\": \"stored\"}")
+        .requireSuccess();
   }
 
   @Test
@@ -46,15 +47,15 @@ class BridgesTest {
       double usual = fleet.server().compiled(node);
 
       stall(true);
-      node.puppet().well();
+      node.puppet().requireSuccess();
       assertEquals("nothing [] []", node.read("/etc/probe"));
       assertTrue(fleet.server().compiled(node) > DEADLINE, "it was stalled");
       compilesWithin(usual + 2 * DEADLINE + NOISE, node);
       stall(false);
       knows(node);
 
-      host.run("systemctl", "stop", "discovery").well();
-      node.puppet().well();
+      host.run("systemctl", "stop", "discovery").requireSuccess();
+      node.puppet().requireSuccess();
       assertEquals("nothing [] []", node.read("/etc/probe"));
       compilesWithin(usual + NOISE, node);
     } finally {
@@ -69,12 +70,12 @@ class BridgesTest {
     Environment web = fleet.server().environment("backends_stay");
     web.data("strict", "role: role::web\n");
     try (Node node = fleet.node("strict", level)) {
-      node.puppet().well();
+      node.puppet().requireSuccess();
       stall(true);
       refused(node.puppet(), "did not answer within");
       refused(node.puppet("--environment", function.name()), "did not answer within");
       stall(false);
-      host.run("systemctl", "stop", "discovery").well();
+      host.run("systemctl", "stop", "discovery").requireSuccess();
       refused(node.puppet(), "did not answer");
       refused(node.puppet("--environment", function.name()), "did not answer");
       refused(node.puppet("--environment", web.name()), "did not answer");
@@ -103,21 +104,22 @@ class BridgesTest {
       String name = before ? "beforehand" : "inrun";
       environment.data(name, "role: role::deferred\n");
       try (Node node = fleet.node(name, environment)) {
-        node.shell("echo 'preprocess_deferred = " + before + "' >> /etc/puppet/puppet.conf").well();
-        node.puppet().well();
+        node.shell("echo 'preprocess_deferred = " + before + "' >> /etc/puppet/puppet.conf")
+            .requireSuccess();
+        node.puppet().requireSuccess();
         if (before) {
           assertEquals("[]", node.read("/etc/probe"), "there was no agent to ask");
         }
         node.dig("consul.service.discovery.", "SRV", "it answers", answer -> !answer.isEmpty());
-        node.puppet().well();
+        node.puppet().requireSuccess();
         assertEquals("[8300]", node.read("/etc/probe"));
         assertEquals(0, node.puppet().status());
 
         Json fact =
-            Eventually.see(
+            Eventually.await(
                 "the agent has answered in time",
                 () ->
-                    Json.of(node.run("puppet", "facts", "show", "discovery").well().out())
+                    Json.of(node.run("puppet", "facts", "show", "discovery").requireSuccess().out())
                         .get("discovery"),
                 told -> told.get("running").text().equals("true"));
         assertEquals("home", fact.get("datacenter").text());
@@ -152,7 +154,7 @@ class BridgesTest {
   private void compilesWithin(double seconds, Node node) {
     List<Double> taken = new ArrayList<>(List.of(fleet.server().compiled(node)));
     while (taken.getLast() >= seconds && taken.size() < CATALOGS) {
-      node.puppet().well();
+      node.puppet().requireSuccess();
       taken.add(fleet.server().compiled(node));
     }
     assertTrue(taken.getLast() < seconds, () -> taken + " s, none within " + seconds);
@@ -160,10 +162,10 @@ class BridgesTest {
 
   /** On a busy machine the agent may miss the deadline; then the next catalog has the data. */
   private static void knows(Node node) {
-    Eventually.see(
+    Eventually.await(
         "the catalog has the agent's data",
         () -> {
-          node.puppet().well();
+          node.puppet().requireSuccess();
           return node.read("/etc/probe");
         },
         "stored [8140] [8140]"::equals);
@@ -177,12 +179,12 @@ class BridgesTest {
   /** Suspends the agent with a signal: it accepts connections and does not answer. */
   private void stall(boolean now) {
     String signal = now ? "STOP" : "CONT";
-    host.run("systemctl", "kill", "--kill-whom=main", "-s", signal, "discovery").well();
+    host.run("systemctl", "kill", "--kill-whom=main", "-s", signal, "discovery").requireSuccess();
   }
 
   private void start() {
     host.run("systemctl", "kill", "--kill-whom=main", "-s", "CONT", "discovery");
-    host.run("systemctl", "start", "discovery").well();
+    host.run("systemctl", "start", "discovery").requireSuccess();
     host.check("puppet_tcp", "passing");
   }
 }

@@ -66,10 +66,10 @@ class DatacenterTest {
   private static void forms(Node shop, Node a, Node b, Node c) {
     together(shop, a).forEach(run -> assertTrue(run.changed()));
     for (Node next : List.of(b, c)) {
-      next.run("sleep", Integer.toString(APART)).well();
+      next.run("sleep", Integer.toString(APART)).requireSuccess();
       assertTrue(next.puppet().changed());
     }
-    Eventually.see(
+    Eventually.await(
         "all are members",
         () -> shop.run("discovery", "members").out(),
         members ->
@@ -89,31 +89,31 @@ class DatacenterTest {
         COMMON, environment.read(COMMON) + "discovery::config_hash: { node_meta: { rack: r7 } }\n");
     DnsLoop names = shop.ask("shop", GOSSIP);
     try (Load load = new Load(a.http(), b.http(), c.http())) {
-      Eventually.so("writes are acknowledged", () -> load.acknowledged().size() > 50);
+      Eventually.awaitTrue("writes are acknowledged", () -> load.acknowledged().size() > 50);
       together(a, b, c).forEach(run -> assertTrue(run.changed()));
       // A Puppet run waits at most a minute for its server's turn to restart.
-      Eventually.see(
+      Eventually.await(
           "all servers have the new configuration",
           () -> reconfigured(shop),
           changed -> changed == 3);
       int then = load.acknowledged().size();
-      Eventually.so("writes go on", () -> load.acknowledged().size() > then + 50);
+      Eventually.awaitTrue("writes go on", () -> load.acknowledged().size() > then + 50);
       load.end();
       assertEquals(List.of(), load.unanswered());
       for (Node each : List.of(a, b, c)) {
         assertEquals(List.of(), load.lost(each.http()));
       }
     }
-    List<DnsLoop.Answer> heard = names.end();
+    List<DnsLoop.Answer> result = names.end();
     // Each query was sent once; the client agent answers whatever the state of the servers.
-    assertEquals(List.of(), heard.stream().filter(answer -> !answer.answered()).toList());
-    assertEquals(List.of(), heard.stream().filter(DnsLoop.Answer::wrong).toList());
+    assertEquals(List.of(), result.stream().filter(answer -> !answer.answered()).toList());
+    assertEquals(List.of(), result.stream().filter(DnsLoop.Answer::wrong).toList());
   }
 
   /** The client agent restarts for the same change, and its services must stay registered. */
   private static void restartsWithoutLeaving(Node shop, Node elsewhere) {
     assertTrue(shop.puppet().changed());
-    Eventually.so("it has the new configuration", () -> reconfigured(elsewhere) == 4);
+    Eventually.awaitTrue("it has the new configuration", () -> reconfigured(elsewhere) == 4);
     String member = "member " + shop.fqdn();
     assertEquals(
         List.of(),
@@ -131,23 +131,30 @@ class DatacenterTest {
   private static void proves(Node server) {
     assertEquals(
         "root:discovery 640 key.pem\n",
-        server.shell("cd /etc/discovery/tls && stat -c '%U:%G %a %n' key.pem").well().out());
+        server
+            .shell("cd /etc/discovery/tls && stat -c '%U:%G %a %n' key.pem")
+            .requireSuccess()
+            .out());
     assertTrue(server.journal("discovery").contains("a server certificate may connect"));
     assertEquals(0, https(server, "--cert", "cert.pem", "--key", "key.pem").status());
     assertNotEquals(0, https(server).status(), "without a certificate");
   }
 
   private void disconnects(Node revoked, Node... others) throws IOException {
-    fleet.server().node().run("puppetserver", "ca", "revoke", "--certname", revoked.fqdn()).well();
+    fleet
+        .server()
+        .node()
+        .run("puppetserver", "ca", "revoke", "--certname", revoked.fqdn())
+        .requireSuccess();
     for (Node each : others) {
       each.run("puppet", "agent", "-t", "--crl_refresh_interval=0");
-      Eventually.so(
+      Eventually.awaitTrue(
           "the revoked server is disconnected",
           () ->
               each.journal("discovery")
                   .contains("the certificate of " + revoked.fqdn() + " is revoked"));
     }
-    Eventually.so(
+    Eventually.awaitTrue(
         "the other servers accept writes",
         () -> others[0].http().put("/v1/kv/x", "").status() == 200);
     assertEquals(404, revoked.http().get("/v1/kv/x?stale").status());

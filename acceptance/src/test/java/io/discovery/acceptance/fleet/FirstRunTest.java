@@ -43,7 +43,7 @@ class FirstRunTest {
       node.dig(WEB, "SRV", "gone", List::isEmpty);
       assertFalse(node.http("/v1/catalog/services").names().contains("web"));
       assertEquals(List.of(), node.http("/v1/health/service/web").elements());
-      assertFalse(node.shell("ls /etc/discovery/puppet.d").well().out().contains("web"));
+      assertFalse(node.shell("ls /etc/discovery/puppet.d").requireSuccess().out().contains("web"));
       assertEquals(0, node.puppet().status());
     }
   }
@@ -56,7 +56,7 @@ class FirstRunTest {
     String digest =
         Command.of("sha256sum", fleet.agentPackage().toString())
             .run()
-            .well()
+            .requireSuccess()
             .out()
             .split(" ", 2)[0];
     environment.data(
@@ -97,11 +97,13 @@ class FirstRunTest {
         node.shell(
                 "stat -c '%U:%G %a' /etc/discovery/puppet.d/*.json /etc/discovery/agent.json | sort"
                     + " -u")
-            .well()
+            .requireSuccess()
             .out();
     assertEquals("root:discovery 640\n", modes);
     assertEquals(
         "root:discovery 750\n",
-        node.shell("stat -c '%U:%G %a' /etc/discovery /etc/discovery/*.d | sort -u").well().out());
+        node.shell("stat -c '%U:%G %a' /etc/discovery /etc/discovery/*.d | sort -u")
+            .requireSuccess()
+            .out());
   }
 }

@@ -46,9 +46,9 @@ class NoGapTest {
     DnsLoop loop = node.ask("web", 80);
     assertTrue(node.puppet().changed());
     answered(node);
-    List<DnsLoop.Answer> heard = loop.end();
-    assertEquals("refused", heard.getFirst().heard());
-    assertEquals(List.of(), heard.stream().filter(DnsLoop.Answer::wrong).toList());
+    List<DnsLoop.Answer> result = loop.end();
+    assertEquals("refused", result.getFirst().result());
+    assertEquals(List.of(), result.stream().filter(DnsLoop.Answer::wrong).toList());
   }
 
   private static void isAnsweredAllTheTimeWhileItsDefinitionMovesToAnotherTitleAndFile(
@@ -58,7 +58,7 @@ class NoGapTest {
         PROFILE,
         "discovery::service { 'web':",
         "discovery::service { 'website':\n    id => 'web',\n    service_name => 'web',");
-    node.puppet().well();
+    node.puppet().requireSuccess();
 
     // The new title has another file name: Puppet purges the old file and writes the new one
     // seconds later.
@@ -70,11 +70,11 @@ class NoGapTest {
     environment.write(PROFILE, profile.substring(0, begin) + MOVED + profile.substring(end));
     assertTrue(node.puppet().changed());
     assertNotEquals(0, node.run("test", "-e", definition).status());
-    int moved = loop.heard().size();
-    Eventually.so("the loop goes on for a second", () -> loop.heard().size() > moved + 200);
-    List<DnsLoop.Answer> heard = loop.end();
-    assertEquals(List.of(), heard.stream().filter(answer -> !answer.answered()).toList());
-    assertEquals(List.of(), heard.stream().filter(DnsLoop.Answer::wrong).toList());
+    int moved = loop.result().size();
+    Eventually.awaitTrue("the loop goes on for a second", () -> loop.result().size() > moved + 200);
+    List<DnsLoop.Answer> result = loop.end();
+    assertEquals(List.of(), result.stream().filter(answer -> !answer.answered()).toList());
+    assertEquals(List.of(), result.stream().filter(DnsLoop.Answer::wrong).toList());
   }
 
   @Test
@@ -103,9 +103,9 @@ class NoGapTest {
     environment.webServer("early");
     assertTrue(node.puppet().changed());
     answered(node);
-    List<DnsLoop.Answer> heard = loop.end();
-    assertEquals(List.of(), heard.stream().filter(DnsLoop.Answer::wrong).toList());
-    assertTrue(heard.stream().anyMatch(answer -> answer.port().equals("open")));
+    List<DnsLoop.Answer> result = loop.end();
+    assertEquals(List.of(), result.stream().filter(DnsLoop.Answer::wrong).toList());
+    assertTrue(result.stream().anyMatch(answer -> answer.port().equals("open")));
   }
 
   private static void answered(Node node) {

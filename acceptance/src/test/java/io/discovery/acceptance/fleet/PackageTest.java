@@ -29,14 +29,14 @@ class PackageTest {
       apt(node, "install", "discovery");
       assertEquals("inactive", node.systemctl("is-active", "discovery"), "nothing configures it");
       assertEquals("", node.systemctl("--failed", "--no-legend"));
-      assertEquals("discovery", node.run("id", "-un", "discovery").well().out().strip());
-      assertTrue(node.run("discovery", "version").well().out().contains("iscovery"));
-      node.run("test", "-s", "/usr/share/man/man1/discovery.1.gz").well();
+      assertEquals("discovery", node.run("id", "-un", "discovery").requireSuccess().out().strip());
+      assertTrue(node.run("discovery", "version").requireSuccess().out().contains("iscovery"));
+      node.run("test", "-s", "/usr/share/man/man1/discovery.1.gz").requireSuccess();
 
       node.write("/etc/discovery/agent.json", AGENT);
       node.write("/etc/discovery/conf.d/web.json", WEB);
       node.write("/etc/default/discovery", "DISCOVERY_OPTS=\nDISCOVERY_JAVA_OPTS=\n# mine\n");
-      node.run("systemctl", "start", "discovery").well();
+      node.run("systemctl", "start", "discovery").requireSuccess();
       node.dig("web.service.discovery.", "SRV", "answered", answer -> !answer.isEmpty());
 
       restartWithABrokenConfiguration(node);
@@ -54,7 +54,7 @@ class PackageTest {
     assertTrue(refused.err().contains("did you mean datacenter?"), refused.err());
     assertEquals(process, node.property("discovery", "MainPID"), "it was left alone");
 
-    node.run("systemctl", "restart", "discovery").well();
+    node.run("systemctl", "restart", "discovery").requireSuccess();
     assertNotEquals(process, node.property("discovery", "MainPID"));
     String status = node.property("discovery", "StatusText");
     assertTrue(status.endsWith("configuration refused, the last good one is in force"), status);
@@ -62,11 +62,11 @@ class PackageTest {
     assertEquals(
         "600 discovery\n",
         node.run("stat", "-c", "%a %U", "/var/lib/discovery/last-good-configuration.jsonl")
-            .well()
+            .requireSuccess()
             .out());
 
     node.write("/etc/discovery/agent.json", AGENT);
-    node.run("discovery", "restart").well();
+    node.run("discovery", "restart").requireSuccess();
     status = node.property("discovery", "StatusText");
     assertFalse(status.contains("refused"), status);
     node.dig("web.service.discovery.", "SRV", "answered", answer -> !answer.isEmpty());
@@ -79,13 +79,14 @@ class PackageTest {
     node.offer(fleet.packageOf("9.0.0"));
     DnsLoop loop = node.ask("web", 80);
     apt(node, "install", "discovery");
-    assertEquals("9.0.0", node.run("dpkg-query", "-Wf", "${Version}", "discovery").well().out());
+    assertEquals(
+        "9.0.0", node.run("dpkg-query", "-Wf", "${Version}", "discovery").requireSuccess().out());
     assertEquals(process, node.property("discovery", "MainPID"));
     assertTrue(node.read("/etc/default/discovery").contains("# mine"));
     assertTrue(loop.end().stream().allMatch(DnsLoop.Answer::answered));
-    node.run("systemctl", "restart", "discovery").well();
-    String said = node.run("journalctl", "--no-pager", "-u", "discovery").well().out();
-    assertTrue(said.contains("the service manager starts it again"), said);
+    node.run("systemctl", "restart", "discovery").requireSuccess();
+    String output = node.run("journalctl", "--no-pager", "-u", "discovery").requireSuccess().out();
+    assertTrue(output.contains("the service manager starts it again"), output);
     assertNotEquals(process, node.property("discovery", "MainPID"));
     node.dig("web.service.discovery.", "SRV", "answered", answer -> !answer.isEmpty());
   }
@@ -93,7 +94,8 @@ class PackageTest {
   private static void removeAndPurge(Node node) {
     String process = node.property("discovery", "MainPID");
     apt(node, "remove", "discovery");
-    Eventually.so("it ended", () -> node.run("test", "-d", "/proc/" + process).status() != 0);
+    Eventually.awaitTrue(
+        "it ended", () -> node.run("test", "-d", "/proc/" + process).status() != 0);
     assertEquals(0, node.run("test", "-e", "/etc/discovery/agent.json").status());
     assertEquals(0, node.run("test", "-d", "/var/lib/discovery").status());
     assertNotEquals(0, node.run("test", "-e", "/usr/lib/discovery/bin").status());
@@ -102,17 +104,19 @@ class PackageTest {
     node.dig("web.service.discovery.", "SRV", "answered again", answer -> !answer.isEmpty());
 
     // The state in which the class leaves the machine if the package came from a file.
-    node.shell("install -D /dev/null /var/cache/discovery/discovery.deb").well();
+    node.shell("install -D /dev/null /var/cache/discovery/discovery.deb").requireSuccess();
     apt(node, "purge", "discovery");
     assertNotEquals(0, node.run("test", "-e", "/var/lib/discovery").status());
     assertNotEquals(0, node.run("test", "-e", "/var/cache/discovery").status());
     assertNotEquals(0, node.run("test", "-e", "/etc/default/discovery").status());
     assertEquals("", node.systemctl("--failed", "--no-legend"));
     assertEquals(
-        "/etc/discovery/conf.d/web.json\n", node.shell("find /etc/discovery -type f").well().out());
+        "/etc/discovery/conf.d/web.json\n",
+        node.shell("find /etc/discovery -type f").requireSuccess().out());
   }
 
   private static void apt(Node node, String verb, String what) {
-    node.shell("DEBIAN_FRONTEND=noninteractive apt-get -y -q " + verb + " " + what).well();
+    node.shell("DEBIAN_FRONTEND=noninteractive apt-get -y -q " + verb + " " + what)
+        .requireSuccess();
   }
 }

@@ -33,9 +33,9 @@ class PluginsTest {
   /** A check inside the sandbox observes a systemd unit that starts, ends, fails and hangs. */
   private static void watchUnit(Node node) {
     assertEquals("There is no unit \"watched\"", node.check("unit", "critical"));
-    node.shell("systemd-run --unit=watched sleep 600").well();
+    node.shell("systemd-run --unit=watched sleep 600").requireSuccess();
     assertEquals("Service \"watched\" is active (running)", node.check("unit", "passing"));
-    node.shell("systemctl kill --signal=KILL watched").well();
+    node.shell("systemctl kill --signal=KILL watched").requireSuccess();
     String failed = node.check("unit", "critical");
     assertEquals("Service \"watched\" is failed (failed), result signal", failed);
     node.shell(
@@ -44,9 +44,9 @@ class PluginsTest {
             mkfifo /run/begin
             systemd-run --unit=watched --no-block --property=ExecStartPre='cat /run/begin' sleep 600
             """)
-        .well();
+        .requireSuccess();
     assertEquals("Service \"watched\" is activating (start-pre)", node.check("unit", "warning"));
-    node.shell("echo > /run/begin").well();
+    node.shell("echo > /run/begin").requireSuccess();
     assertEquals("Service \"watched\" is active (running)", node.check("unit", "passing"));
     node.withoutSystemd(
         () -> assertEquals("Timed out (2s) running check", node.check("unit", "critical")));
@@ -66,7 +66,7 @@ class PluginsTest {
               echo 'discovery ALL=(root) NOPASSWD: /usr/local/lib/plugins/check_root' > /etc/sudoers.d/discovery
               chmod 440 /etc/sudoers.d/discovery
               """)
-          .well();
+          .requireSuccess();
       assertTrue(node.puppet().changed());
       assertEquals("OK - I am root", node.check("root", "passing").strip());
       assertTrue(node.check("disk", "passing").contains("DISK OK"));

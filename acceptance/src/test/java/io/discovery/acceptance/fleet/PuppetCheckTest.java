@@ -28,7 +28,9 @@ class PuppetCheckTest {
       node.dig("web.service.discovery.", "SRV", "answered", answer -> !answer.isEmpty());
       assertEquals(
           "root:root 640\n",
-          node.shell("stat -c '%U:%G %a' \"$(puppet config print lastrunfile)\"").well().out(),
+          node.shell("stat -c '%U:%G %a' \"$(puppet config print lastrunfile)\"")
+              .requireSuccess()
+              .out(),
           "Puppet's own summary is not for the agent's user");
 
       environment.write(PROFILE, good.stripTrailing().replaceAll("}$", "") + FAILING);
@@ -39,7 +41,7 @@ class PuppetCheckTest {
       assertEquals(1, node.dig("web.service.discovery.", "SRV").size(), "what works stays in DNS");
 
       environment.write(PROFILE, good);
-      node.puppet().well();
+      node.puppet().requireSuccess();
       node.check("puppet", "passing");
       node.dig("puppet-agent.service.discovery.", "SRV", "answered", answer -> !answer.isEmpty());
 
@@ -48,13 +50,13 @@ class PuppetCheckTest {
       node.check("puppet", "critical");
 
       environment.write(PROFILE, good);
-      node.puppet().well();
+      node.puppet().requireSuccess();
       node.check("puppet", "passing");
 
-      node.run("puppet", "agent", "--disable", "the disk is changed").well();
+      node.run("puppet", "agent", "--disable", "the disk is changed").requireSuccess();
       String disabled = node.check("puppet", "warning");
       assertTrue(disabled.contains("the disk is changed"), disabled);
-      node.run("puppet", "agent", "--enable").well();
+      node.run("puppet", "agent", "--enable").requireSuccess();
       node.check("puppet", "passing");
     }
   }

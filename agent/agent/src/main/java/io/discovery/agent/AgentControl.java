@@ -114,7 +114,7 @@ final class AgentControl implements Lifecycle {
 
   @Override
   public CompletionStage<@Nullable Void> restart() {
-    if (ServiceManager.isThere()) {
+    if (ServiceManager.isAvailable()) {
       // The service manager would treat the end of the process as a crash, or wait for it in vain.
       return CompletableFuture.failedStage(
           new CommandFailure(

@@ -137,7 +137,7 @@ final class AgentStartup implements AutoCloseable {
     Vertx vertx = loading.join();
     parts.started(() -> ShutdownStack.await(vertx.close()));
     HeapTrimmer trimmer = new HeapTrimmer();
-    vertx.setPeriodic(HeapTrimmer.LOOK_MILLIS, _ -> trimmer.look());
+    vertx.setPeriodic(HeapTrimmer.CHECK_INTERVAL_MILLIS, _ -> trimmer.trimIfNeeded());
     return server == null ? ClientBackend.open(config, data, tls, parts, vertx) : server;
   }
 

@@ -174,8 +174,8 @@ final class ClientBackend implements AgentBackend {
   public void addTo(MetricsCollector metrics) {
     metrics.add(connections);
     metrics.add(
-        figures ->
-            catalog.ageMillis().ifPresent(age -> figures.say(Metric.CATALOG_AGE, age / MILLIS)));
+        values ->
+            catalog.ageMillis().ifPresent(age -> values.add(Metric.CATALOG_AGE, age / MILLIS)));
   }
 
   @Override
@@ -210,6 +210,6 @@ final class ClientBackend implements AgentBackend {
   public void listen(HttpApi api, Gossip members) {
     // Only servers send requests to a client agent.
     connections.answerBy(new LocalAgentHandler(node, api)::called);
-    directory.onReached(members::lineFound);
+    directory.onReached(members::connectionRestored);
   }
 }

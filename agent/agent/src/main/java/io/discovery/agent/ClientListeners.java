@@ -136,10 +136,10 @@ final class ClientListeners {
         "servers listening on="
             + SelfInfo.serverAddress(config)
             + "; "
-            + describeAdmission(config.protection().servers()));
+            + describeClientAuth(config.protection().servers()));
   }
 
-  private static String describeAdmission(@Nullable TlsSettings tls) {
+  private static String describeClientAuth(@Nullable TlsSettings tls) {
     if (tls == null) {
       return "certificates are not configured: the addresses in retry_join and members may connect";
     }

@@ -77,8 +77,8 @@ final class DatacenterMembership {
           }
 
           @Override
-          public boolean concerns(UserEvent event) {
-            return event.concerns(config.nodeName(), local.get().services().values());
+          public boolean appliesTo(UserEvent event) {
+            return event.appliesTo(config.nodeName(), local.get().services().values());
           }
 
           @Override
@@ -108,7 +108,7 @@ final class DatacenterMembership {
       String address = Tags.serverAddress(each, datacenter);
       if (!address.isEmpty()) {
         String id = each.tags().getOrDefault(Member.ID, "");
-        servers.add(new ServerMember(id, address, AgentStatuses.standing(each)));
+        servers.add(new ServerMember(id, address, AgentStatuses.memberStatus(each)));
       }
     }
     return servers;

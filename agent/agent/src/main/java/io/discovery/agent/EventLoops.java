@@ -47,13 +47,13 @@ final class EventLoops {
                 .setBlockedThreadCheckIntervalUnit(TimeUnit.HOURS)
                 .setBlockedThreadCheckInterval(1));
     VertxInternal groups = (VertxInternal) vertx;
-    groups.eventLoopGroup().forEach(EventLoops::letSleep);
-    groups.acceptorEventLoopGroup().forEach(EventLoops::letSleep);
+    groups.eventLoopGroup().forEach(EventLoops::suppressIdleWakeups);
+    groups.acceptorEventLoopGroup().forEach(EventLoops::suppressIdleWakeups);
     return vertx;
   }
 
   /** Schedules a rare task: an event loop without any task wakes up every second. */
-  private static void letSleep(EventExecutor loop) {
+  private static void suppressIdleWakeups(EventExecutor loop) {
     var _ = loop.scheduleAtFixedRate(() -> {}, 1, 1, TimeUnit.DAYS);
   }
 }

@@ -3,7 +3,7 @@ package io.discovery.agent;
 import io.discovery.agent.cluster.ServerMember;
 import io.discovery.agent.gossip.Tags;
 import io.discovery.agent.remote.ServerDirectory;
-import io.discovery.catalog.leader.Reconciliation.Standing;
+import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.gossip.Member;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -61,7 +61,7 @@ final class KnownServers implements ServerDirectory, DatacenterMembership.Member
     members = all;
     List<String> servers =
         DatacenterMembership.servers(all, datacenter).stream()
-            .filter(each -> each.standing() == Standing.ALIVE)
+            .filter(each -> each.memberStatus() == MemberStatus.ALIVE)
             .map(ServerMember::address)
             .toList();
     if (!servers.equals(found)) {

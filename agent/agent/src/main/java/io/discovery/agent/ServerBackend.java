@@ -156,7 +156,7 @@ final class ServerBackend implements AgentBackend {
 
   @Override
   public CompletionStage<?> leave(boolean force) {
-    return cluster.leader().letGo(force);
+    return cluster.leader().leaveCluster(force);
   }
 
   @Override
@@ -239,7 +239,7 @@ final class ServerBackend implements AgentBackend {
     agents.answerBy(api);
     ServerStatusReporter status = new ServerStatusReporter(cluster, catalog);
     ClientRpcHandler clients =
-        new ClientRpcHandler(catalog, status, api, agents::answer, members::lineLost);
+        new ClientRpcHandler(catalog, status, api, agents::answer, members::connectionLost);
     ClientListeners.servers(cluster, clients, config);
   }
 }

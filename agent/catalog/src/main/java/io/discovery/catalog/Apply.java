@@ -45,9 +45,9 @@ public final class Apply {
           registry(before, index, time, change -> change.removeService(c.node(), c.serviceId()));
       case Command.DeregisterCheck c ->
           registry(before, index, time, change -> change.removeCheck(c.node(), c.checkId()));
-      case Command.Locate c ->
+      case Command.UpdateCoordinate c ->
           new ApplyResult(
-              before.at(index, time).with(before.registry().located(c.node(), c.place())),
+              before.at(index, time).with(before.registry().located(c.node(), c.coordinate())),
               DONE,
               Set.of());
       case Command.KvPut c -> put(before, index, time, c);

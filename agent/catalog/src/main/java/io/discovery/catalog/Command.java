@@ -31,7 +31,7 @@ public sealed interface Command {
    * node does not exist. Coordinates change all the time and only affect the order of results, so
    * no topic changes.
    */
-  record Locate(String node, NodeCoordinate place) implements Command {}
+  record UpdateCoordinate(String node, NodeCoordinate coordinate) implements Command {}
 
   /** Removes a service instance and its checks. */
   record DeregisterService(String node, String serviceId) implements Command {}
@@ -183,7 +183,7 @@ public sealed interface Command {
   /** Applies several operations as a whole: either all of them take effect, or none. */
   record Transaction(List<Operation> operations) implements Command {
     /** Most operations in one transaction, as in Consul. Each operation may scan all keys. */
-    public static final int MOST_OPERATIONS = 64;
+    public static final int MAX_OPERATIONS = 64;
 
     public Transaction {
       operations = List.copyOf(operations);

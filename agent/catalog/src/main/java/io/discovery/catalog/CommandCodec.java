@@ -30,7 +30,7 @@ public final class CommandCodec {
               io.discovery.catalog.wire.DeregisterCheck.newBuilder()
                   .setNode(c.node())
                   .setCheckId(c.checkId()));
-      case Command.Locate c -> entry.setLocate(locate(c));
+      case Command.UpdateCoordinate c -> entry.setLocate(updateCoordinate(c));
       case Command.KvPut c -> entry.setKvPut(kvPut(c));
       case Command.KvDelete c -> entry.setKvDelete(kvDelete(c));
       case Command.KvDeleteTree c ->
@@ -133,7 +133,7 @@ public final class CommandCodec {
         yield new Command.DeregisterCheck(m.getNode(), m.getCheckId());
       }
       case LOCATE ->
-          new Command.Locate(
+          new Command.UpdateCoordinate(
               entry.getLocate().getNode(), ModelCodec.decode(entry.getLocate().getPlace()));
       case KV_PUT -> {
         var m = entry.getKvPut();
@@ -194,10 +194,10 @@ public final class CommandCodec {
         m.getChecksList().stream().map(ModelCodec::decode).toList());
   }
 
-  private static io.discovery.catalog.wire.Locate locate(Command.Locate c) {
+  private static io.discovery.catalog.wire.Locate updateCoordinate(Command.UpdateCoordinate c) {
     return io.discovery.catalog.wire.Locate.newBuilder()
         .setNode(c.node())
-        .setPlace(ModelCodec.encode(c.place()))
+        .setPlace(ModelCodec.encode(c.coordinate()))
         .build();
   }
 

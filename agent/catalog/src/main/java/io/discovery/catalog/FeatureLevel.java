@@ -14,8 +14,8 @@ public final class FeatureLevel {
   /**
    * The highest level that this program can apply. 0: the first builds; 1: replicated autopilot
    * settings ({@link Command.AutopilotSet}); 2: coordinates of nodes without an agent ({@link
-   * Command.Locate}); 3: transactions ({@link Command.Transaction}); 4: a restore may end the
-   * restored sessions ({@link Command.RestoreEnd#endSessions}).
+   * Command.UpdateCoordinate}); 3: transactions ({@link Command.Transaction}); 4: a restore may end
+   * the restored sessions ({@link Command.RestoreEnd#endSessions}).
    */
   public static final int SUPPORTED = 4;
 
@@ -41,7 +41,7 @@ public final class FeatureLevel {
           0;
       case Command.RestoreEnd c -> c.endSessions() ? 4 : 0;
       case Command.AutopilotSet _ -> 1;
-      case Command.Locate _ -> 2;
+      case Command.UpdateCoordinate _ -> 2;
       case Command.Transaction _ -> 3;
     };
   }

@@ -9,13 +9,13 @@ import org.pcollections.TreePSet;
 /**
  * Keys that cannot be locked yet, because the session that held them has ended and its client may
  * not have noticed. The next command removes expired delays, so there are never more delays than
- * keys that were held within {@link Session#LONGEST_LOCK_DELAY}.
+ * keys that were held within {@link Session#MAX_LOCK_DELAY}.
  *
  * @param until by key: cluster time from which on the key can be locked, ms
  * @param ends the same delays, ordered by time
  */
 public record LockDelays(PSortedMap<String, Long> until, PSortedSet<End> ends) {
-  private static final long LONGEST_MILLIS = Session.LONGEST_LOCK_DELAY.toMillis();
+  private static final long MAX_MILLIS = Session.MAX_LOCK_DELAY.toMillis();
 
   static final LockDelays EMPTY = new LockDelays(TreePMap.empty(), TreePSet.empty());
 
@@ -50,7 +50,7 @@ public record LockDelays(PSortedMap<String, Long> until, PSortedSet<End> ends) {
   LockDelays moved(long then, long now) {
     LockDelays moved = EMPTY;
     for (End end : at(then).ends) {
-      moved = moved.plus(end.key(), now + Math.min(end.at() - then, LONGEST_MILLIS));
+      moved = moved.plus(end.key(), now + Math.min(end.at() - then, MAX_MILLIS));
     }
     return moved;
   }

@@ -10,7 +10,7 @@ import org.pcollections.TreePMap;
  * @param services by id
  * @param checks by id
  * @param index last change of the node, its services or its checks, but not of its coordinate
- * @param place its coordinate, if known
+ * @param coordinate its coordinate, if known
  * @param bytes approximate memory of the node, its services and checks ({@link StateSize}). It is
  *     updated with each change, because a node can have thousands of services.
  */
@@ -19,7 +19,7 @@ public record NodeEntry(
     PSortedMap<String, Versioned<Service>> services,
     PSortedMap<String, Versioned<Check>> checks,
     long index,
-    @Nullable NodeCoordinate place,
+    @Nullable NodeCoordinate coordinate,
     long bytes) {
 
   static NodeEntry fresh(Versioned<Node> node, long index) {
@@ -28,34 +28,34 @@ public record NodeEntry(
   }
 
   NodeEntry withNode(Versioned<Node> next, long at) {
-    return new NodeEntry(next, services, checks, at, place, sizeWith(node, next));
+    return new NodeEntry(next, services, checks, at, coordinate, sizeWith(node, next));
   }
 
   /** Adds the service, or replaces the one with its id. */
   NodeEntry withService(Versioned<Service> next, long at) {
     String id = next.value().id();
     long size = sizeWith(services.get(id), next);
-    return new NodeEntry(node, services.plus(id, next), checks, at, place, size);
+    return new NodeEntry(node, services.plus(id, next), checks, at, coordinate, size);
   }
 
   NodeEntry withoutService(String id, long at) {
     long size = sizeWith(services.get(id), null);
-    return new NodeEntry(node, services.minus(id), checks, at, place, size);
+    return new NodeEntry(node, services.minus(id), checks, at, coordinate, size);
   }
 
   /** Adds the check, or replaces the one with its id. */
   NodeEntry withCheck(Versioned<Check> next, long at) {
     String id = next.value().id();
     long size = sizeWith(checks.get(id), next);
-    return new NodeEntry(node, services, checks.plus(id, next), at, place, size);
+    return new NodeEntry(node, services, checks.plus(id, next), at, coordinate, size);
   }
 
   NodeEntry withoutCheck(String id, long at) {
     long size = sizeWith(checks.get(id), null);
-    return new NodeEntry(node, services, checks.minus(id), at, place, size);
+    return new NodeEntry(node, services, checks.minus(id), at, coordinate, size);
   }
 
-  NodeEntry withPlace(@Nullable NodeCoordinate next) {
+  NodeEntry withCoordinate(@Nullable NodeCoordinate next) {
     return new NodeEntry(node, services, checks, index, next, bytes);
   }
 

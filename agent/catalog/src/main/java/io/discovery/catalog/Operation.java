@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * An operation of a {@link Command.Transaction}: a condition and a change.
  *
- * @param about the entry that the operation concerns
+ * @param subject the entry that the operation concerns
  * @param change null: the operation only reads
  */
-public record Operation(Subject about, Expected expected, @Nullable Command change) {
+public record Operation(Subject subject, Expected expected, @Nullable Command change) {
 
   /** The entry that an operation concerns. */
   public sealed interface Subject {

@@ -94,12 +94,12 @@ public record Registry(
   }
 
   /** Sets the coordinate of the node, if it exists. */
-  Registry located(String node, NodeCoordinate place) {
+  Registry located(String node, NodeCoordinate coordinate) {
     NodeEntry entry = findNode(node);
-    return entry == null || place.equals(entry.place())
+    return entry == null || coordinate.equals(entry.coordinate())
         ? this
         : new Registry(
-            nodes.plus(FoldedNames.fold(node), entry.withPlace(place)),
+            nodes.plus(FoldedNames.fold(node), entry.withCoordinate(coordinate)),
             services,
             addresses,
             nodesIndex,

@@ -29,7 +29,7 @@ final class ReindexedState {
                       reindexed(entry.services(), index),
                       reindexed(entry.checks(), index),
                       index,
-                      entry.place(),
+                      entry.coordinate(),
                       entry.bytes()));
               for (Versioned<Service> service : entry.services().values()) {
                 instances

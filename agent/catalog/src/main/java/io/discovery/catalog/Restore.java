@@ -64,9 +64,9 @@ final class Restore {
     if (restored.clusterTime() < 0 || restored.clusterTime() > LATEST_TIME_MILLIS) {
       return "the state has an invalid time: %d ms after 1970".formatted(restored.clusterTime());
     }
-    if (restored.sessions().all().size() > Sessions.MOST) {
+    if (restored.sessions().all().size() > Sessions.MAX_SESSIONS) {
       return "the state has more than %d sessions, the most that a cluster can have"
-          .formatted(Sessions.MOST);
+          .formatted(Sessions.MAX_SESSIONS);
     }
     return null;
   }

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param serviceChecks ids of checks of the node's services on which the session depends
  * @param checks ids of checks that older clients name without their kind
  * @param lockDelay for how long after the end of the session no session can lock a key that it
- *     still held; at most {@link #LONGEST_LOCK_DELAY} applies
+ *     still held; at most {@link #MAX_LOCK_DELAY} applies
  * @param behavior what happens to the keys that it holds when it ends
  * @param ttlText {@code ttl} as the client wrote it; empty: none
  * @param ttl the session may end if it was not renewed for this long; zero: it needs no renewal
@@ -36,16 +36,16 @@ public record Session(
     Duration ttl) {
 
   /** Longest lock delay that applies, as in Consul. */
-  public static final Duration LONGEST_LOCK_DELAY = Duration.ofSeconds(60);
+  public static final Duration MAX_LOCK_DELAY = Duration.ofSeconds(60);
 
   /** Longest time between renewals, as in Consul. */
-  public static final Duration LONGEST_TTL = Duration.ofHours(24);
+  public static final Duration MAX_TTL = Duration.ofHours(24);
 
   /** Shortest time between renewals, unless configured otherwise. */
-  public static final Duration SHORTEST_TTL = Duration.ofSeconds(10);
+  public static final Duration MIN_TTL = Duration.ofSeconds(10);
 
   /** Most checks of one session: more than a node with one purpose has. */
-  public static final int MOST_CHECKS = 64;
+  public static final int MAX_CHECKS = 64;
 
   /** What happens to the keys that a session holds when it ends. */
   public enum Behavior {
@@ -84,7 +84,7 @@ public record Session(
 
   /** For how long the keys that it held cannot be locked, ms, rounded up. */
   long lockDelayMillis() {
-    Duration counted = lockDelay.compareTo(LONGEST_LOCK_DELAY) > 0 ? LONGEST_LOCK_DELAY : lockDelay;
+    Duration counted = lockDelay.compareTo(MAX_LOCK_DELAY) > 0 ? MAX_LOCK_DELAY : lockDelay;
     return counted.plusNanos(999_999).toMillis();
   }
 }

@@ -48,9 +48,9 @@ final class SessionChange {
     if (sessions.find(session.id()) != null) {
       return "session id \"" + session.id() + "\" is in use; try again with a new id";
     }
-    if (sessions.all().size() >= Sessions.MOST) {
+    if (sessions.all().size() >= Sessions.MAX_SESSIONS) {
       return "too many sessions: "
-          + Sessions.MOST
+          + Sessions.MAX_SESSIONS
           + " exist; destroy unused sessions, and give new ones a TTL";
     }
     NodeEntry node = at.registry().findNode(session.node());

@@ -23,7 +23,7 @@ public record Sessions(
     long index,
     long floor) {
   /** Most sessions at once; with all that belongs to them they take some tens of MiB. */
-  public static final int MOST = 65_536;
+  public static final int MAX_SESSIONS = 65_536;
 
   static final Sessions EMPTY = new Sessions(TreePMap.empty(), TreePMap.empty(), 0, 0);
 

@@ -137,9 +137,9 @@ public final class SnapshotCodec {
         NodeRecord.newBuilder()
             .setNode(ModelCodec.encode(entry.node().value()))
             .setIndex(entry.index());
-    NodeCoordinate place = entry.place();
-    if (place != null) {
-      record.setPlace(ModelCodec.encode(place));
+    NodeCoordinate coordinate = entry.coordinate();
+    if (coordinate != null) {
+      record.setPlace(ModelCodec.encode(coordinate));
     }
     SnapshotRecord node = versioned(entry.node()).setNode(record).build();
     Stream<SnapshotRecord> services =
@@ -264,7 +264,7 @@ public final class SnapshotCodec {
           nodes.plus(
               FoldedNames.fold(node.name()),
               NodeEntry.fresh(versioned(record, node), m.getIndex())
-                  .withPlace(m.hasPlace() ? ModelCodec.decode(m.getPlace()) : null));
+                  .withCoordinate(m.hasPlace() ? ModelCodec.decode(m.getPlace()) : null));
       addresses = addresses.plus(node);
     }
 

@@ -71,7 +71,7 @@ public record StateSizeLimit(long bytes) {
           Command.SessionDestroy _,
           Command.SessionExpire _,
           Command.AutopilotSet _,
-          Command.Locate _ ->
+          Command.UpdateCoordinate _ ->
           false;
     };
   }

@@ -6,36 +6,36 @@ package io.discovery.catalog;
  */
 public sealed interface Topic {
   /** A topic that an agent without a log can follow, see {@link TopicView}. */
-  sealed interface Followed extends Topic {}
+  sealed interface Subscribable extends Topic {}
 
   /** The whole state with all other topics. It changes when a restore replaces the state. */
   record Everything() implements Topic {}
 
   /** The list of nodes. */
-  record Nodes() implements Followed {}
+  record Nodes() implements Subscribable {}
 
   /** The list of services with their tags. */
-  record Services() implements Followed {}
+  record Services() implements Subscribable {}
 
   /** All checks. */
   record Checks() implements Topic {}
 
   /** One node, its services and its checks. */
-  record OfNode(String name) implements Followed {
+  record OfNode(String name) implements Subscribable {
     public OfNode {
       name = FoldedNames.fold(name);
     }
   }
 
   /** One service: its instances, their nodes and all checks that apply to them. */
-  record OfService(String name) implements Followed {
+  record OfService(String name) implements Subscribable {
     public OfService {
       name = FoldedNames.fold(name);
     }
   }
 
   /** The owner of an IP address. */
-  record OfAddress(String address) implements Followed {
+  record OfAddress(String address) implements Subscribable {
     public OfAddress {
       address = Addresses.fold(address);
     }

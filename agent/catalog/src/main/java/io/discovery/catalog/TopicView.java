@@ -14,7 +14,7 @@ public final class TopicView {
 
   /** Whether the topic has a view. */
   public static boolean covers(Topic topic) {
-    return topic instanceof Topic.Followed;
+    return topic instanceof Topic.Subscribable;
   }
 
   /**
@@ -37,7 +37,7 @@ public final class TopicView {
     Registry whole = snapshot.registry();
     PSortedMap<String, ServiceEntry> services = TreePMap.empty();
     PSortedMap<String, NodeEntry> nodes;
-    if (!(topic instanceof Topic.Followed followed)) {
+    if (!(topic instanceof Topic.Subscribable followed)) {
       throw new IllegalArgumentException("no view of " + topic);
     }
     switch (followed) {
@@ -77,7 +77,7 @@ public final class TopicView {
    * replaced another cluster may start anew, while clients that have seen the old indexes wait for
    * higher ones.
    */
-  public static Snapshot raised(Snapshot view, long by) {
+  public static Snapshot withIndexOffset(Snapshot view, long by) {
     Registry r = view.registry();
     PSortedMap<String, NodeEntry> nodes = TreePMap.empty();
     for (Map.Entry<String, NodeEntry> each : r.nodes().entrySet()) {
@@ -92,7 +92,7 @@ public final class TopicView {
       services =
           services.plus(each.getKey(), each.getValue().touched(each.getValue().index() + by));
     }
-    Registry raised =
+    Registry withIndexOffset =
         new Registry(
             nodes,
             services,
@@ -102,7 +102,7 @@ public final class TopicView {
             r.checksIndex() + by,
             r.nodeFloor() + by,
             r.serviceFloor() + by);
-    return at(with(view, raised), view.index() + by);
+    return at(with(view, withIndexOffset), view.index() + by);
   }
 
   private static Snapshot with(Snapshot of, Registry registry) {
@@ -126,14 +126,14 @@ public final class TopicView {
       NodeEntry on = Invariant.present(whole.nodes().get(key.node()), "node of an instance");
       NodeEntry found = nodes.get(key.node());
       if (found == null) {
-        found = partly(on, TreePMap.empty(), checksOf(on, ""));
+        found = partialEntry(on, TreePMap.empty(), checksOf(on, ""));
       }
       Versioned<Service> service =
           Invariant.present(on.services().get(key.serviceId()), "service of an instance");
       nodes =
           nodes.plus(
               key.node(),
-              partly(
+              partialEntry(
                   on,
                   found.services().plus(key.serviceId(), service),
                   found.checks().plusAll(checksOf(on, key.serviceId()))));
@@ -157,7 +157,7 @@ public final class TopicView {
     PSortedMap<String, NodeEntry> nodes = TreePMap.empty();
     NodeEntry entry = whole.nodes().get(name);
     if (entry != null) {
-      return nodes.plus(name, entry.withPlace(null));
+      return nodes.plus(name, entry.withCoordinate(null));
     }
     String below = "." + name;
     Set<Map.Entry<String, NodeEntry>> all = whole.nodes().entrySet();
@@ -181,7 +181,7 @@ public final class TopicView {
     Versioned<Service> service = on.services().get(key.serviceId());
     return TreePMap.singleton(
         key.node(),
-        partly(
+        partialEntry(
             on,
             service == null ? TreePMap.empty() : TreePMap.singleton(key.serviceId(), service),
             TreePMap.empty()));
@@ -197,7 +197,8 @@ public final class TopicView {
 
   /** The node without its checks. */
   private static NodeEntry bare(NodeEntry entry, boolean withServices) {
-    return partly(entry, withServices ? entry.services() : TreePMap.empty(), TreePMap.empty());
+    return partialEntry(
+        entry, withServices ? entry.services() : TreePMap.empty(), TreePMap.empty());
   }
 
   /**
@@ -205,7 +206,7 @@ public final class TopicView {
    * other changes on the node do not change the view. The coordinate is left out because only
    * servers have it, and the size because it is not used in a view.
    */
-  private static NodeEntry partly(
+  private static NodeEntry partialEntry(
       NodeEntry of,
       PSortedMap<String, Versioned<Service>> services,
       PSortedMap<String, Versioned<Check>> checks) {

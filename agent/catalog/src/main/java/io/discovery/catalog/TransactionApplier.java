@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransactionApplier {
   /** Most that may be found, bytes of {@link StateSize}: the answer is sent in one piece. */
-  private static final long MOST_FOUND_BYTES = 3L << 20;
+  private static final long MAX_FOUND_BYTES = 3L << 20;
 
   private static final byte[] NO_VALUE = {};
 
@@ -49,10 +49,10 @@ final class TransactionApplier {
 
   /** Executes the operation; returns why it failed, or null. */
   private @Nullable String execute(Operation operation) {
-    if (foundBytes > MOST_FOUND_BYTES) {
-      return tooMuch();
+    if (foundBytes > MAX_FOUND_BYTES) {
+      return resultTooLarge();
     }
-    List<Found> before = find(operation.about());
+    List<Found> before = find(operation.subject());
     String why = mismatch(operation, before);
     if (why != null) {
       return why;
@@ -60,7 +60,7 @@ final class TransactionApplier {
     Command change = operation.change();
     if (change == null) {
       boolean read = operation.expected() instanceof Expected.Presence;
-      boolean whole = read || operation.about() instanceof Subject.Tree;
+      boolean whole = read || operation.subject() instanceof Subject.Tree;
       return answer(whole ? before : withoutValues(before));
     }
     if (change instanceof Command.Register register
@@ -73,13 +73,13 @@ final class TransactionApplier {
       case Command.Result.Conflict _ ->
           change instanceof Command.KvRelease
               ? "failed to unlock %s, lock isn't held, or is held by another session"
-                  .formatted(operation.about())
-              : "failed to lock %s, lock is already held".formatted(operation.about());
+                  .formatted(operation.subject())
+              : "failed to lock %s, lock is already held".formatted(operation.subject());
       case Command.Result.Refused refused -> refused.why();
       case Command.Result.Done _ -> {
         state = applied.next();
         changed.addAll(applied.changed());
-        yield answer(withoutValues(find(operation.about())));
+        yield answer(withoutValues(find(operation.subject())));
       }
     };
   }
@@ -89,20 +89,20 @@ final class TransactionApplier {
     for (Found each : more) {
       foundBytes += StateSize.bytes(each.entry());
     }
-    if (foundBytes > MOST_FOUND_BYTES) {
-      return tooMuch();
+    if (foundBytes > MAX_FOUND_BYTES) {
+      return resultTooLarge();
     }
     found.addAll(more);
     return null;
   }
 
-  private static String tooMuch() {
+  private static String resultTooLarge() {
     return "the answer would be larger than %d bytes: read less in one transaction"
-        .formatted(MOST_FOUND_BYTES);
+        .formatted(MAX_FOUND_BYTES);
   }
 
   private static @Nullable String mismatch(Operation operation, List<Found> found) {
-    Subject about = operation.about();
+    Subject about = operation.subject();
     boolean there = !found.isEmpty();
     return switch (operation.expected()) {
       case Expected.Anything _ -> null;
@@ -127,7 +127,7 @@ final class TransactionApplier {
   }
 
   private static @Nullable String stale(Operation operation, long is, long expected) {
-    Subject about = operation.about();
+    Subject about = operation.subject();
     return switch (operation.change()) {
       case null ->
           is == 0

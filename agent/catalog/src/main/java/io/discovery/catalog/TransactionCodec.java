@@ -45,10 +45,10 @@ public final class TransactionCodec {
    * not decode nested transactions, because each level takes stack to decode and to apply.
    */
   static void requireFlat(io.discovery.catalog.wire.Transaction m) {
-    if (m.getOperationsCount() > Command.Transaction.MOST_OPERATIONS) {
+    if (m.getOperationsCount() > Command.Transaction.MAX_OPERATIONS) {
       throw new RefusedCommand(
           "transaction has %d operations, at most %d are allowed; split it"
-              .formatted(m.getOperationsCount(), Command.Transaction.MOST_OPERATIONS));
+              .formatted(m.getOperationsCount(), Command.Transaction.MAX_OPERATIONS));
     }
     for (io.discovery.catalog.wire.Operation each : m.getOperationsList()) {
       if (each.hasChange() && !CHANGES.contains(change(each))) {
@@ -80,7 +80,7 @@ public final class TransactionCodec {
 
   private static io.discovery.catalog.wire.Operation encode(Operation operation) {
     var m = io.discovery.catalog.wire.Operation.newBuilder();
-    switch (operation.about()) {
+    switch (operation.subject()) {
       case Subject.Key s -> m.setKey(s.key());
       case Subject.Tree s -> m.setPrefix(s.prefix());
       case Subject.OfNode s -> m.setNode(s.node());

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Which instances of a pool are selected, and which only because too few are healthy. */
 class InstanceSelectionTest {
   /** An instance described by one letter: its health, or why it is out of service. */
-  private static Instance instance(int place, char letter, int threshold) {
-    Service plain = Service.of("web" + place, "web", 80);
+  private static Instance instance(int coordinate, char letter, int threshold) {
+    Service plain = Service.of("web" + coordinate, "web", 80);
     Service service =
         new Service(
             plain.id(),

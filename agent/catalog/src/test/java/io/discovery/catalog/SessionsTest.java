@@ -105,11 +105,11 @@ class SessionsTest {
 
   @Test
   void theNumberOfSessionsIsBounded() {
-    for (int i = 0; i < Sessions.MOST; i++) {
+    for (int i = 0; i < Sessions.MAX_SESSIONS; i++) {
       history.apply(create(session("s" + i, "n1")));
     }
     String why = refusal(create(session("one more", "n1")));
-    assertTrue(why.contains("too many sessions: " + Sessions.MOST), why);
+    assertTrue(why.contains("too many sessions: " + Sessions.MAX_SESSIONS), why);
     history.apply(new Command.SessionDestroy("s7"));
     history.apply(create(session("one more", "n1")));
     assertTrue(exists("one more"));

@@ -66,7 +66,8 @@ final class AgentProcess {
 
   private List<HostPort> listeners() {
     try {
-      String running = pid.isEmpty() && systemd.isThere() ? systemd.property("MainPID", unit) : pid;
+      String running =
+          pid.isEmpty() && systemd.isAvailable() ? systemd.property("MainPID", unit) : pid;
       return running.isEmpty() ? List.of() : Listeners.of(Long.parseLong(running));
     } catch (IOException e) {
       return List.of();
@@ -79,20 +80,20 @@ final class AgentProcess {
   }
 
   private static String runtime(ApiClient client, String name) {
-    return figure(client, "runtime", name);
+    return stat(client, "runtime", name);
   }
 
-  private static String figure(ApiClient client, String group, String name) {
+  private static String stat(ApiClient client, String group, String name) {
     Value stats = Json.member(client.json("/v1/agent/self"), "Stats");
-    Value figures = stats == null ? null : Json.member(stats, group);
-    return figures == null ? "" : Json.text(figures, name);
+    Value groups = stats == null ? null : Json.member(stats, group);
+    return groups == null ? "" : Json.text(groups, name);
   }
 
   /**
    * Returns why the agent runs with its last good configuration; empty if it uses the current one.
    */
   String refusedConfiguration() {
-    return figure(client, "config", "refused");
+    return stat(client, "config", "refused");
   }
 
   /** Returns whether the agent is a server, whose vote the cluster may need. */
@@ -102,7 +103,7 @@ final class AgentProcess {
   }
 
   /** Returns whether a new run of the agent answers; a server must know a leader, too. */
-  boolean isBack(String before) {
+  boolean hasRestarted(String before) {
     return answers()
         && !run().equals(before)
         && (!isServer() || client.send("GET", "/v1/status/leader", null).text().contains(":"));
@@ -115,7 +116,7 @@ final class AgentProcess {
    *     change of its ports, and the cluster may need it
    */
   void start(boolean safe) throws IOException {
-    if (!systemd.isThere()) {
+    if (!systemd.isAvailable()) {
       throw new ApiException(
           "The agent does not answer, and systemd does not run on this host; start the agent the"
               + " way it was started before.");
@@ -142,7 +143,7 @@ final class AgentProcess {
    * accept other keys.
    */
   void requireValidConfiguration() {
-    if (!figure(client, "build", "version").equals(Version.CURRENT)) {
+    if (!stat(client, "build", "version").equals(Version.CURRENT)) {
       return;
     }
     ApiClient.Answer answer = client.send("GET", "/v1/agent/restart", null);
@@ -162,7 +163,8 @@ final class AgentProcess {
   }
 
   private boolean isUnit() throws IOException {
-    return systemd.isThere() && systemd.property("MainPID", unit).equals(runtime(client, "pid"));
+    return systemd.isAvailable()
+        && systemd.property("MainPID", unit).equals(runtime(client, "pid"));
   }
 
   /**

@@ -21,9 +21,9 @@ final class InfoCommand implements Callable<Integer> {
     Value stats = Json.member(http.client().json("/v1/agent/self"), "Stats");
     new TreeMap<>(Json.members(stats))
         .forEach(
-            (area, figures) -> {
+            (area, values) -> {
               out.println(area + ":");
-              new TreeMap<>(Json.members(figures))
+              new TreeMap<>(Json.members(values))
                   .forEach((name, value) -> out.println("\t" + name + " = " + Json.text(value)));
             });
     return 0;

@@ -32,7 +32,7 @@ final class Json {
       case null -> "";
       case Value.Text t -> t.text();
       case Value.Num n -> n.digits();
-      case Value.Bool b -> Boolean.toString(b.truth());
+      case Value.Bool b -> Boolean.toString(b.value());
       case Value.Null _, Value.Obj _, Value.Arr _ -> "";
     };
   }
@@ -100,7 +100,7 @@ final class Json {
       }
       case Value.Text text -> out.writeString(text.text());
       case Value.Num number -> out.writeNumber(number.digits());
-      case Value.Bool bool -> out.writeBoolean(bool.truth());
+      case Value.Bool bool -> out.writeBoolean(bool.value());
       case Value.Null _ -> out.writeNull();
     }
   }

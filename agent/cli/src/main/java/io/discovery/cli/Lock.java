@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A lock below a prefix of the key/value store, in the format of Consul's command, so that both
  * exclude each other. The holder is a session that expires unless it is renewed. A process that
- * could not renew its session for {@link #PATIENCE} treats the lock as lost, and has the rest of
+ * could not renew its session for {@link #TIMEOUT} treats the lock as lost, and has the rest of
  * {@link #TTL} to stop its command before another session can acquire the lock.
  *
  * <p>Used by one thread, except {@link #end}.
@@ -21,7 +21,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
   private static final Duration TTL = Duration.ofSeconds(20);
 
   /** Long enough for an election of a leader and for a restart of an agent. */
-  private static final Duration PATIENCE = Duration.ofSeconds(11);
+  private static final Duration TIMEOUT = Duration.ofSeconds(11);
 
   /** Longest blocking query; the session is renewed before each query. */
   private static final Duration QUERY_WAIT = Duration.ofSeconds(3);
@@ -143,7 +143,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
         index = now.index();
         return status == 404 ? List.of() : checkFlags(Json.items(ApiClient.parse(now.answer())));
       } catch (ApiException e) {
-        if (e instanceof PermanentFailure || System.nanoTime() - renewedAt > PATIENCE.toNanos()) {
+        if (e instanceof PermanentFailure || System.nanoTime() - renewedAt > TIMEOUT.toNanos()) {
           throw e;
         }
         index = 0;

@@ -84,13 +84,13 @@ final class OperatorRecoverCommand implements Callable<Integer> {
       throw new IOException("none of the directories has a usable log");
     }
     ClusterRecovery recovery =
-        ClusterRecovery.of(found.stream().map(SurvivingDataDirectory::remnant).toList());
+        ClusterRecovery.of(found.stream().map(SurvivingDataDirectory::survivor).toList());
     SurvivingDataDirectory best =
         found.stream()
-            .filter(each -> each.remnant().equals(recovery.best()))
+            .filter(each -> each.survivor().equals(recovery.best()))
             .findFirst()
             .orElseThrow();
-    SurvivingState state = new SurvivingState(best.remains());
+    SurvivingState state = new SurvivingState(best.survivingLog());
     explain(recovery, found, state.snapshot(), out);
     if (!confirmed(out)) {
       return 0;
@@ -103,7 +103,7 @@ final class OperatorRecoverCommand implements Callable<Integer> {
   }
 
   private static void show(SurvivingDataDirectory survivor, PrintWriter out) {
-    SurvivingServer server = survivor.remnant();
+    SurvivingServer server = survivor.survivor();
     Member self = server.members().find(server.server());
     String address = self == null || self.address().isEmpty() ? "" : " at " + self.address();
     out.println(survivor.directory());
@@ -112,7 +112,7 @@ final class OperatorRecoverCommand implements Callable<Integer> {
     out.println(
         "  log      ends with entry %d of term %d"
             .formatted(server.lastIndex(), server.lastTerm()));
-    List<String> findings = survivor.remains().findings();
+    List<String> findings = survivor.survivingLog().findings();
     if (findings.isEmpty()) {
       out.println("  state    complete: no damage found");
     }
@@ -153,7 +153,7 @@ final class OperatorRecoverCommand implements Callable<Integer> {
           .forEach(each -> out.println("  %s (server %s)".formatted(each.address(), each.id())));
     }
     for (SurvivingDataDirectory each : found) {
-      long more = each.remnant().lastIndex() - recovery.best().lastIndex();
+      long more = each.survivor().lastIndex() - recovery.best().lastIndex();
       if (more > 0) {
         out.println(
             "%s has %d more entries of an earlier term. They were never acknowledged and are dropped."

@@ -42,9 +42,9 @@ final class OperatorSnapshotsCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     table.print(out);
     for (Value server : servers) {
-      String trouble = Json.text(server, "Trouble");
-      if (!trouble.isEmpty()) {
-        out.println(TerminalText.of(Json.text(server, "Server") + ": " + trouble));
+      String problem = Json.text(server, "Trouble");
+      if (!problem.isEmpty()) {
+        out.println(TerminalText.of(Json.text(server, "Server") + ": " + problem));
       }
     }
     return overdue ? Main.FAILED : 0;

@@ -74,7 +74,8 @@ final class RestartCommand implements Callable<Integer> {
     }
     String runBefore = agent.run();
     agent.restart();
-    boolean back = deadline.until(() -> agent.isBack(runBefore) && (!exclusive || lock.isOver()));
+    boolean back =
+        deadline.until(() -> agent.hasRestarted(runBefore) && (!exclusive || lock.isOver()));
     if (!back) {
       throw new ApiException(
           "Restarted, but after %s the agent %s. Check its log. Other servers wait until it is healthy."

@@ -52,10 +52,10 @@ final class SnapshotInspectCommand implements Callable<Integer> {
     out.println("Term         " + Long.toUnsignedString(meta.term()));
     out.println("Version      " + meta.version());
     out.println();
-    if (archive.maker() != ArchiveOrigin.DISCOVERY) {
+    if (archive.origin() != ArchiveOrigin.DISCOVERY) {
       spec.commandLine()
           .getErr()
-          .println("This snapshot cannot be restored here: " + archive.maker().refusal());
+          .println("This snapshot cannot be restored here: " + archive.origin().refusal());
     }
     return 0;
   }

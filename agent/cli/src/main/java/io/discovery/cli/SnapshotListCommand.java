@@ -35,9 +35,9 @@ final class SnapshotListCommand implements Callable<Integer> {
       for (Value each : Json.items(Json.member(server, "Snapshots"))) {
         rows.add(row(name, each));
       }
-      String trouble = Json.text(server, "Trouble");
-      if (!trouble.isEmpty()) {
-        err.println(TerminalText.of(name + ": " + trouble));
+      String problem = Json.text(server, "Trouble");
+      if (!problem.isEmpty()) {
+        err.println(TerminalText.of(name + ": " + problem));
       }
     }
     rows.sort(Comparator.comparing(Row::name).reversed());

@@ -15,7 +15,7 @@ import java.util.List;
 record Systemd(Path directory, String systemctl) {
   static final Systemd OF_THIS_HOST = new Systemd(Path.of("/run/systemd/system"), "systemctl");
 
-  boolean isThere() {
+  boolean isAvailable() {
     return Files.isDirectory(directory);
   }
 

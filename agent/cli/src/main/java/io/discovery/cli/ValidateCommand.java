@@ -75,7 +75,7 @@ final class ValidateCommand implements Callable<Integer> {
       return report(paths.stream().map(this::configuration).toList());
     }
     Set<String> keys = Set.copyOf(ConfigKeys.names());
-    return report(List.of(with(ConfigReader.judge(paths), Validator.validate(paths, keys))));
+    return report(List.of(with(ConfigReader.validate(paths), Validator.validate(paths, keys))));
   }
 
   /**
@@ -87,7 +87,9 @@ final class ValidateCommand implements Callable<Integer> {
     if (!definitions.problems().isEmpty()) {
       return definitions;
     }
-    return with(whole ? ConfigReader.judgeWhole(path) : ConfigReader.judgeAlone(path), definitions);
+    return with(
+        whole ? ConfigReader.validateComplete(path) : ConfigReader.validateFragment(path),
+        definitions);
   }
 
   private static Validator.Verdict with(List<Problem> more, Validator.Verdict verdict) {

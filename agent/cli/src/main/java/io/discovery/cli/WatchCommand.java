@@ -106,21 +106,22 @@ final class WatchCommand implements Callable<Integer> {
 
   private WatchQuery query() {
     Map<String, List<String>> given = new TreeMap<>();
-    give(given, "key", key);
-    give(given, "prefix", prefix);
-    give(given, "service", service);
-    give(given, "passingonly", "true".equals(passingOnly) ? passingOnly : null);
-    give(given, "state", state);
-    give(given, "name", name);
+    putParameter(given, "key", key);
+    putParameter(given, "prefix", prefix);
+    putParameter(given, "service", service);
+    putParameter(given, "passingonly", "true".equals(passingOnly) ? passingOnly : null);
+    putParameter(given, "state", state);
+    putParameter(given, "name", name);
     given.put("tag", tags);
     try {
       return WatchQuery.of(type, given);
-    } catch (WatchQuery.Unclear e) {
+    } catch (WatchQuery.InvalidWatch e) {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
     }
   }
 
-  private static void give(Map<String, List<String>> given, String name, @Nullable String value) {
+  private static void putParameter(
+      Map<String, List<String>> given, String name, @Nullable String value) {
     given.put(name, value == null ? List.of() : List.of(value));
   }
 
@@ -144,7 +145,7 @@ final class WatchCommand implements Callable<Integer> {
     builder.environment().put("CONSUL_INDEX", Long.toUnsignedString(index));
     try {
       Process process = builder.start();
-      give(change, process);
+      putParameter(change, process);
       int status = process.waitFor();
       if (status != 0) {
         throw new ApiException("Error executing handler: exit status " + status);
@@ -154,7 +155,7 @@ final class WatchCommand implements Callable<Integer> {
     }
   }
 
-  private static void give(String change, Process process) {
+  private static void putParameter(String change, Process process) {
     try (OutputStream in = process.getOutputStream()) {
       in.write((change + "\n").getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {

@@ -9,14 +9,14 @@ import java.util.List;
  * @param choices content of the answer section, which each message contains in a new random order
  * @param take most choices in one message
  * @param authority records of the authority section
- * @param basis the data that the answer depends on
+ * @param dependencies the data that the answer depends on
  */
 record Answer(
     int code,
     List<Choice> choices,
     int take,
     List<ResourceRecord> authority,
-    AnswerDependencies basis) {
+    AnswerDependencies dependencies) {
 
   /**
    * Records that are sent together or not at all.
@@ -30,11 +30,11 @@ record Answer(
     }
   }
 
-  static Answer of(List<Choice> choices, AnswerDependencies basis) {
-    return new Answer(ResponseCode.NOERROR, choices, choices.size(), List.of(), basis);
+  static Answer of(List<Choice> choices, AnswerDependencies dependencies) {
+    return new Answer(ResponseCode.NOERROR, choices, choices.size(), List.of(), dependencies);
   }
 
   Answer limitedTo(int most) {
-    return new Answer(code, choices, Math.min(take, most), authority, basis);
+    return new Answer(code, choices, Math.min(take, most), authority, dependencies);
   }
 }

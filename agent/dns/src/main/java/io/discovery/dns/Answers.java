@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 /** Answers questions from the catalog; contains the rules that all kinds of names share. */
 final class Answers {
   /** Most names that are followed from a name to addresses, so that loops end. */
-  static final int LONGEST_CHAIN = 3;
+  static final int MAX_CHAIN = 3;
 
   /**
    * Most addresses of a followed name; more would leave too little space for the requested records.
    */
-  private static final int MOST_FOLLOWED = 16;
+  private static final int MAX_FOLLOWED = 16;
 
   private final DnsSettings settings;
   private final NameGrammar grammar;
@@ -43,7 +43,7 @@ final class Answers {
    * @param lookup tells afterwards whether the answer is valid, or data must be fetched first
    */
   Answer answer(WireName name, int type, Lookup lookup) {
-    return answer(name, type, lookup, LONGEST_CHAIN);
+    return answer(name, type, lookup, MAX_CHAIN);
   }
 
   private Answer answer(WireName name, int type, Lookup lookup, int chain) {
@@ -98,7 +98,7 @@ final class Answers {
 
   private Answer ofLiteral(Question question, QueryName.Address name) {
     RecordData.Address data = new RecordData.Address(name.address());
-    if (!RecordType.asks(question.type(), data.type())) {
+    if (!RecordType.matches(question.type(), data.type())) {
       return Answer.of(List.of(), new AnswerDependencies.Always());
     }
     ResourceRecord record = new ResourceRecord(question.name(), settings.nodeTtlSeconds(), data);
@@ -108,7 +108,11 @@ final class Answers {
   /** NXDOMAIN and NODATA contain the SOA record, so that they can be cached (RFC 2308 §3). */
   private Answer negative(Answer answer, Zone zone, Question question) {
     return new Answer(
-        answer.code(), List.of(), 0, List.of(zones.authority(zone, question)), answer.basis());
+        answer.code(),
+        List.of(),
+        0,
+        List.of(zones.authority(zone, question)),
+        answer.dependencies());
   }
 
   private static Answer nameError() {
@@ -134,7 +138,7 @@ final class Answers {
     }
     Answer answer = answer(target, type, from.lookup(), from.chain() - 1);
     List<ResourceRecord> found = new ArrayList<>();
-    int take = Math.min(answer.take(), MOST_FOLLOWED);
+    int take = Math.min(answer.take(), MAX_FOLLOWED);
     for (Answer.Choice choice : answer.choices().subList(0, take)) {
       found.addAll(choice.records());
     }

@@ -18,16 +18,16 @@ public final class DnsResponder {
    * size, and treats servers that are missing in a shorter answer as gone. Longer datagrams would
    * only help an attacker who uses a victim's address as sender.
    */
-  public static final int LONGEST_UDP = 8192;
+  public static final int MAX_UDP = 8192;
 
   /** The longest possible message (RFC 1035 §4.2.2), in bytes. */
-  public static final int LONGEST_TCP = 65_535;
+  public static final int MAX_TCP = 65_535;
 
   /** The longest query that is accepted, in bytes; longer ones are dropped. */
-  public static final int LONGEST_QUERY = Query.LONGEST;
+  public static final int MAX_QUERY = Query.LONGEST;
 
   /** Returned instead of a length: the topic {@link #awaited} must be fetched first. */
-  public static final int NOT_YET = -1;
+  public static final int DEFERRED = -1;
 
   /**
    * Returned instead of a length: the name is outside the zones, and the query must be forwarded.
@@ -37,7 +37,7 @@ public final class DnsResponder {
   static final int OPT_LENGTH = 11;
 
   /** The length that every client accepts (RFC 1035 §4.2.1), in bytes. */
-  private static final int SHORTEST_UDP = 512;
+  private static final int MIN_UDP = 512;
 
   private static final int CLASS_IN = 1;
   private static final int CLASS_ANY = 255;
@@ -63,7 +63,7 @@ public final class DnsResponder {
   public DnsResponder(DnsSettings settings, boolean forwards) {
     this.answers = new Answers(settings);
     this.forwards = forwards;
-    this.datagram = new Message(LONGEST_UDP, forwards);
+    this.datagram = new Message(MAX_UDP, forwards);
   }
 
   /**
@@ -71,15 +71,15 @@ public final class DnsResponder {
    *
    * @param source the current data; answers are cached until the data that they depend on changes
    * @param in the message, without length prefix; read to its end
-   * @param out must have space for {@link #LONGEST_UDP} or {@link #LONGEST_TCP} bytes
+   * @param out must have space for {@link #MAX_UDP} or {@link #MAX_TCP} bytes
    * @param seed determines the order of records; use a new one for each query
    * @return how many bytes were written to {@code out}; 0: the message gets no answer; {@link
-   *     #NOT_YET}: data is missing; {@link #FOREIGN}: the query must be forwarded
+   *     #DEFERRED}: data is missing; {@link #FOREIGN}: the query must be forwarded
    */
   public int respond(
       RegistrySource source, ByteBuffer in, ByteBuffer out, Transport transport, long seed) {
     int length = in.remaining();
-    if (length > LONGEST_QUERY) {
+    if (length > MAX_QUERY) {
       in.position(in.limit());
       return 0;
     }
@@ -143,7 +143,7 @@ public final class DnsResponder {
   private Message stream() {
     Message message = streamed;
     if (message == null) {
-      message = new Message(LONGEST_TCP, forwards);
+      message = new Message(MAX_TCP, forwards);
       streamed = message;
     }
     return message;
@@ -168,7 +168,7 @@ public final class DnsResponder {
     if (answer == null) {
       answer = encode(source);
       if (answer == null) {
-        return NOT_YET;
+        return DEFERRED;
       }
       cache.put(query, answer);
     }
@@ -203,9 +203,8 @@ public final class DnsResponder {
 
   private int longest(Transport transport) {
     return switch (transport) {
-      case TCP -> LONGEST_TCP;
-      case UDP ->
-          query.edns() ? Math.clamp(query.ednsSize(), SHORTEST_UDP, LONGEST_UDP) : SHORTEST_UDP;
+      case TCP -> MAX_TCP;
+      case UDP -> query.edns() ? Math.clamp(query.ednsSize(), MIN_UDP, MAX_UDP) : MIN_UDP;
     };
   }
 }

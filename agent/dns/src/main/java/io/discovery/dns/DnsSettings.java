@@ -51,7 +51,7 @@ public record DnsSettings(
     if (!altDomain.isEmpty()) {
       requireName("alt_domain", altDomain, "a name such as consul., or leave it out");
     }
-    requireTtl("service_ttl", serviceTtls.usual());
+    requireTtl("service_ttl", serviceTtls.defaultTtl());
     serviceTtls.byName().forEach((name, ttl) -> requireTtl("service_ttl." + name, ttl));
     requireTtl("node_ttl", nodeTtlSeconds);
     requireTtl("soa min_ttl", negativeTtlSeconds);

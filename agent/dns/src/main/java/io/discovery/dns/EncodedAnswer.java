@@ -28,7 +28,7 @@ final class EncodedAnswer {
   private static final int OVERHEAD = 256;
 
   private final int code;
-  private final AnswerDependencies basis;
+  private final AnswerDependencies dependencies;
   private final int take;
   private final Section choices;
   private final Section glue;
@@ -59,7 +59,7 @@ final class EncodedAnswer {
   private EncodedAnswer(Answer answer, WireName question, Lookup lookup) {
     List<Answer.Choice> all = answer.choices();
     code = answer.code();
-    basis = answer.basis();
+    dependencies = answer.dependencies();
     take = answer.take();
     parts = lookup.parts();
     validFor = parts.getFirst().registry();
@@ -97,9 +97,9 @@ final class EncodedAnswer {
     Topic topic = parts.getFirst().topic();
     Registry now = source.registry(topic);
     if (now == null) {
-      return basis instanceof AnswerDependencies.Always;
+      return dependencies instanceof AnswerDependencies.Always;
     }
-    if (validFor != now && !basis.holds(now)) {
+    if (validFor != now && !dependencies.holds(now)) {
       return false;
     }
     for (int i = 1; i < parts.size(); i++) {
@@ -117,7 +117,7 @@ final class EncodedAnswer {
   }
 
   boolean known() {
-    return basis.known();
+    return dependencies.known();
   }
 
   int code() {

@@ -65,7 +65,7 @@ final class Message {
   void appendOpt(Query query, int code) {
     bytes[end] = 0;
     u16(end + 1, RecordType.OPT);
-    u16(end + 3, DnsResponder.LONGEST_UDP);
+    u16(end + 3, DnsResponder.MAX_UDP);
     bytes[end + 5] = (byte) (code >>> 4);
     bytes[end + 6] = 0;
     u16(end + 7, query.echoedEdnsFlags());

@@ -31,42 +31,42 @@ final class NodeAnswers {
     String folded = FoldedNames.fold(name.node());
     NodeEntry entry = registry.nodes().get(folded);
     if (entry == null) {
-      AnswerDependencies basis = new AnswerDependencies.OfAllNodes(registry.nodesIndex());
+      AnswerDependencies dependencies = new AnswerDependencies.OfAllNodes(registry.nodesIndex());
       return branches.has(registry, folded)
-          ? Answer.of(List.of(), basis)
-          : new Answer(ResponseCode.NXDOMAIN, List.of(), 0, List.of(), basis);
+          ? Answer.of(List.of(), dependencies)
+          : new Answer(ResponseCode.NXDOMAIN, List.of(), 0, List.of(), dependencies);
     }
     Node node = entry.node().value();
-    AnswerDependencies basis = new AnswerDependencies.OfNode(folded, entry.node());
+    AnswerDependencies dependencies = new AnswerDependencies.OfNode(folded, entry.node());
     InetAddress address = Addresses.literal(node.address());
     if (address == null) {
       return alias(question, node);
     }
     List<Answer.Choice> choices = new ArrayList<>();
     RecordData.Address data = new RecordData.Address(address);
-    if (RecordType.asks(question.type(), data.type())) {
+    if (RecordType.matches(question.type(), data.type())) {
       choices.add(choice(question, data));
     }
-    if (RecordType.asks(question.type(), RecordType.TXT)) {
+    if (RecordType.matches(question.type(), RecordType.TXT)) {
       for (Map.Entry<String, String> meta : node.meta().entrySet()) {
         choices.add(choice(question, text(meta)));
       }
     }
-    return Answer.of(choices, basis);
+    return Answer.of(choices, dependencies);
   }
 
   private Answer alias(Question question, Node node) {
-    AnswerDependencies basis = new AnswerDependencies.OfRegistry(question.registry());
+    AnswerDependencies dependencies = new AnswerDependencies.OfRegistry(question.registry());
     WireName target = WireName.of(node.address());
     if (target == null || target.equals(question.name())) {
-      return Answer.of(List.of(), basis);
+      return Answer.of(List.of(), dependencies);
     }
     List<ResourceRecord> records = new ArrayList<>();
     records.add(record(question, new RecordData.Alias(target)));
     if (question.wantsAddresses()) {
       records.addAll(answers.follow(question, target, question.type()));
     }
-    return Answer.of(List.of(new Answer.Choice(List.copyOf(records), List.of())), basis);
+    return Answer.of(List.of(new Answer.Choice(List.copyOf(records), List.of())), dependencies);
   }
 
   private Answer.Choice choice(Question question, RecordData data) {

@@ -32,7 +32,7 @@ final class Query {
   private static final int FLAG_RECURSION_DESIRED = 0x0100;
   private static final int FLAG_CHECKING_DISABLED = 0x0010;
   private static final int EDNS_FLAG_DNSSEC_OK = 0x8000;
-  private static final int LONGEST_LABEL = WireName.LONGEST_LABEL;
+  private static final int MAX_LABEL = WireName.MAX_LABEL;
 
   /** Type and class after a name. */
   private static final int TYPE_AND_CLASS = 4;
@@ -41,7 +41,7 @@ final class Query {
   private static final int RECORD_FIXED = 10;
 
   private final byte[] bytes = new byte[LONGEST];
-  private final byte[] foldedName = new byte[WireName.LONGEST_NAME];
+  private final byte[] foldedName = new byte[WireName.MAX_NAME];
   private int length;
   private int flags;
   private int nameLength;
@@ -86,11 +86,9 @@ final class Query {
     boolean root = false;
     while (!root) {
       // A label's length. There is no earlier name that a compressed name could refer to.
-      int labelLength = at < length ? bytes[at] & 0xFF : LONGEST_LABEL + 1;
+      int labelLength = at < length ? bytes[at] & 0xFF : MAX_LABEL + 1;
       int labelEnd = at + 1 + labelLength;
-      if (labelLength > LONGEST_LABEL
-          || labelEnd > length
-          || labelEnd - HEADER > WireName.LONGEST_NAME) {
+      if (labelLength > MAX_LABEL || labelEnd > length || labelEnd - HEADER > WireName.MAX_NAME) {
         return false;
       }
       root = labelLength == 0;
@@ -146,7 +144,7 @@ final class Query {
       if (label >= 0xC0) {
         return at + 2;
       }
-      if (label > LONGEST_LABEL) {
+      if (label > MAX_LABEL) {
         return -1;
       }
       at += label + 1;

@@ -129,7 +129,7 @@ sealed interface RecordData {
 
   /** TXT (RFC 1035 §3.3.14): one text, split into strings of at most 255 bytes. */
   record Text(String text) implements RecordData {
-    private static final int LONGEST_STRING = 255;
+    private static final int MAX_STRING = 255;
 
     @Override
     public int type() {
@@ -141,7 +141,7 @@ sealed interface RecordData {
       byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
       int at = 0;
       do {
-        int length = Math.min(LONGEST_STRING, bytes.length - at);
+        int length = Math.min(MAX_STRING, bytes.length - at);
         out.u8(length);
         out.bytes(bytes, at, length);
         at += length;

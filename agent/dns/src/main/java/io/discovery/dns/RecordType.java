@@ -19,7 +19,7 @@ final class RecordType {
   private RecordType() {}
 
   /** Whether a question of the first type is answered with records of the second. */
-  static boolean asks(int questionType, int recordType) {
+  static boolean matches(int questionType, int recordType) {
     return questionType == recordType || questionType == ANY;
   }
 }

@@ -31,13 +31,13 @@ final class ReverseAnswers {
     String address = name.address().getHostAddress();
     Versioned<Node> node = registry.nodeAt(address);
     Versioned<Service> service = node == null ? registry.serviceAt(address) : null;
-    AnswerDependencies basis = new AnswerDependencies.OfAddress(address, node, service);
+    AnswerDependencies dependencies = new AnswerDependencies.OfAddress(address, node, service);
     ResourceRecord pointer = pointer(question, node, service);
     if (pointer == null) {
-      return new Answer(ResponseCode.REFUSED, List.of(), 0, List.of(), basis);
+      return new Answer(ResponseCode.REFUSED, List.of(), 0, List.of(), dependencies);
     }
-    if (RecordType.asks(question.type(), RecordType.PTR)) {
-      return Answer.of(List.of(new Answer.Choice(pointer)), basis);
+    if (RecordType.matches(question.type(), RecordType.PTR)) {
+      return Answer.of(List.of(new Answer.Choice(pointer)), dependencies);
     }
     // Each reverse name is a zone of its own, because the names beside it are not in the catalog.
     ResourceRecord authority =
@@ -45,7 +45,7 @@ final class ReverseAnswers {
     return question.type() == RecordType.SOA
         ? Answer.of(
             List.of(new Answer.Choice(authority)), new AnswerDependencies.OfRegistry(registry))
-        : new Answer(ResponseCode.NOERROR, List.of(), 0, List.of(authority), basis);
+        : new Answer(ResponseCode.NOERROR, List.of(), 0, List.of(authority), dependencies);
   }
 
   private @Nullable ResourceRecord pointer(

@@ -26,12 +26,12 @@ final class ServiceAnswers {
    * Most instances considered for one answer. The longest message has space for 4,096 addresses.
    * This limit leaves each message a choice, and bounds the memory of an encoded answer.
    */
-  private static final int MOST_INSTANCES = 16_384;
+  private static final int MAX_INSTANCES = 16_384;
 
   /** All instances have the same priority, because the catalog has no priorities as in RFC 2782. */
   private static final int PRIORITY = 1;
 
-  private static final int LARGEST_WEIGHT = 65_535;
+  private static final int MAX_WEIGHT = 65_535;
 
   private final DnsSettings settings;
   private final Answers answers;
@@ -45,14 +45,14 @@ final class ServiceAnswers {
     Registry registry = question.registry();
     String folded = FoldedNames.fold(name.service());
     ServiceEntry entry = registry.services().get(folded);
-    AnswerDependencies basis = new AnswerDependencies.OfService(folded, entry);
+    AnswerDependencies dependencies = new AnswerDependencies.OfService(folded, entry);
     List<Instance> usable = entry == null ? List.of() : usable(registry, folded, name.tag());
     if (usable.isEmpty()) {
-      return new Answer(ResponseCode.NXDOMAIN, List.of(), 0, List.of(), basis);
+      return new Answer(ResponseCode.NXDOMAIN, List.of(), 0, List.of(), dependencies);
     }
     return question.type() == RecordType.SRV
-        ? locations(question, name.zone(), usable, basis)
-        : addresses(question, usable, basis);
+        ? locations(question, name.zone(), usable, dependencies)
+        : addresses(question, usable, dependencies);
   }
 
   /** Usable instances that have the tag. */
@@ -64,7 +64,7 @@ final class ServiceAnswers {
       if (selection.selects(instance)
           && (tag.isEmpty() || hasTag(instance.service().value(), tag))) {
         usable.add(instance);
-        if (usable.size() == MOST_INSTANCES) {
+        if (usable.size() == MAX_INSTANCES) {
           break;
         }
       }
@@ -84,7 +84,8 @@ final class ServiceAnswers {
   /**
    * Answers with addresses (A, AAAA, ANY). If all instances have names as addresses, with aliases.
    */
-  private Answer addresses(Question question, List<Instance> usable, AnswerDependencies basis) {
+  private Answer addresses(
+      Question question, List<Instance> usable, AnswerDependencies dependencies) {
     Set<InetAddress> seen = new HashSet<>();
     List<Answer.Choice> choices = new ArrayList<>();
     boolean anyAddress = false;
@@ -95,11 +96,11 @@ final class ServiceAnswers {
       }
       anyAddress = true;
       RecordData.Address data = new RecordData.Address(address);
-      if (RecordType.asks(question.type(), data.type()) && seen.add(address)) {
+      if (RecordType.matches(question.type(), data.type()) && seen.add(address)) {
         choices.add(new Answer.Choice(record(instance, question.name(), data)));
       }
     }
-    return anyAddress ? Answer.of(choices, basis) : aliases(question, usable);
+    return anyAddress ? Answer.of(choices, dependencies) : aliases(question, usable);
   }
 
   /** A name has one alias at most (RFC 1034 §3.6.2), so each message contains only one of them. */
@@ -122,7 +123,7 @@ final class ServiceAnswers {
   }
 
   private Answer locations(
-      Question question, Zone zone, List<Instance> usable, AnswerDependencies basis) {
+      Question question, Zone zone, List<Instance> usable, AnswerDependencies dependencies) {
     Set<Location> seen = new HashSet<>();
     List<Answer.Choice> choices = new ArrayList<>();
     boolean followed = false;
@@ -142,7 +143,7 @@ final class ServiceAnswers {
       choices.add(new Answer.Choice(List.of(record(instance, question.name(), srv)), glue));
     }
     return Answer.of(
-        choices, followed ? new AnswerDependencies.OfRegistry(question.registry()) : basis);
+        choices, followed ? new AnswerDependencies.OfRegistry(question.registry()) : dependencies);
   }
 
   /** Compared by hand, because the JDK needs 20 ms to generate the methods of the first record. */
@@ -191,7 +192,7 @@ final class ServiceAnswers {
   private static int weight(Instance instance) {
     Weights weights = instance.service().value().weights();
     int weight = instance.status() == CheckStatus.PASSING ? weights.passing() : weights.warning();
-    return Math.clamp(weight, 0, LARGEST_WEIGHT);
+    return Math.clamp(weight, 0, MAX_WEIGHT);
   }
 
   private ResourceRecord record(Instance instance, WireName owner, RecordData data) {

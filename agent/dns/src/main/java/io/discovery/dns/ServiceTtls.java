@@ -7,9 +7,9 @@ import java.util.TreeMap;
 /**
  * How long caches may keep answers about a service, in seconds. An entry for the service's name
  * applies first, then the longest matching prefix that ends with a star ({@code web-*}), and
- * otherwise {@code usual}.
+ * otherwise {@code defaultTtl}.
  */
-public record ServiceTtls(Map<String, Integer> byName, int usual) {
+public record ServiceTtls(Map<String, Integer> byName, int defaultTtl) {
   private static final String WILDCARD = "*";
 
   public ServiceTtls {
@@ -26,13 +26,13 @@ public record ServiceTtls(Map<String, Integer> byName, int usual) {
   /** The TTL of a service. */
   public int of(String service) {
     if (byName.isEmpty()) {
-      return usual;
+      return defaultTtl;
     }
     String name = FoldedNames.fold(service);
     Integer ttl = byName.get(name);
     for (int length = name.length(); ttl == null && length > 0; length--) {
       ttl = byName.get(name.substring(0, length) + WILDCARD);
     }
-    return ttl == null ? usual : ttl;
+    return ttl == null ? defaultTtl : ttl;
   }
 }

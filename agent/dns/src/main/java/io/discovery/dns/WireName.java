@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class WireName {
   /** RFC 1035 §2.3.4, in bytes. */
-  static final int LONGEST_LABEL = 63;
+  static final int MAX_LABEL = 63;
 
   /** RFC 1035 §2.3.4, in bytes, lengths and root included. */
-  static final int LONGEST_NAME = 255;
+  static final int MAX_NAME = 255;
 
   private final byte[] wire;
 
@@ -32,7 +32,7 @@ final class WireName {
     if (length == 0) {
       return dotted.equals(".") ? new WireName(new byte[1]) : null;
     }
-    if (length + 2 > LONGEST_NAME) {
+    if (length + 2 > MAX_NAME) {
       return null;
     }
     byte[] wire = new byte[length + 2];
@@ -43,7 +43,7 @@ final class WireName {
         continue;
       }
       int labelLength = i - labelAt;
-      if (labelLength == 0 || labelLength > LONGEST_LABEL) {
+      if (labelLength == 0 || labelLength > MAX_LABEL) {
         return null;
       }
       wire[labelAt] = (byte) labelLength;
@@ -64,7 +64,7 @@ final class WireName {
       return null;
     }
     int own = relative.wire.length - 1;
-    if (own + parent.wire.length > LONGEST_NAME) {
+    if (own + parent.wire.length > MAX_NAME) {
       return null;
     }
     byte[] joined = Arrays.copyOf(relative.wire, own + parent.wire.length);

@@ -15,7 +15,7 @@ import java.util.Set;
 /** Answers for the zone itself. Its name servers are the healthy servers of the cluster. */
 final class ZoneAnswers {
   /** Most name servers in one message, so that clients have a second one when one is down. */
-  private static final int MOST_SERVERS = 3;
+  private static final int MAX_SERVERS = 3;
 
   private final DnsSettings settings;
 
@@ -25,16 +25,16 @@ final class ZoneAnswers {
 
   /** {@code DOMAIN}: its SOA and NS records. */
   Answer apex(Question question, Zone zone) {
-    AnswerDependencies basis = new AnswerDependencies.OfRegistry(question.registry());
+    AnswerDependencies dependencies = new AnswerDependencies.OfRegistry(question.registry());
     List<Answer.Choice> choices = new ArrayList<>();
-    if (RecordType.asks(question.type(), RecordType.SOA)) {
+    if (RecordType.matches(question.type(), RecordType.SOA)) {
       choices.add(new Answer.Choice(authority(zone, question)));
     }
-    if (RecordType.asks(question.type(), RecordType.NS)) {
+    if (RecordType.matches(question.type(), RecordType.NS)) {
       choices.addAll(nameServerRecords(question, zone));
     }
-    Answer answer = Answer.of(choices, basis);
-    return question.type() == RecordType.NS ? answer.limitedTo(MOST_SERVERS) : answer;
+    Answer answer = Answer.of(choices, dependencies);
+    return question.type() == RecordType.NS ? answer.limitedTo(MAX_SERVERS) : answer;
   }
 
   private List<Answer.Choice> nameServerRecords(Question question, Zone zone) {
@@ -63,7 +63,7 @@ final class ZoneAnswers {
         continue;
       }
       RecordData.Address data = new RecordData.Address(address);
-      if (RecordType.asks(question.type(), data.type()) && seen.add(address)) {
+      if (RecordType.matches(question.type(), data.type()) && seen.add(address)) {
         choices.add(new Answer.Choice(record(zone.primary(), data)));
       }
     }

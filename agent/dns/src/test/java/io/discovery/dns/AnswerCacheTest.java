@@ -53,7 +53,7 @@ class AnswerCacheTest {
             query("none.service.consul.", Type.A),
             query("n1.node.consul.", Type.A));
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    ByteBuffer out = ByteBuffer.allocate(DnsResponder.LONGEST_UDP);
+    ByteBuffer out = ByteBuffer.allocate(DnsResponder.MAX_UDP);
     for (Message query : queries) {
       ByteBuffer in = ByteBuffer.wrap(query.toWire());
       askOften(in, out, 100);

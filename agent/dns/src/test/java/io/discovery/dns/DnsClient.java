@@ -59,7 +59,7 @@ final class DnsClient {
   }
 
   byte[] raw(Registry registry, byte[] query, Transport transport) {
-    ByteBuffer out = ByteBuffer.allocate(DnsResponder.LONGEST_TCP);
+    ByteBuffer out = ByteBuffer.allocate(DnsResponder.MAX_TCP);
     int length = responder.respond(_ -> registry, ByteBuffer.wrap(query), out, transport, seed++);
     assertEquals(length, out.position());
     return Arrays.copyOf(out.array(), length);

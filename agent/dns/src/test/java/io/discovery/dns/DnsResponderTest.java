@@ -101,7 +101,7 @@ class DnsResponderTest {
     Message query = query("web.service.consul.", Type.A);
     query.addRecord(new OPTRecord(1232, 0, 0, ExtendedFlags.DO), 3);
     OPTRecord opt = udp(query).getOPT();
-    assertEquals(DnsResponder.LONGEST_UDP, opt.getPayloadSize());
+    assertEquals(DnsResponder.MAX_UDP, opt.getPayloadSize());
     assertEquals(0, opt.getVersion());
     assertEquals(ExtendedFlags.DO, opt.getFlags());
 

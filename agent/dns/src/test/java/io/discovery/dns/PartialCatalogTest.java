@@ -120,10 +120,10 @@ class PartialCatalogTest {
 
   /** Fetches missing topics one after the other, as an agent does. */
   private Message answer(Message query) {
-    ByteBuffer out = ByteBuffer.allocate(DnsResponder.LONGEST_TCP);
+    ByteBuffer out = ByteBuffer.allocate(DnsResponder.MAX_TCP);
     for (int fetched = 0; fetched < 10; fetched++) {
       int length = partly.respond(followed, ByteBuffer.wrap(query.toWire()), out, Transport.UDP, 1);
-      if (length != DnsResponder.NOT_YET) {
+      if (length != DnsResponder.DEFERRED) {
         return DnsClient.parsed(Arrays.copyOf(out.array(), length));
       }
       followed.fetch(Objects.requireNonNull(partly.awaited()));
@@ -153,9 +153,9 @@ class PartialCatalogTest {
   @Test
   void aTopicThatCannotBeFetchedIsAServerFailureAndNotANameError() {
     byte[] query = DnsClient.query("web.service.consul.", Type.A, 1232).toWire();
-    ByteBuffer out = ByteBuffer.allocate(DnsResponder.LONGEST_UDP);
+    ByteBuffer out = ByteBuffer.allocate(DnsResponder.MAX_UDP);
     assertEquals(
-        DnsResponder.NOT_YET,
+        DnsResponder.DEFERRED,
         partly.respond(followed, ByteBuffer.wrap(query), out, Transport.UDP, 1));
     assertEquals(new Topic.OfService("web"), partly.awaited());
     int length = partly.fail(ByteBuffer.wrap(query), out, Transport.UDP);

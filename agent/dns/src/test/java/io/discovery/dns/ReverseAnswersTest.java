@@ -124,7 +124,7 @@ class ReverseAnswersTest {
   }
 
   private int respond(DnsResponder responder, Message query) {
-    ByteBuffer out = ByteBuffer.allocate(DnsResponder.LONGEST_UDP);
+    ByteBuffer out = ByteBuffer.allocate(DnsResponder.MAX_UDP);
     ByteBuffer in = ByteBuffer.wrap(query.toWire());
     return responder.respond(_ -> cluster.registry(), in, out, Transport.UDP, 1);
   }

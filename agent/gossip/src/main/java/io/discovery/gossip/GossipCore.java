@@ -219,11 +219,11 @@ public final class GossipCore {
     MemberTable table = serf.swim.members();
     // Takes addresses evenly from the whole list: members next to each other have often joined
     // together, and may fail together.
-    int stride = Math.max(1, table.living() / GossipSnapshot.MAX_OTHERS);
+    int stride = Math.max(1, table.live() / GossipSnapshot.MAX_OTHERS);
     List<Endpoint> others = new ArrayList<>();
-    int living = 0;
+    int live = 0;
     for (int member = MemberTable.SELF + 1; member < table.places(); member++) {
-      if (table.isTaken(member) && table.isLiving(member) && living++ % stride == 0) {
+      if (table.isTaken(member) && table.isLive(member) && live++ % stride == 0) {
         others.add(table.facts(member).endpoint());
       }
     }

@@ -73,7 +73,7 @@ final class GracefulLeave {
   }
 
   private void proceed() {
-    boolean sent = broadcast == null || broadcast.isSpent() || swim.members().living() <= 1;
+    boolean sent = broadcast == null || broadcast.isSpent() || swim.members().live() <= 1;
     if (!sent && now < until) {
       alarm.set(now + POLL_NANOS);
       return;
@@ -82,7 +82,7 @@ final class GracefulLeave {
       case ANNOUNCING -> enter(Stage.LEAVING, swim.leave());
       case LEAVING -> {
         stage = Stage.LINGERING;
-        alarm.set(swim.members().living() < 1 ? now : now + LINGERING_NANOS);
+        alarm.set(swim.members().live() < 1 ? now : now + LINGERING_NANOS);
       }
       case LINGERING, RESTARTING -> {
         stage = Stage.GONE;

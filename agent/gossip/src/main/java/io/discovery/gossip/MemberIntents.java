@@ -199,7 +199,7 @@ final class MemberIntents {
     if (statuses.status(member) == Member.Status.LEAVING) {
       statuses.setLeaving(member, false);
       statuses.report(Change.UPDATED, member);
-    } else if (!members.isLiving(member)) {
+    } else if (!members.isLive(member)) {
       failed(member);
     }
     return true;
@@ -233,7 +233,7 @@ final class MemberIntents {
     if (member == MemberTable.SELF) {
       return true;
     }
-    if (prune && members.isLiving(member)) {
+    if (prune && members.isLive(member)) {
       statuses.prune(member);
     } else if (prune) {
       forget.accept(member);

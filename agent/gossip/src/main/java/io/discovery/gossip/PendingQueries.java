@@ -82,7 +82,7 @@ final class PendingQueries {
     long until = now + Math.min(nanos, Long.MAX_VALUE - now);
     running.put(
         query.time(), new Running(query.id(), until, new HashSet<>(), new HashSet<>(), replies));
-    alarm.hasten(until);
+    alarm.exchangeNow(until);
     return query;
   }
 
@@ -105,7 +105,7 @@ final class PendingQueries {
           if (query.until <= now) {
             ended.put(time, query);
           } else {
-            alarm.hasten(query.until);
+            alarm.exchangeNow(query.until);
           }
         });
     running.keySet().removeAll(ended.keySet());
@@ -113,7 +113,7 @@ final class PendingQueries {
   }
 
   private long defaultTimeoutNanos() {
-    double decades = Math.ceil(Math.log10(swim.members().living() + 1.0));
+    double decades = Math.ceil(Math.log10(swim.members().live() + 1.0));
     return timing.gossipIntervalNanos() * TIMEOUT_MULTIPLIER * (long) Math.max(1, decades);
   }
 }

@@ -175,7 +175,7 @@ final class QueryHandler {
   /** Sends the answer through other members as well. */
   private void relay(SerfMessage.Query query, SerfMessage.Response response) {
     int factor = Math.min(query.relayFactor(), MAX_RELAYS);
-    if (factor == 0 || swim.members().living() < factor + 1) {
+    if (factor == 0 || swim.members().live() < factor + 1) {
       return;
     }
     SerfMessage.Relay relay = new SerfMessage.Relay(query.source(), query.sourceNode(), response);

@@ -85,14 +85,14 @@ final class Reaper {
     for (int member : swim.members().gone()) {
       failed += isFailed(member) ? 1 : 0;
     }
-    int living = Math.max(1, swim.members().living());
-    int attempts = failed / living + (swim.random(living) < failed % living ? 1 : 0);
+    int live = Math.max(1, swim.members().live());
+    int attempts = failed / live + (swim.random(live) < failed % live ? 1 : 0);
     for (int one : swim.pick(Math.min(attempts, MAX_ATTEMPTS), this::isFailed)) {
       swim.join(swim.members().facts(one).endpoint(), _ -> {});
     }
   }
 
   private boolean isFailed(int member) {
-    return !swim.members().isLiving(member) && statuses.status(member) == Member.Status.FAILED;
+    return !swim.members().isLive(member) && statuses.status(member) == Member.Status.FAILED;
   }
 }

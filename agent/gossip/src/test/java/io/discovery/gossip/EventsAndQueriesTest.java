@@ -29,11 +29,11 @@ class EventsAndQueriesTest {
 
   @Test
   void everyMemberReportsAnEventOnce() {
-    ScriptedPool scene = ScriptedPool.of("A", "B", "C", "D");
-    scene.tell("A", new Input.Fire("deploy", bytes("v2"), false));
-    scene.run(60);
+    ScriptedPool pool = ScriptedPool.of("A", "B", "C", "D");
+    pool.deliver("A", new Input.Fire("deploy", bytes("v2"), false));
+    pool.run(60);
     for (String member : List.of("A", "B", "C", "D")) {
-      List<Fired> fired = scene.events(member, Fired.class);
+      List<Fired> fired = pool.events(member, Fired.class);
       assertEquals(1, fired.size());
       assertArrayEquals(bytes("v2"), fired.getFirst().payload());
     }
@@ -41,13 +41,13 @@ class EventsAndQueriesTest {
 
   @Test
   void aJoiningMemberReceivesEarlierEvents() {
-    ScriptedPool scene = ScriptedPool.of("A", "B");
-    scene.tell("A", new Input.Fire("deploy", bytes("v2"), false));
-    scene.run(1);
-    scene.start("C");
-    scene.join("C", "A");
-    scene.run(1);
-    assertEquals(1, scene.events("C", Fired.class).size());
+    ScriptedPool pool = ScriptedPool.of("A", "B");
+    pool.deliver("A", new Input.Fire("deploy", bytes("v2"), false));
+    pool.run(1);
+    pool.start("C");
+    pool.join("C", "A");
+    pool.run(1);
+    assertEquals(1, pool.events("C", Fired.class).size());
   }
 
   @Test
@@ -63,49 +63,49 @@ class EventsAndQueriesTest {
 
   @Test
   void onlyMatchingMembersAnswerAQuery() {
-    ScriptedPool scene = ScriptedPool.of("A", "B", "C", "D");
-    scene.tell("B", new Input.Retag(Map.of("role", "web-1")));
-    scene.run(1);
+    ScriptedPool pool = ScriptedPool.of("A", "B", "C", "D");
+    pool.deliver("B", new Input.Retag(Map.of("role", "web-1")));
+    pool.run(1);
     Filter webs = new Filter.Tag("role", "^web-[0-9]+$");
     SerfQuery load = new SerfQuery("load", bytes("?"), List.of(webs), true, 2, 0);
-    scene.tell("A", new Input.Query(1, load));
-    scene.run(1);
-    assertEquals(List.of(), scene.events("C", Queried.class));
-    Queried asked = scene.events("B", Queried.class).getFirst();
-    scene.tell("B", new Input.Reply(asked.query(), bytes("0.7")));
-    scene.run(5);
-    List<Replied> replies = scene.events("A", Replied.class);
+    pool.deliver("A", new Input.Query(1, load));
+    pool.run(1);
+    assertEquals(List.of(), pool.events("C", Queried.class));
+    Queried asked = pool.events("B", Queried.class).getFirst();
+    pool.deliver("B", new Input.Reply(asked.query(), bytes("0.7")));
+    pool.run(5);
+    List<Replied> replies = pool.events("A", Replied.class);
     assertEquals(List.of(true, false), replies.stream().map(Replied::ack).toList());
     assertArrayEquals(bytes("0.7"), replies.getLast().payload());
-    assertEquals(List.of(new QueryEnded(1)), scene.events("A", QueryEnded.class));
+    assertEquals(List.of(new QueryEnded(1)), pool.events("A", QueryEnded.class));
   }
 
   @Test
   void aKeyIsInstalledOnAllMembersBeforeItIsUsed() {
-    ScriptedPool scene = new ScriptedPool();
+    ScriptedPool pool = new ScriptedPool();
     Keyring old = new Keyring(List.of(OLD));
     for (String member : List.of("A", "B", "C")) {
-      scene.start(member, member, Map.of(), old, MembershipPolicy.OPEN);
-      scene.join(member, "A");
+      pool.start(member, member, Map.of(), old, MembershipPolicy.OPEN);
+      pool.join(member, "A");
     }
-    scene.run(2);
-    scene.tell("A", new Input.AskKeys(1, new KeyRequest.Use(NEW), 0));
-    scene.run(5);
-    assertTrue(scene.events("A", KeysAnswered.class).stream().noneMatch(a -> a.answer().done()));
-    scene.tell("A", new Input.AskKeys(2, new KeyRequest.Install(NEW), 0));
-    scene.run(5);
-    scene.tell("A", new Input.AskKeys(3, new KeyRequest.List(), 0));
-    scene.run(5);
+    pool.run(2);
+    pool.deliver("A", new Input.AskKeys(1, new KeyRequest.Use(NEW), 0));
+    pool.run(5);
+    assertTrue(pool.events("A", KeysAnswered.class).stream().noneMatch(a -> a.answer().done()));
+    pool.deliver("A", new Input.AskKeys(2, new KeyRequest.Install(NEW), 0));
+    pool.run(5);
+    pool.deliver("A", new Input.AskKeys(3, new KeyRequest.List(), 0));
+    pool.run(5);
     List<KeysAnswered> answers =
-        scene.events("A", KeysAnswered.class).stream().filter(a -> a.id() == 3).toList();
+        pool.events("A", KeysAnswered.class).stream().filter(a -> a.id() == 3).toList();
     assertEquals(3, answers.size());
     for (KeysAnswered answer : answers) {
       assertEquals(List.of(OLD.base64(), NEW.base64()), answer.answer().keys());
       assertEquals(OLD.base64(), answer.answer().primary());
     }
-    scene.tell("A", new Input.AskKeys(4, new KeyRequest.Use(NEW), 0));
-    scene.run(5);
-    Keyring now = scene.events("C", Rekeyed.class).getLast().keyring();
+    pool.deliver("A", new Input.AskKeys(4, new KeyRequest.Use(NEW), 0));
+    pool.run(5);
+    Keyring now = pool.events("C", Rekeyed.class).getLast().keyring();
     assertEquals(List.of(NEW, OLD), now.keys());
   }
 

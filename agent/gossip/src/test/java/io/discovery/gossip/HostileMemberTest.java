@@ -100,7 +100,7 @@ class HostileMemberTest {
   void everyForgedDeathCanBeRefuted() {
     ScriptedPool pool = ScriptedPool.of("A", "B", "C", "D");
     for (long incarnation : new long[] {0x7fff_ffffL, 0xffff_ffffL}) {
-      pool.tell("A", sent(new Message.Dead(incarnation, "C", "A")));
+      pool.deliver("A", sent(new Message.Dead(incarnation, "C", "A")));
       pool.run(5);
       assertEquals(Member.Status.ALIVE, pool.status("B", "C"));
     }
@@ -117,11 +117,11 @@ class HostileMemberTest {
   void messagesThatFitIntoNoPacketDoNotDelayOthers() {
     ScriptedPool pool = ScriptedPool.of("A", "B", "C", "D");
     for (int i = 1; i <= 16; i++) {
-      pool.tell("A", sent(event(i, 1400), query(i, 0, 1400)));
+      pool.deliver("A", sent(event(i, 1400), query(i, 0, 1400)));
     }
     pool.run(60);
     pool.events("B", Output.Event.Fired.class);
-    pool.tell("A", new Input.Fire("deploy", NOTHING, false));
+    pool.deliver("A", new Input.Fire("deploy", NOTHING, false));
     pool.run(5);
     assertEquals(1, pool.events("B", Output.Event.Fired.class).size());
   }
@@ -158,7 +158,7 @@ class HostileMemberTest {
   @ValueSource(longs = {(1L << 62) - 1, Long.MAX_VALUE})
   void noMessageAdvancesTheClocksToTheirMaximum(long last) {
     ScriptedPool pool = ScriptedPool.of("A", "B", "C", "D");
-    pool.tell(
+    pool.deliver(
         "A",
         sent(
             event(last, 0),
@@ -168,9 +168,9 @@ class HostileMemberTest {
     pool.run(5);
     pool.events("D", Output.Event.Fired.class);
     pool.events("D", Output.Event.Queried.class);
-    pool.tell("B", new Input.Fire("deploy", NOTHING, false));
-    pool.tell("B", new Input.Query(1, new SerfQuery("load", NOTHING, List.of(), true, 0, 0)));
-    pool.tell("B", new Input.Leave());
+    pool.deliver("B", new Input.Fire("deploy", NOTHING, false));
+    pool.deliver("B", new Input.Query(1, new SerfQuery("load", NOTHING, List.of(), true, 0, 0)));
+    pool.deliver("B", new Input.Leave());
     pool.run(10);
     assertEquals(1, pool.events("D", Output.Event.Fired.class).size());
     assertEquals(1, pool.events("D", Output.Event.Queried.class).size());
@@ -188,13 +188,13 @@ class HostileMemberTest {
   @Test
   void aJoiningMemberFollowsTheClocksOfAnOldPool() {
     ScriptedPool pool = ScriptedPool.of("A", "B");
-    pool.tell("A", sent(event(50_000_000_000L, 0)));
+    pool.deliver("A", sent(event(50_000_000_000L, 0)));
     pool.run(5);
     pool.start("C");
     pool.join("C", "B");
     pool.run(5);
     pool.events("A", Output.Event.Fired.class);
-    pool.tell("C", new Input.Fire("deploy", NOTHING, false));
+    pool.deliver("C", new Input.Fire("deploy", NOTHING, false));
     pool.run(5);
     assertEquals(1, pool.events("A", Output.Event.Fired.class).size());
   }
@@ -220,7 +220,7 @@ class HostileMemberTest {
       for (int j = i; j < i + BATCH; j++) {
         batch.add(new Alive(1, "invented-" + j, nowhere, NOTHING, VERSIONS));
       }
-      pool.tell("A", new Input.Received(nowhere, batch));
+      pool.deliver("A", new Input.Received(nowhere, batch));
     }
     pool.run(1);
     pool.start("D");

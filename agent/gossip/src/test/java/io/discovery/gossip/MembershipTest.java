@@ -95,7 +95,7 @@ class MembershipTest {
   void aClosedConnectionToADeadMemberIsDetectedIn1500Milliseconds() {
     ScriptedPool pool = ScriptedPool.of("A", "B", "C", "D");
     pool.kill("D");
-    pool.tell("A", new Input.ConnectionLost("D"));
+    pool.deliver("A", new Input.ConnectionLost("D"));
     pool.run(1.6);
     assertEquals(Status.FAILED, pool.status("A", "D"));
   }
@@ -103,7 +103,7 @@ class MembershipTest {
   @Test
   void aClosedConnectionToALivingMemberChangesNothing() {
     ScriptedPool pool = ScriptedPool.of("A", "B", "C", "D");
-    pool.tell("A", new Input.ConnectionLost("D"));
+    pool.deliver("A", new Input.ConnectionLost("D"));
     pool.run(5);
     assertEquals(List.of(), pool.changes("A", "D"));
   }
@@ -112,7 +112,7 @@ class MembershipTest {
   void aDisconnectedMemberDoesNotShortenSuspicions() {
     ScriptedPool pool = ScriptedPool.of("A", "B", "C", "D");
     pool.unplug("A", true);
-    pool.tell("A", new Input.ConnectionLost("D"));
+    pool.deliver("A", new Input.ConnectionLost("D"));
     pool.run(3);
     assertEquals(Status.ALIVE, pool.status("A", "D"));
   }
@@ -125,7 +125,7 @@ class MembershipTest {
     assertEquals(Status.FAILED, pool.status("A", "B"));
     assertEquals(Status.FAILED, pool.status("B", "A"));
     pool.unplug("A", false);
-    pool.tell("A", new Input.ConnectionRestored("B"));
+    pool.deliver("A", new Input.ConnectionRestored("B"));
     pool.run(1);
     assertEquals(Status.ALIVE, pool.status("A", "B"));
     assertEquals(Status.ALIVE, pool.status("B", "A"));
@@ -135,7 +135,7 @@ class MembershipTest {
   @Test
   void aMemberThatLeavesHasNotFailed() {
     ScriptedPool pool = ScriptedPool.of("A", "B", "C");
-    pool.tell("C", new Input.Leave());
+    pool.deliver("C", new Input.Leave());
     pool.run(4);
     assertEquals(1, pool.events("C", Output.Event.Left.class).size());
     assertEquals(List.of(Change.LEAVING, Change.LEFT), pool.changes("A", "C"));
@@ -155,7 +155,7 @@ class MembershipTest {
   @Test
   void aRestartingMemberFailsWithItsRestartTags() {
     ScriptedPool pool = ScriptedPool.of("A", "B", "C");
-    pool.tell("C", new Input.Restart(Map.of("restarts", "1")));
+    pool.deliver("C", new Input.Restart(Map.of("restarts", "1")));
     pool.run(1);
     assertEquals(1, pool.events("C", Output.Event.Left.class).size());
     pool.run(10);
@@ -179,10 +179,10 @@ class MembershipTest {
     ScriptedPool pool = ScriptedPool.of("A", "B", "C");
     pool.kill("C");
     pool.run(10);
-    pool.tell("A", new Input.ForceLeave("C", false));
+    pool.deliver("A", new Input.ForceLeave("C", false));
     pool.run(1);
     assertEquals(Status.LEFT, pool.status("B", "C"));
-    pool.tell("A", new Input.ForceLeave("C", true));
+    pool.deliver("A", new Input.ForceLeave("C", true));
     pool.run(1);
     assertEquals(Status.NONE, pool.status("A", "C"));
     assertEquals(Status.NONE, pool.status("B", "C"));
@@ -194,7 +194,7 @@ class MembershipTest {
     ScriptedPool pool = ScriptedPool.of("A", "B", "C", "D");
     pool.kill("D");
     pool.run(10);
-    pool.tell("A", new Input.ForceLeave("D", prune));
+    pool.deliver("A", new Input.ForceLeave("D", prune));
     pool.run(1);
     pool.restart("D");
     pool.join("D", "B");
@@ -215,18 +215,18 @@ class MembershipTest {
     assertNotNull(first);
     pool.kill("D");
     pool.run(10);
-    pool.tell("A", new Input.ForceLeave("D", true));
+    pool.deliver("A", new Input.ForceLeave("D", true));
     pool.run(5);
     Message old = new Message.Alive(1, "D", first.endpoint(), new byte[0], first.versions());
     Message joined = new Message.User(new SerfMessage.JoinIntent(2, "D"));
-    pool.tell("C", new Input.Received(first.endpoint(), List.of(joined, old)));
+    pool.deliver("C", new Input.Received(first.endpoint(), List.of(joined, old)));
     pool.run(5);
     assertEquals(Status.NONE, pool.status("C", "D"));
 
     pool.restart("D");
     pool.run(1);
     Message forget = new Message.User(new SerfMessage.LeaveIntent(5, "D", true));
-    pool.tell("C", new Input.Received(first.endpoint(), List.of(forget)));
+    pool.deliver("C", new Input.Received(first.endpoint(), List.of(forget)));
     pool.run(1);
     pool.kill("D");
     pool.run(12);
@@ -242,13 +242,13 @@ class MembershipTest {
     ScriptedPool pool = ScriptedPool.of("A", "B", "C", "D");
     pool.kill("D");
     pool.run(10);
-    pool.tell("A", new Input.ForceLeave("D", false));
+    pool.deliver("A", new Input.ForceLeave("D", false));
     pool.run(1);
     pool.restart("D");
     pool.join("D", "B");
     pool.run(0.1);
     pool.kill("D");
-    pool.tell("B", new Input.ForceLeave("D", false));
+    pool.deliver("B", new Input.ForceLeave("D", false));
     pool.run(12);
     for (String each : List.of("A", "B", "C")) {
       assertEquals(Status.LEFT, pool.status(each, "D"), each);
@@ -280,7 +280,7 @@ class MembershipTest {
   @Test
   void allMembersReceiveChangedTags() {
     ScriptedPool pool = ScriptedPool.of("A", "B", "C");
-    pool.tell("C", new Input.Retag(Map.of("role", "printer")));
+    pool.deliver("C", new Input.Retag(Map.of("role", "printer")));
     pool.run(1);
     Member changed = pool.seen("A", "C");
     assertNotNull(changed);

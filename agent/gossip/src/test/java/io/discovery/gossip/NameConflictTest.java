@@ -60,7 +60,7 @@ class NameConflictTest {
     pool.changes("A", "C");
     pool.pause("C2", 3);
     Message old = new Alive(1, "C", first.endpoint(), new byte[0], first.versions());
-    pool.tell("A", new Input.Received(first.endpoint(), List.of(old)));
+    pool.deliver("A", new Input.Received(first.endpoint(), List.of(old)));
     pool.run(10);
     assertFalse(pool.changes("A", "C").contains(Change.FAILED));
   }

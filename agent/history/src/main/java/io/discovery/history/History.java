@@ -10,14 +10,14 @@ import java.util.TreeMap;
 public final class History {
   private static final Operation.Answer UNKNOWN = new Operation.Answer.Unknown();
 
-  private record Call(int client, String register, Operation.Act act, long called) {}
+  private record Call(int client, String register, Operation.Action act, long called) {}
 
   private final Map<Long, Call> open = new HashMap<>();
   private final Map<String, List<Operation>> ended = new TreeMap<>();
   private long calls;
 
   /** A client sends a request. Returns the number of the call. */
-  public long called(int client, String register, Operation.Act act, long now) {
+  public long called(int client, String register, Operation.Action act, long now) {
     open.put(calls, new Call(client, register, act, now));
     return calls++;
   }
@@ -33,7 +33,7 @@ public final class History {
   }
 
   /** The client stops waiting. It is unknown whether and when the operation takes effect. */
-  public void givenUp(long call) {
+  public void abandon(long call) {
     end(call, UNKNOWN, Operation.NEVER);
   }
 
@@ -48,7 +48,7 @@ public final class History {
 
   /** All operations by register. Calls in progress count as unanswered. Ends the history. */
   public Map<String, List<Operation>> all() {
-    List.copyOf(open.keySet()).forEach(this::givenUp);
+    List.copyOf(open.keySet()).forEach(this::abandon);
     return ended;
   }
 }

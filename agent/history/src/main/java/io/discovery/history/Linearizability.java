@@ -52,7 +52,7 @@ public final class Linearizability {
   private final List<Operation> operations;
 
   /** Their acts, with {@link #UNNAMED} for values that are not named. */
-  private final List<Operation.Act> acts;
+  private final List<Operation.Action> acts;
 
   /**
    * For each optional operation the interchangeable one before it, which is used first; else -1.
@@ -68,13 +68,13 @@ public final class Linearizability {
   private Evidence evidence = new Evidence(List.of(), List.of());
 
   private Linearizability(
-      List<Operation> operations, List<Operation.Act> acts, int complete, int bound) {
+      List<Operation> operations, List<Operation.Action> acts, int complete, int bound) {
     this.operations = operations;
     this.acts = acts;
     this.complete = complete;
     this.bound = bound;
     usedAfter = new int[operations.size()];
-    Map<Operation.Act, Integer> last = new HashMap<>();
+    Map<Operation.Action, Integer> last = new HashMap<>();
     for (int i = 0; i < usedAfter.length; i++) {
       Integer before = i < complete ? null : last.put(acts.get(i), i);
       usedAfter[i] = before == null ? -1 : before;
@@ -82,8 +82,8 @@ public final class Linearizability {
   }
 
   /** Checks the operations on one register that was {@link Operation#ABSENT} at first. */
-  public static Verdict judge(List<Operation> history) {
-    return judge(history, MAX_CONFIGURATIONS);
+  public static Verdict check(List<Operation> history) {
+    return check(history, MAX_CONFIGURATIONS);
   }
 
   /**
@@ -91,7 +91,7 @@ public final class Linearizability {
    *
    * @param bound number of configurations after which the search is stopped
    */
-  public static Verdict judge(List<Operation> history, int bound) {
+  public static Verdict check(List<Operation> history, int bound) {
     List<Operation> complete = new ArrayList<>();
     List<Operation> open = new ArrayList<>();
     Map<Long, Long> proven = firstProofs(history);
@@ -101,8 +101,8 @@ public final class Linearizability {
         complete.add(new Operation(each.client(), each.act(), each.called(), each.answer(), by));
       } else if (each.complete()) {
         complete.add(each);
-      } else if (each.act() instanceof Operation.Act.Write
-          || each.act() instanceof Operation.Act.Replace) {
+      } else if (each.act() instanceof Operation.Action.Write
+          || each.act() instanceof Operation.Action.Replace) {
         open.add(each);
       }
     }
@@ -111,7 +111,7 @@ public final class Linearizability {
     int count = complete.size();
     complete.addAll(open);
     Set<Long> named = named(history);
-    List<Operation.Act> acts = complete.stream().map(each -> plain(each.act(), named)).toList();
+    List<Operation.Action> acts = complete.stream().map(each -> plain(each.act(), named)).toList();
     return new Linearizability(complete, acts, count, bound).search();
   }
 
@@ -121,20 +121,20 @@ public final class Linearizability {
     named.add(Operation.ABSENT);
     for (Operation each : history) {
       named.add(each.proves());
-      if (each.act() instanceof Operation.Act.Replace r) {
+      if (each.act() instanceof Operation.Action.Replace r) {
         named.add(r.expected());
       }
     }
     return named;
   }
 
-  private static Operation.Act plain(Operation.Act act, Set<Long> named) {
+  private static Operation.Action plain(Operation.Action act, Set<Long> named) {
     return switch (act) {
-      case Operation.Act.Read r -> r;
-      case Operation.Act.Write w ->
-          named.contains(w.value()) ? w : new Operation.Act.Write(UNNAMED);
-      case Operation.Act.Replace r ->
-          named.contains(r.value()) ? r : new Operation.Act.Replace(r.expected(), UNNAMED);
+      case Operation.Action.Read r -> r;
+      case Operation.Action.Write w ->
+          named.contains(w.value()) ? w : new Operation.Action.Write(UNNAMED);
+      case Operation.Action.Replace r ->
+          named.contains(r.value()) ? r : new Operation.Action.Replace(r.expected(), UNNAMED);
     };
   }
 

@@ -15,7 +15,7 @@ public final class LockExclusivity {
   private LockExclusivity() {}
 
   /** Returns the errors in the history of one lock, as sentences; empty if there are none. */
-  public static List<String> judge(List<LockTenure> history) {
+  public static List<String> check(List<LockTenure> history) {
     List<LockTenure> byNumber =
         history.stream().sorted(Comparator.comparingLong(LockTenure::number)).toList();
     List<String> wrong = new ArrayList<>();

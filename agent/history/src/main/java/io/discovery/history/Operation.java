@@ -10,7 +10,7 @@ package io.discovery.history;
  * @param returned when the answer arrived; {@link #NEVER} without an answer: the operation may take
  *     effect at any time after the call, or never
  */
-public record Operation(int client, Act act, long called, Answer answer, long returned) {
+public record Operation(int client, Action act, long called, Answer answer, long returned) {
   /** The time of an answer that did not arrive. */
   public static final long NEVER = Long.MAX_VALUE;
 
@@ -18,15 +18,15 @@ public record Operation(int client, Act act, long called, Answer answer, long re
   public static final long ABSENT = 0;
 
   /** A request to a register. Values other than {@link #ABSENT} are written once. */
-  public sealed interface Act {
+  public sealed interface Action {
     /** Reads the value. */
-    record Read() implements Act {}
+    record Read() implements Action {}
 
     /** Writes the value; {@link Operation#ABSENT}: deletes it. */
-    record Write(long value) implements Act {}
+    record Write(long value) implements Action {}
 
     /** Writes the value if the register has the expected one. */
-    record Replace(long expected, long value) implements Act {}
+    record Replace(long expected, long value) implements Action {}
   }
 
   /** An answer to a client. An operation that was refused does not belong in a history. */
@@ -54,9 +54,9 @@ public record Operation(int client, Act act, long called, Answer answer, long re
    */
   long leaves() {
     return switch (act) {
-      case Act.Read _ -> ABSENT;
-      case Act.Write w -> w.value();
-      case Act.Replace r -> r.value();
+      case Action.Read _ -> ABSENT;
+      case Action.Write w -> w.value();
+      case Action.Replace r -> r.value();
     };
   }
 
@@ -64,7 +64,7 @@ public record Operation(int client, Act act, long called, Answer answer, long re
   long proves() {
     return switch (answer) {
       case Answer.Value v -> v.value();
-      case Answer.Done _ -> act instanceof Act.Replace r ? r.expected() : ABSENT;
+      case Answer.Done _ -> act instanceof Action.Replace r ? r.expected() : ABSENT;
       case Answer.Unknown _, Answer.Conflict _ -> ABSENT;
     };
   }

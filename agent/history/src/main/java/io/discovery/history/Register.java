@@ -8,13 +8,13 @@ final class Register {
   private Register() {}
 
   /** The value after the act, or {@link #IMPOSSIBLE} if the answer contradicts it. */
-  static long after(long before, Operation.Act act, Operation.Answer answer) {
+  static long after(long before, Operation.Action act, Operation.Answer answer) {
     boolean known = !(answer instanceof Operation.Answer.Unknown);
     return switch (act) {
-      case Operation.Act.Read _ ->
+      case Operation.Action.Read _ ->
           !known || answer.equals(new Operation.Answer.Value(before)) ? before : IMPOSSIBLE;
-      case Operation.Act.Write w -> w.value();
-      case Operation.Act.Replace r -> {
+      case Operation.Action.Write w -> w.value();
+      case Operation.Action.Replace r -> {
         boolean fits = r.expected() == before;
         boolean done = answer instanceof Operation.Answer.Done;
         if (known && fits != done) {

@@ -35,15 +35,15 @@ class LinearizabilityTest {
     return operations;
   }
 
-  private static Operation.Act act(String word) {
+  private static Operation.Action act(String word) {
     String rest = word.substring(1);
     return switch (word.charAt(0)) {
-      case 'r' -> new Operation.Act.Read();
-      case 'w' -> new Operation.Act.Write(Long.parseLong(rest));
-      case 'd' -> new Operation.Act.Write(Operation.ABSENT);
+      case 'r' -> new Operation.Action.Read();
+      case 'w' -> new Operation.Action.Write(Long.parseLong(rest));
+      case 'd' -> new Operation.Action.Write(Operation.ABSENT);
       default -> {
         String[] values = rest.split(":", -1);
-        yield new Operation.Act.Replace(Long.parseLong(values[0]), Long.parseLong(values[1]));
+        yield new Operation.Action.Replace(Long.parseLong(values[0]), Long.parseLong(values[1]));
       }
     };
   }
@@ -75,7 +75,7 @@ class LinearizabilityTest {
     "a read without an answer, w1@0-1 r7@2-? r1@3-4",
   })
   void explainable(String what, String text) {
-    assertEquals(new Verdict.Linearizable(), Linearizability.judge(history(text)), what);
+    assertEquals(new Verdict.Linearizable(), Linearizability.check(history(text)), what);
   }
 
   @ParameterizedTest
@@ -94,12 +94,12 @@ class LinearizabilityTest {
     "an unanswered write is read and then lost, w1@0-1 w2@2-? r2@3-4 r1@5-6",
   })
   void notExplainable(String what, String text) {
-    assertInstanceOf(Verdict.NotLinearizable.class, Linearizability.judge(history(text)), what);
+    assertInstanceOf(Verdict.NotLinearizable.class, Linearizability.check(history(text)), what);
   }
 
   @Test
   void theExplanationContainsTheOperationsThatCouldNotComeNext() {
-    Verdict verdict = Linearizability.judge(history("w1@0-1 w2@2-3 r1@4-5"));
+    Verdict verdict = Linearizability.check(history("w1@0-1 w2@2-3 r1@4-5"));
     String why = assertInstanceOf(Verdict.NotLinearizable.class, verdict).why();
     assertTrue(why.startsWith("2 of 3 operations explained"), why);
     assertTrue(why.contains("the value is 2 then"), why);
@@ -109,8 +109,8 @@ class LinearizabilityTest {
   @Test
   void theSearchStopsAtItsLimit() {
     List<Operation> operations = history("w1@0-1 w2@2-9 w3@2-9 w4@2-9 w5@2-9 r6@10-11");
-    assertInstanceOf(Verdict.Undecided.class, Linearizability.judge(operations, 10));
-    assertInstanceOf(Verdict.NotLinearizable.class, Linearizability.judge(operations));
+    assertInstanceOf(Verdict.Undecided.class, Linearizability.check(operations, 10));
+    assertInstanceOf(Verdict.NotLinearizable.class, Linearizability.check(operations));
   }
 
   @Test
@@ -121,7 +121,7 @@ class LinearizabilityTest {
     }
     text.append(" x1:90@3-4 x1:91@5-6 w92@7-8 r99@9-10");
     assertInstanceOf(
-        Verdict.NotLinearizable.class, Linearizability.judge(history(text.toString()), 1_000));
+        Verdict.NotLinearizable.class, Linearizability.check(history(text.toString()), 1_000));
   }
 
   /**
@@ -133,17 +133,17 @@ class LinearizabilityTest {
     for (long seed = 0; seed < 60; seed++) {
       Random random = new Random(seed);
       List<Operation> good = played(random);
-      assertEquals(new Verdict.Linearizable(), Linearizability.judge(good), "seed " + seed);
+      assertEquals(new Verdict.Linearizable(), Linearizability.check(good), "seed " + seed);
       List<Operation> bad = new ArrayList<>(good);
       long end = 10_000_000;
       bad.add(read(12345, end));
-      assertInstanceOf(Verdict.NotLinearizable.class, Linearizability.judge(bad), "seed " + seed);
+      assertInstanceOf(Verdict.NotLinearizable.class, Linearizability.check(bad), "seed " + seed);
     }
   }
 
   private static Operation read(long value, long at) {
     return new Operation(
-        9, new Operation.Act.Read(), at, new Operation.Answer.Value(value), at + 1);
+        9, new Operation.Action.Read(), at, new Operation.Answer.Value(value), at + 1);
   }
 
   private static List<Operation> played(Random random) {
@@ -153,21 +153,21 @@ class LinearizabilityTest {
       long instant = i * 100L;
       long called = instant - random.nextInt(400);
       long returned = random.nextInt(10) == 0 ? Operation.NEVER : instant + random.nextInt(400);
-      Operation.Act act;
+      Operation.Action act;
       Operation.Answer answer;
       switch (random.nextInt(3)) {
         case 0 -> {
-          act = new Operation.Act.Read();
+          act = new Operation.Action.Read();
           answer = new Operation.Answer.Value(value);
         }
         case 1 -> {
-          act = new Operation.Act.Write(i);
+          act = new Operation.Action.Write(i);
           answer = new Operation.Answer.Done();
           value = i;
         }
         default -> {
           long expected = random.nextBoolean() ? value : i - 1L;
-          act = new Operation.Act.Replace(expected, i);
+          act = new Operation.Action.Replace(expected, i);
           boolean fits = expected == value;
           answer = fits ? new Operation.Answer.Done() : new Operation.Answer.Conflict();
           value = fits ? i : value;

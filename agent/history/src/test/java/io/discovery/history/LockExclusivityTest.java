@@ -31,7 +31,7 @@ class LockExclusivityTest {
     "after the full delay, a1@0-5+3 b2@8-9+0",
   })
   void exclusive(String what, String text) {
-    assertEquals(List.of(), LockExclusivity.judge(history(text)), what);
+    assertEquals(List.of(), LockExclusivity.check(history(text)), what);
   }
 
   @ParameterizedTest
@@ -43,7 +43,7 @@ class LockExclusivityTest {
     "while the holder before the last one has it, a1@0-9+0 b2@9-3+0 c3@8-10+0, 1 ns too early",
   })
   void notExclusive(String what, String text, String why) {
-    List<String> wrong = LockExclusivity.judge(history(text));
+    List<String> wrong = LockExclusivity.check(history(text));
     assertEquals(1, wrong.size(), what);
     assertEquals(why, wrong.getFirst().substring(0, why.length()), what);
   }

@@ -9,7 +9,7 @@ final class AppendHandler {
 
   /** Checks that the logs match at the previous entry, then stores the new entries. */
   static void append(ServerState server, Message.Append m) {
-    if (server.rules.isOvertaken(m.prevIndex(), server.commitIndex)) {
+    if (server.rules.isBelowCommitIndex(m.prevIndex(), server.commitIndex)) {
       // Committed entries are the same on all servers.
       acknowledge(server, m.from(), server.commitIndex);
       return;

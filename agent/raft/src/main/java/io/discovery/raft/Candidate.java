@@ -149,7 +149,7 @@ final class Candidate implements RoleHandler {
     int consents = 0;
     int required = 0;
     for (Member member : server.electorate()) {
-      if (tailCut || member.standing() == Member.Standing.VOTER) {
+      if (tailCut || member.suffrage() == Member.Suffrage.VOTER) {
         required++;
         UUID id = member.id();
         // A removed server has no vote in this configuration: it is enough that it does not object.

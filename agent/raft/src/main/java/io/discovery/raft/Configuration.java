@@ -50,7 +50,7 @@ public record Configuration(List<Member> members, int featureLevel) {
   /** A new cluster of these voters, without addresses. */
   public static Configuration of(List<UUID> voters) {
     return new Configuration(
-        voters.stream().distinct().map(id -> new Member(id, "", Member.Standing.VOTER)).toList(),
+        voters.stream().distinct().map(id -> new Member(id, "", Member.Suffrage.VOTER)).toList(),
         0);
   }
 
@@ -62,7 +62,7 @@ public record Configuration(List<Member> members, int featureLevel) {
   private static List<UUID> voters(List<Member> members) {
     List<UUID> voters = new ArrayList<>(members.size());
     for (Member each : members) {
-      if (each.standing() == Member.Standing.VOTER) {
+      if (each.suffrage() == Member.Suffrage.VOTER) {
         voters.add(each.id());
       }
     }
@@ -112,7 +112,7 @@ public record Configuration(List<Member> members, int featureLevel) {
       for (Member each : members) {
         out.writeLong(each.id().getMostSignificantBits());
         out.writeLong(each.id().getLeastSignificantBits());
-        out.writeByte(each.standing().code);
+        out.writeByte(each.suffrage().code);
         out.writeUTF(each.address());
       }
     } catch (IOException e) {
@@ -141,8 +141,8 @@ public record Configuration(List<Member> members, int featureLevel) {
       List<Member> members = new ArrayList<>();
       for (int i = 0; i < count; i++) {
         UUID id = new UUID(in.readLong(), in.readLong());
-        Member.Standing standing = Member.Standing.of(in.readByte());
-        members.add(new Member(id, in.readUTF(), standing));
+        Member.Suffrage suffrage = Member.Suffrage.of(in.readByte());
+        members.add(new Member(id, in.readUTF(), suffrage));
       }
       if (in.available() > 0) {
         throw new IllegalArgumentException("bytes follow the configuration");

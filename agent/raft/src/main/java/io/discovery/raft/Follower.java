@@ -54,8 +54,8 @@ final class Follower implements RoleHandler {
    */
   void campaignSoon() {
     if (server.mayCampaign()) {
-      int rivals = Math.max(0, server.voters().size() - 3);
-      dueAt = Math.min(dueAt, server.now + server.randomDelay(rivals));
+      int otherCandidates = Math.max(0, server.voters().size() - 3);
+      dueAt = Math.min(dueAt, server.now + server.randomDelay(otherCandidates));
     }
   }
 

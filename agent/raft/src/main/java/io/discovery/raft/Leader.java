@@ -155,7 +155,7 @@ final class Leader implements RoleHandler {
   /** No lease while a committed entry is not durable here: other servers may have served it. */
   @Override
   public long leaseUntil() {
-    return server.rules.mayShow(server.deliveredIndex, server.commitIndex)
+    return server.rules.mayPublish(server.deliveredIndex, server.commitIndex)
         ? lease()
         : Output.NO_LEASE;
   }

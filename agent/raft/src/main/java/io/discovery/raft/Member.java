@@ -9,12 +9,12 @@ import java.util.UUID;
  *     another member
  * @param address where other servers reach it, in the format of the transport; may be empty
  */
-public record Member(UUID id, String address, Standing standing) {
+public record Member(UUID id, String address, Suffrage suffrage) {
   /** Longest address, bytes of UTF-8: a host name and a port. */
   public static final int MAX_ADDRESS_BYTES = 300;
 
   /** What a member may do. */
-  public enum Standing {
+  public enum Suffrage {
     /** Votes, and is counted for commits. */
     VOTER(1),
     /** Receives all entries, and becomes a voter once it has caught up. */
@@ -25,12 +25,12 @@ public record Member(UUID id, String address, Standing standing) {
     /** Its code in an encoded configuration. */
     final int code;
 
-    Standing(int code) {
+    Suffrage(int code) {
       this.code = code;
     }
 
-    static Standing of(int code) {
-      for (Standing each : values()) {
+    static Suffrage of(int code) {
+      for (Suffrage each : values()) {
         if (each.code == code) {
           return each;
         }
@@ -39,7 +39,7 @@ public record Member(UUID id, String address, Standing standing) {
     }
   }
 
-  Member with(Standing another) {
+  Member with(Suffrage another) {
     return new Member(id, address, another);
   }
 }

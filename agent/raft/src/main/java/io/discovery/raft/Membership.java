@@ -69,11 +69,11 @@ final class Membership {
               new Member(
                   c.id(),
                   c.address(),
-                  c.votes() ? Member.Standing.JOINING : Member.Standing.LEARNER));
-      case MemberChange.Promote c -> now.with(member(c.id()).with(Member.Standing.VOTER));
+                  c.votes() ? Member.Suffrage.JOINING : Member.Suffrage.LEARNER));
+      case MemberChange.Promote c -> now.with(member(c.id()).with(Member.Suffrage.VOTER));
       case MemberChange.Remove c -> now.without(c.id());
       case MemberChange.Readdress c ->
-          now.with(new Member(c.id(), c.address(), member(c.id()).standing()));
+          now.with(new Member(c.id(), c.address(), member(c.id()).suffrage()));
     };
   }
 
@@ -90,7 +90,7 @@ final class Membership {
     Member member = server.configuration().find(change.id());
     return switch (change) {
       case MemberChange.Add c -> {
-        if (member != null && (!c.votes() || member.standing() != Member.Standing.LEARNER)) {
+        if (member != null && (!c.votes() || member.suffrage() != Member.Suffrage.LEARNER)) {
           yield "server %s is a member already".formatted(c.id());
         }
         yield member == null && server.configuration().members().size() >= Configuration.MAX_MEMBERS
@@ -124,7 +124,7 @@ final class Membership {
   /** Why the member cannot become a voter yet; null if it can. */
   private @Nullable String promotionRefusal(Member member) {
     UUID id = member.id();
-    if (member.standing() == Member.Standing.VOTER) {
+    if (member.suffrage() == Member.Suffrage.VOTER) {
       return "server %s is a voter already".formatted(id);
     }
     if (server.voters().size() >= Configuration.MAX_VOTERS) {
@@ -158,8 +158,8 @@ final class Membership {
       return;
     }
     for (Member each : server.configuration().members()) {
-      if (each.standing() == Member.Standing.JOINING && promotionRefusal(each) == null) {
-        append(server.configuration().with(each.with(Member.Standing.VOTER)));
+      if (each.suffrage() == Member.Suffrage.JOINING && promotionRefusal(each) == null) {
+        append(server.configuration().with(each.with(Member.Suffrage.VOTER)));
         return;
       }
     }

@@ -45,7 +45,7 @@ public class SafetyRules {
    * A server that got a message from its leader recently ignores other candidates (dissertation
    * §4.2.3).
    */
-  protected boolean isContent(long now, long lastLeaderContactAt, Timing timing) {
+  protected boolean hasRecentLeaderContact(long now, long lastLeaderContactAt, Timing timing) {
     return now < lastLeaderContactAt + timing.electionNanos();
   }
 
@@ -117,7 +117,7 @@ public class SafetyRules {
    * A follower never compares or replaces committed entries, even if a delayed message contains
    * them (paper §5.3).
    */
-  protected boolean isOvertaken(long prevIndex, long commitIndex) {
+  protected boolean isBelowCommitIndex(long prevIndex, long commitIndex) {
     return prevIndex < commitIndex;
   }
 
@@ -171,7 +171,7 @@ public class SafetyRules {
    *
    * @param handedOut last entry that was handed out to be applied
    */
-  protected boolean mayShow(long handedOut, long commitIndex) {
+  protected boolean mayPublish(long handedOut, long commitIndex) {
     return handedOut == commitIndex;
   }
 

@@ -69,7 +69,7 @@ final class VoteHandler {
     boolean recent =
         server.lastLeader != null
             && !server.lastLeader.equals(candidate)
-            && server.rules.isContent(
+            && server.rules.hasRecentLeaderContact(
                 server.now, server.lastLeaderContactAt, server.settings.timing());
     return recent || server.roleHandler.role() == Role.LEADER;
   }

@@ -123,8 +123,8 @@ class ClusterTest {
           case 0 -> new MemberChange.Remove(some.id);
           case 1 -> new MemberChange.Promote(some.id);
           default -> {
-            boolean room = members.size() < 6 && cluster.ids.size() < 9;
-            UUID id = room && cluster.chance(500) ? cluster.join().id : some.id;
+            boolean capacity = members.size() < 6 && cluster.ids.size() < 9;
+            UUID id = capacity && cluster.chance(500) ? cluster.join().id : some.id;
             yield new MemberChange.Add(id, "", cluster.chance(700));
           }
         };
@@ -198,7 +198,7 @@ class ClusterTest {
     return leader != null
         && leader.status().configuration().featureLevel() == 1
         && leader.status().configuration().members().stream()
-            .noneMatch(member -> member.standing() == Member.Standing.JOINING)
+            .noneMatch(member -> member.suffrage() == Member.Suffrage.JOINING)
         && members(cluster).stream().allMatch(each -> each.applied == highest);
   }
 }

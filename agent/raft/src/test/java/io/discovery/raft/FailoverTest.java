@@ -9,11 +9,11 @@ class FailoverTest {
   private static final int RUNS = 300;
 
   /** The longest election timeout, and an election, in parts of a hundred of the shortest. */
-  private static final int MOST_PERCENT = 170;
+  private static final int MAX_PERCENT = 170;
 
   @Test
   void ofThreeServersAnotherOneLeadsWithinOneElectionTimeout() {
-    long most = Cluster.TIMING.electionNanos() * MOST_PERCENT / 100;
+    long most = Cluster.TIMING.electionNanos() * MAX_PERCENT / 100;
     for (int seed = 1; seed <= RUNS; seed++) {
       long gap = withoutLeader(seed);
       assertTrue(gap <= most, "seed " + seed + ": " + gap / Cluster.MILLI + " ms");

@@ -132,7 +132,7 @@ class MembersTest extends ServerOfThree {
     persist();
     receive(new Message.Appended(B, A, 1, 2));
     assertEquals(
-        Member.Standing.JOINING, Objects.requireNonNull(configuration().find(D)).standing());
+        Member.Suffrage.JOINING, Objects.requireNonNull(configuration().find(D)).suffrage());
     receive(new Message.HeartbeatReply(D, A, 1, 0, 0));
     assertFalse(configuration().voters().contains(D), "nothing is known of its log");
     receive(new Message.Appended(D, A, 1, 2));
@@ -305,9 +305,9 @@ class MembersTest extends ServerOfThree {
     Configuration written =
         new Configuration(
             List.of(
-                new Member(A, "10.0.0.1:8300", Member.Standing.VOTER),
-                new Member(B, "", Member.Standing.JOINING),
-                new Member(D, "dä:1", Member.Standing.LEARNER)),
+                new Member(A, "10.0.0.1:8300", Member.Suffrage.VOTER),
+                new Member(B, "", Member.Suffrage.JOINING),
+                new Member(D, "dä:1", Member.Suffrage.LEARNER)),
             7);
     assertEquals(written, Configuration.decode(written.encode()));
     byte[] cut = java.util.Arrays.copyOf(written.encode(), 20);

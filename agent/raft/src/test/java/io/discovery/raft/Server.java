@@ -136,7 +136,7 @@ final class Server {
     core = null;
     int kept = unsynced.isEmpty() ? 0 : cluster.random.nextInt(unsynced.size() + 1);
     for (int i = 0; i < kept; i++) {
-      carryOut(unsynced.remove());
+      execute(unsynced.remove());
     }
     unsynced.clear();
     waiting.notPersisted();
@@ -325,13 +325,13 @@ final class Server {
     }
     for (Job job : group) {
       if (!full) {
-        carryOut(job);
+        execute(job);
       }
       step(answer(job));
     }
   }
 
-  private void carryOut(Job job) {
+  private void execute(Job job) {
     switch (job) {
       case Job.Write w -> disk.write(w.persist());
       case Job.Store s -> disk.store(s.chunk());

@@ -181,7 +181,7 @@ class SnapshotsTest extends ServerOfThree {
   @Test
   void aCandidateWithACutTailNeedsTheConsentOfNonVotersToo() {
     Configuration alone =
-        Configuration.of(List.of(A)).with(new Member(B, "", Member.Standing.JOINING));
+        Configuration.of(List.of(A)).with(new Member(B, "", Member.Suffrage.JOINING));
     List<Entry> log = List.of(Entry.of(alone, 1, 1));
     core =
         new RaftCore(

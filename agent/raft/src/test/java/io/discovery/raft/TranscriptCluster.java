@@ -177,7 +177,7 @@ final class TranscriptCluster {
       String link = name(message.from()) + ">" + name(message.to());
       Node to = nodes.get(name(message.to()));
       boolean lost = cut.contains(link) || to == null || to.core == null;
-      line(link + " " + Words.of(message) + (lost ? "  (lost)" : ""));
+      line(link + " " + Format.of(message) + (lost ? "  (lost)" : ""));
       if (!lost && to != null) {
         step(to, new Input.Received(message));
       }
@@ -201,10 +201,10 @@ final class TranscriptCluster {
         node.state.add(RaftProperties.command(entry));
       }
     }
-    carryOut(node, output);
+    execute(node, output);
   }
 
-  private void carryOut(Node node, Output output) {
+  private void execute(Node node, Output output) {
     Persist persist = output.persist();
     if (persist != null) {
       node.disk.write(persist);
@@ -256,19 +256,19 @@ final class TranscriptCluster {
               + " term="
               + status.term()
               + " "
-              + Words.of(status.configuration()));
+              + Format.of(status.configuration()));
     }
     node.status = status;
     if (output.restored() != Output.NOTHING_RESTORED) {
       line(prefix + "installs the snapshot of entry " + output.restored());
     }
     if (!output.apply().isEmpty()) {
-      line(prefix + "applies" + Words.of(output.apply()));
+      line(prefix + "applies" + Format.of(output.apply()));
     }
     if (output.snapshot() != null) {
       line(prefix + "takes a snapshot of entry " + output.snapshot().index());
     }
-    output.outcomes().forEach(each -> line(prefix + each.id() + " " + Words.of(each.outcome())));
+    output.outcomes().forEach(each -> line(prefix + each.id() + " " + Format.of(each.outcome())));
     output
         .reads()
         .forEach(
@@ -283,7 +283,7 @@ final class TranscriptCluster {
   }
 
   /** The text of messages and state changes. */
-  private static final class Words {
+  private static final class Format {
     static String of(Message message) {
       String term = " term=" + message.term();
       return switch (message) {
@@ -363,7 +363,7 @@ final class TranscriptCluster {
       for (Member member : configuration.members()) {
         out.append(name(member.id()));
         out.append(
-            switch (member.standing()) {
+            switch (member.suffrage()) {
               case VOTER -> "";
               case JOINING -> "(joining)";
               case LEARNER -> "(learner)";

@@ -24,7 +24,7 @@ final class AgentServerConnection implements ServerConnection {
    */
   private static final int ONE_IN_CHANGES_SERVER = 40;
 
-  private final int place;
+  private final int slot;
   private final Cluster cluster;
   private final RandomSource random;
   private final Map<Long, Consumer<CommandOutcome>> callbacks = new HashMap<>();
@@ -32,12 +32,12 @@ final class AgentServerConnection implements ServerConnection {
   private long cutUntil;
   private int target;
 
-  AgentServerConnection(int place, Cluster cluster) {
-    this.place = place;
+  AgentServerConnection(int slot, Cluster cluster) {
+    this.slot = slot;
     this.cluster = cluster;
     random = cluster.world().random();
     target = cluster.anyServer(random);
-    cluster.clientNetwork().join(place, (_, answer) -> receive(answer));
+    cluster.clientNetwork().join(slot, (_, answer) -> receive(answer));
   }
 
   private boolean isCut() {
@@ -54,7 +54,7 @@ final class AgentServerConnection implements ServerConnection {
     long call = nextCall++;
     callbacks.put(call, callback);
     if (!isCut()) {
-      cluster.clientNetwork().send(place, target, new Call.Write(call, command));
+      cluster.clientNetwork().send(slot, target, new Call.Write(call, command));
     }
     cluster
         .world()
@@ -72,7 +72,7 @@ final class AgentServerConnection implements ServerConnection {
 
   private void changeServer() {
     target = cluster.anyServer(random);
-    cluster.world().log(() -> "place " + place + " uses s" + target);
+    cluster.world().log(() -> "place " + slot + " uses s" + target);
   }
 
   private void complete(long call, CommandOutcome outcome) {

@@ -96,7 +96,7 @@ public interface BugSeams extends AgentBugSeams {
   }
 
   /** Whether a machine that lost its data returns with a new server id. */
-  default boolean isAnotherOnceWiped() {
+  default boolean getsNewIdAfterWipe() {
     return true;
   }
 

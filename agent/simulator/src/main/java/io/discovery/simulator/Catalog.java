@@ -22,13 +22,13 @@ final class Catalog {
   private static final int END = -1;
 
   private final CommittedHistory history;
-  private final int place;
+  private final int slot;
   private Snapshot state = Snapshot.EMPTY;
   private Snapshot before = Snapshot.EMPTY;
 
-  Catalog(CommittedHistory history, int place) {
+  Catalog(CommittedHistory history, int slot) {
     this.history = history;
-    this.place = place;
+    this.slot = slot;
   }
 
   Snapshot state() {
@@ -42,7 +42,7 @@ final class Catalog {
 
   Command.Result apply(long term, Entry entry) {
     before = state;
-    CommittedHistory.AppliedEntry applied = history.applied(place, term, state, entry);
+    CommittedHistory.AppliedEntry applied = history.applied(slot, term, state, entry);
     state = applied.after();
     return applied.result();
   }

@@ -39,13 +39,13 @@ final class Client {
   /** One operation in so many is a restore. */
   private static final int ONE_IN_RESTORES = 40;
 
-  /** The longest time between two reads of a client with {@link Habit#WATCH}, ns. */
+  /** The longest time between two reads of a client with {@link Workload#WATCH}, ns. */
   private static final long MAX_WATCH_PAUSE_NANOS = 30_000_000;
 
   /** No request is pending. */
   private static final long NONE = Long.MIN_VALUE;
 
-  private final int place;
+  private final int slot;
   private final World world;
   private final RandomSource random;
   private final Cluster cluster;
@@ -68,11 +68,11 @@ final class Client {
   private @Nullable RestoreScript restoring;
   private long registrations;
   private long lastAnswerAt = -1;
-  private Habit habit = Habit.ANYTHING;
-  private long habitUntil;
+  private Workload workload = Workload.ANYTHING;
+  private long workloadUntil;
 
   /** What a client does for a while. */
-  enum Habit {
+  enum Workload {
     /** Any operation, at the presumed leader. */
     ANYTHING,
     /** Reads from one server, as fast as the answers arrive. */
@@ -86,18 +86,18 @@ final class Client {
   /**
    * @param values returns numbers that no client has written
    */
-  Client(int place, Cluster cluster, History history, LongSupplier values) {
-    this.place = place;
+  Client(int slot, Cluster cluster, History history, LongSupplier values) {
+    this.slot = slot;
     this.cluster = cluster;
     this.history = history;
     this.values = values;
     world = cluster.world();
     random = world.random();
-    cluster.clientNetwork().join(place, (_, message) -> receive(message));
+    cluster.clientNetwork().join(slot, (_, message) -> receive(message));
   }
 
-  int place() {
-    return place;
+  int slot() {
+    return slot;
   }
 
   /** When a write was last applied, even if it ended with a conflict. */
@@ -111,10 +111,10 @@ final class Client {
   }
 
   private long pause() {
-    if (world.now() < habitUntil) {
-      return switch (habit) {
+    if (world.now() < workloadUntil) {
+      return switch (workload) {
         case WATCH, WRITE -> random.between(0, MAX_WATCH_PAUSE_NANOS);
-        case SLEEP -> habitUntil - world.now();
+        case SLEEP -> workloadUntil - world.now();
         case ANYTHING -> random.between(0, MAX_PAUSE_NANOS);
       };
     }
@@ -123,18 +123,18 @@ final class Client {
   }
 
   /** Makes the client behave like this for a while, at this server. */
-  void behave(Habit another, int server, long nanos) {
-    habit = another;
+  void behave(Workload another, int server, long nanos) {
+    workload = another;
     target = server;
-    habitUntil = world.now() + nanos;
+    workloadUntil = world.now() + nanos;
   }
 
   private void act() {
-    if (world.now() >= habitUntil) {
-      habit = Habit.ANYTHING;
+    if (world.now() >= workloadUntil) {
+      workload = Workload.ANYTHING;
     }
     key = random.of(Registers.KEYS);
-    switch (habit) {
+    switch (workload) {
       case WATCH -> read(target);
       case SLEEP -> {
         scheduleNext();
@@ -176,7 +176,7 @@ final class Client {
   }
 
   private void restore() {
-    String id = "restore-" + place + "-" + world.now();
+    String id = "restore-" + slot + "-" + world.now();
     restoring = new RestoreScript(id, cluster.saved(), random, values, this::registration);
     continueRestore(restoring);
   }
@@ -192,7 +192,7 @@ final class Client {
               (register, value) ->
                   calls.add(
                       history.called(
-                          place, register, new Operation.Act.Write(value), world.now())));
+                          slot, register, new Operation.Action.Write(value), world.now())));
       restoreCalls = calls;
     }
     send(target, new Call.Write(pendingCall, what.next()));
@@ -208,25 +208,28 @@ final class Client {
         : random.below(cluster.servers().size());
   }
 
-  private void send(Operation.Act act, int server, LongFunction<Call> call) {
-    pendingCall = history.called(place, key, act, world.now());
+  private void send(Operation.Action act, int server, LongFunction<Call> call) {
+    pendingCall = history.called(slot, key, act, world.now());
     send(server, call.apply(pendingCall));
   }
 
   private void send(int server, Call call) {
     lastServer = server;
-    cluster.clientNetwork().send(place, server, call);
+    cluster.clientNetwork().send(slot, server, call);
   }
 
   private void read(int server) {
     ReadConsistency guarantee =
         random.nextBoolean() ? ReadConsistency.LEASE : ReadConsistency.QUORUM;
-    send(new Operation.Act.Read(), server, call -> new Call.Read(call, key, guarantee));
+    send(new Operation.Action.Read(), server, call -> new Call.Read(call, key, guarantee));
   }
 
   private void put() {
     long value = values.getAsLong();
-    send(new Operation.Act.Write(value), target, call -> write(call, value, OptionalLong.empty()));
+    send(
+        new Operation.Action.Write(value),
+        target,
+        call -> write(call, value, OptionalLong.empty()));
   }
 
   private Call write(long call, long value, OptionalLong cas) {
@@ -241,14 +244,14 @@ final class Client {
     }
     long value = values.getAsLong();
     send(
-        new Operation.Act.Replace(seen.value(), value),
+        new Operation.Action.Replace(seen.value(), value),
         target,
         call -> write(call, value, OptionalLong.of(seen.modifyIndex())));
   }
 
   private void delete() {
     send(
-        new Operation.Act.Write(Operation.ABSENT),
+        new Operation.Action.Write(Operation.ABSENT),
         target,
         call -> new Call.Write(call, new Command.KvDelete(key, OptionalLong.empty())));
   }
@@ -283,7 +286,7 @@ final class Client {
   /** Sends many writes at once and ignores the answers. */
   void writeMany(int server, int writes) {
     for (int i = 0; i < writes; i++) {
-      cluster.clientNetwork().send(place, server, new Call.Write(--registrations, registration()));
+      cluster.clientNetwork().send(slot, server, new Call.Write(--registrations, registration()));
     }
   }
 
@@ -309,11 +312,11 @@ final class Client {
         refused(refused.hint());
         return;
       }
-      case Call.Unknown _ -> calls().forEach(history::givenUp);
+      case Call.Unknown _ -> calls().forEach(history::abandon);
       case Call.Read _, Call.Write _, Call.Renew _, Call.Renewed _ ->
           throw new IllegalStateException("not an answer to a client: " + message);
     }
-    if (world.now() >= habitUntil) {
+    if (world.now() >= workloadUntil) {
       target = lastServer;
     }
     clearPending();
@@ -349,8 +352,8 @@ final class Client {
   private void refused(@Nullable UUID hint) {
     clearPending();
     Server leader = hint == null ? null : cluster.find(hint);
-    if (world.now() >= habitUntil) {
-      target = leader == null ? randomServer() : leader.place();
+    if (world.now() >= workloadUntil) {
+      target = leader == null ? randomServer() : leader.slot();
     }
     long most = leader == null ? MAX_RETRY_NANOS : MAX_PAUSE_NANOS;
     world.after(random.between(0, most), this::act);
@@ -362,9 +365,9 @@ final class Client {
 
   private void giveUp() {
     cluster.coverage().add(Coverage.Counter.UNANSWERED);
-    calls().forEach(history::givenUp);
+    calls().forEach(history::abandon);
     clearPending();
-    if (world.now() >= habitUntil) {
+    if (world.now() >= workloadUntil) {
       target = randomServer();
     }
     scheduleNext();

@@ -84,7 +84,7 @@ final class Cluster implements CommittedHistory.Watcher {
     }
     List<Member> members = new ArrayList<>();
     for (UUID id : ids) {
-      members.add(new Member(id, "", Member.Standing.VOTER));
+      members.add(new Member(id, "", Member.Suffrage.VOTER));
     }
     Configuration initial = new Configuration(members, FIRST_LEVEL);
     checks = InvariantChecks.of(this, initial);
@@ -147,8 +147,8 @@ final class Cluster implements CommittedHistory.Watcher {
   }
 
   /** Whether this is the address of a server and not of a client. */
-  boolean isServer(int place) {
-    return place < servers.size();
+  boolean isServer(int slot) {
+    return slot < servers.size();
   }
 
   /** Sends a message from a server to a client, or to another server if the network allows it. */
@@ -250,7 +250,7 @@ final class Cluster implements CommittedHistory.Watcher {
    * Whether a voter has lost its data. No more voters fail then, because the cluster could not
    * survive that, and need not.
    */
-  boolean isFragile() {
+  boolean hasLostVoter() {
     return fragile;
   }
 
@@ -327,7 +327,7 @@ final class Cluster implements CommittedHistory.Watcher {
     Server to = byId.get(message.to());
     Violation.unless(to != null, () -> "a message to an unknown server: " + message);
     if (to != null) {
-      network.send(from, to.place(), message);
+      network.send(from, to.slot(), message);
     }
   }
 
@@ -360,7 +360,7 @@ final class Cluster implements CommittedHistory.Watcher {
    */
   int anyServer(RandomSource source) {
     List<Server> voters = voters();
-    return source.of(voters.isEmpty() || source.oneIn(8) ? servers : voters).place();
+    return source.of(voters.isEmpty() || source.oneIn(8) ? servers : voters).slot();
   }
 
   /** Why the members are not in the same state yet; empty if they are. */
@@ -381,14 +381,14 @@ final class Cluster implements CommittedHistory.Watcher {
       }
       ServerProcess process = server.running();
       if (process == null) {
-        return "s%d is down".formatted(server.place());
+        return "s%d is down".formatted(server.slot());
       }
       if (server.checker().isTailCut()) {
-        return "s%d has not caught up after its log was cut".formatted(server.place());
+        return "s%d has not caught up after its log was cut".formatted(server.slot());
       }
       long behind = leading.state().index() - process.state().index();
       if (behind > MAX_BEHIND) {
-        return "s%d is %d entries behind".formatted(server.place(), behind);
+        return "s%d is %d entries behind".formatted(server.slot(), behind);
       }
     }
     return "";

@@ -165,7 +165,7 @@ final class CommittedHistory {
    *
    * @param term the server's term
    */
-  AppliedEntry applied(int place, long term, Snapshot state, Entry entry) {
+  AppliedEntry applied(int slot, long term, Snapshot state, Entry entry) {
     long index = entry.index();
     Violation.unless(
         state.index() + 1 == index,
@@ -179,7 +179,7 @@ final class CommittedHistory {
         () ->
             "two entries are applied at %d: of term %d before, now of term %d"
                 .formatted(index, recorded.entry().term(), entry.term()));
-    if (!isIdentical(recorded.before(), state) || (index + place) % ONE_IN_IS_VERIFIED == 0) {
+    if (!isIdentical(recorded.before(), state) || (index + slot) % ONE_IN_IS_VERIFIED == 0) {
       ApplyResult recomputed = apply(state, entry);
       checkEqual(recorded.after(), recomputed.next());
       Violation.unless(

@@ -46,7 +46,7 @@ final class EffectExecutor implements StepEffects.Handler {
     this.server = server;
     this.publishedStates = publishedStates;
     this.requests = requests;
-    catalog = new Catalog(server.checks().history(), server.place());
+    catalog = new Catalog(server.checks().history(), server.slot());
     status = new Status(0, Role.FOLLOWER, null, server.initial(), true);
     StoredSnapshot snapshot = store.snapshot();
     if (snapshot != null) {
@@ -107,7 +107,7 @@ final class EffectExecutor implements StepEffects.Handler {
   public void send(Message message) {
     countEffect();
     server.checker().sends(message, catalog.state().index());
-    server.cluster().send(server.place(), message);
+    server.cluster().send(server.slot(), message);
   }
 
   @Override

@@ -162,7 +162,7 @@ final class FaultSchedule {
       case ONE_WAY ->
           partitions.oneWay(random.nextBoolean() ? leaderOr(any) : any, partitionNanos());
       case CLIENT_CONNECTION ->
-          partitions.clientConnection(random.of(clients).place(), any, partitionNanos());
+          partitions.clientConnection(random.of(clients).slot(), any, partitionNanos());
       case SCRIPTED -> {}
     }
   }

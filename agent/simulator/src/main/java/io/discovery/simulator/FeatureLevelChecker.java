@@ -43,7 +43,7 @@ final class FeatureLevelChecker {
   void refused(UUID id, Configuration newest) {
     Member member = newest.find(id);
     Violation.unless(
-        member == null || member.standing() != Member.Standing.VOTER,
+        member == null || member.suffrage() != Member.Suffrage.VOTER,
         () -> "a voter does not support the feature level");
   }
 }

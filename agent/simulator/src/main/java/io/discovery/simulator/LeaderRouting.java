@@ -36,17 +36,17 @@ final class LeaderRouting {
       UUID leader = process.status().leader();
       Server to = leader == null ? null : server.cluster().find(leader);
       if (to == null) {
-        ended(AttemptResult.NOT_LED);
+        ended(AttemptResult.NO_LEADER);
         return;
       }
       long attempt = nextAttempt++;
       inFlight.put(attempt, this);
       Call call = request.numbered(attempt);
       if (to == server) {
-        process.called(server.place(), call);
+        process.called(server.slot(), call);
       } else {
         server.coverage().add(Coverage.Counter.FORWARDED);
-        server.cluster().call(server.place(), to.place(), call);
+        server.cluster().call(server.slot(), to.slot(), call);
         server.after(
             process, clock.until(clock.now() + retry.left(clock.now())), () -> timedOut(attempt));
       }
@@ -118,7 +118,7 @@ final class LeaderRouting {
       return;
     }
     switch (answer) {
-      case Call.Refused _ -> routed.ended(AttemptResult.NOT_LED);
+      case Call.Refused _ -> routed.ended(AttemptResult.NO_LEADER);
       case Call.Unknown _ -> routed.ended(AttemptResult.UNKNOWN);
       case Call.Applied done -> onceApplied(done.index(), () -> routed.callback.accept(done));
       case Call.Renewed _, Call.Shown _ -> routed.callback.accept(answer);

@@ -19,7 +19,7 @@ final class Lease {
   /**
    * The shortest duration of a lease, real time in ns: an election timeout on the fastest clock.
    */
-  private static final long SHORTEST_NANOS =
+  private static final long MIN_NANOS =
       Cluster.TIMING.electionNanos() / (1_000_000 + LocalClock.MAX_DRIFT_PPM) * 1_000_000;
 
   private static final long NEVER = Long.MIN_VALUE / 2;
@@ -144,7 +144,7 @@ final class Lease {
 
   /** Whether the lease for the leader of that term is certainly still in effect. */
   boolean holds(long term) {
-    return grantedTerm == term && server.world().now() - grantedAt < SHORTEST_NANOS;
+    return grantedTerm == term && server.world().now() - grantedAt < MIN_NANOS;
   }
 
   /** The machine has a new server id. */

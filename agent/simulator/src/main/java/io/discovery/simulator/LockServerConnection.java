@@ -15,19 +15,19 @@ final class LockServerConnection implements LockConnection {
   /** The client gives up a request after this time, ns. */
   private static final long TIMEOUT_NANOS = 1_000_000_000;
 
-  private final int place;
+  private final int slot;
   private final Cluster cluster;
   private final RandomSource random;
   private final Map<Long, Consumer<Answer>> callbacks = new HashMap<>();
   private long nextCall;
   private int target;
 
-  LockServerConnection(int place, Cluster cluster) {
-    this.place = place;
+  LockServerConnection(int slot, Cluster cluster) {
+    this.slot = slot;
     this.cluster = cluster;
     random = cluster.world().random();
     target = cluster.anyServer(random);
-    cluster.clientNetwork().join(place, (_, answer) -> receive(answer));
+    cluster.clientNetwork().join(slot, (_, answer) -> receive(answer));
   }
 
   @Override
@@ -43,7 +43,7 @@ final class LockServerConnection implements LockConnection {
   private void send(Call call, Consumer<Answer> callback) {
     nextCall++;
     callbacks.put(call.number(), callback);
-    cluster.clientNetwork().send(place, target, call);
+    cluster.clientNetwork().send(slot, target, call);
     cluster.world().after(TIMEOUT_NANOS, () -> complete(call.number(), Answer.UNKNOWN));
   }
 

@@ -11,10 +11,10 @@ final class LogTerms {
   /** The term of an index without an entry. */
   static final long NONE = -1;
 
-  private static final int FIRST_ROOM = 512;
+  private static final int INITIAL_CAPACITY = 512;
 
   private final LongUnaryOperator committed;
-  private long[] terms = new long[FIRST_ROOM];
+  private long[] terms = new long[INITIAL_CAPACITY];
   private long base;
   private long last;
 

@@ -62,24 +62,24 @@ final class LogThread {
 
   void add(LogTasks.Job job) {
     waiting.add(job);
-    goOn();
+    resume();
   }
 
-  private void goOn() {
+  private void resume() {
     if (busy || (waiting.isEmpty() && !work.isSaving())) {
       return;
     }
     busy = true;
     List<LogTasks.Job> taken = waiting;
     waiting = new ArrayList<>();
-    server.after(process, server.writeNanos(), () -> carryOut(taken));
+    server.after(process, server.writeNanos(), () -> execute(taken));
   }
 
-  private void carryOut(List<LogTasks.Job> taken) throws IOException {
-    work.carryOut(taken);
-    work.carryOn();
+  private void execute(List<LogTasks.Job> taken) throws IOException {
+    work.execute(taken);
+    work.continueSnapshot();
     busy = false;
-    goOn();
+    resume();
   }
 
   private void answer(Input input) {

@@ -24,10 +24,10 @@ final class MembershipChecker implements DurableLogModel.Watcher {
    * The entries that added each server, in any log. They include entries of deposed leaders, which
    * are never committed.
    */
-  private final Map<UUID, List<Place>> takenIn = new HashMap<>();
+  private final Map<UUID, List<EntryId>> addedBy = new HashMap<>();
 
   /** An entry, identified by index and term. */
-  private record Place(long index, long term) {}
+  private record EntryId(long index, long term) {}
 
   MembershipChecker(Cluster cluster) {
     this.cluster = cluster;
@@ -61,7 +61,7 @@ final class MembershipChecker implements DurableLogModel.Watcher {
             "entry %d changes members, but its leader has committed nothing of term %d"
                 .formatted(entry.index(), entry.term()));
     for (Member each : now.members()) {
-      mayBe(each, then.find(each.id()), new Place(entry.index(), entry.term()), log);
+      mayBe(each, then.find(each.id()), new EntryId(entry.index(), entry.term()), log);
     }
   }
 
@@ -70,16 +70,17 @@ final class MembershipChecker implements DurableLogModel.Watcher {
         || ElectionChecker.isOnMajority(cluster, index, term, by);
   }
 
-  private void mayBe(Member now, @Nullable Member then, Place place, LogTerms log) {
+  private void mayBe(Member now, @Nullable Member then, EntryId entryId, LogTerms log) {
     if (then == null) {
-      takenIn.computeIfAbsent(now.id(), _ -> new ArrayList<>()).add(place);
-    } else if (now.standing() == Member.Standing.VOTER
-        && then.standing() != Member.Standing.VOTER) {
+      addedBy.computeIfAbsent(now.id(), _ -> new ArrayList<>()).add(entryId);
+    } else if (now.suffrage() == Member.Suffrage.VOTER
+        && then.suffrage() != Member.Suffrage.VOTER) {
       Server server = cluster.find(now.id());
       long since =
-          takenIn.getOrDefault(now.id(), List.of()).stream()
-              .filter(each -> each.index() < place.index() && log.term(each.index()) == each.term())
-              .mapToLong(Place::index)
+          addedBy.getOrDefault(now.id(), List.of()).stream()
+              .filter(
+                  each -> each.index() < entryId.index() && log.term(each.index()) == each.term())
+              .mapToLong(EntryId::index)
               .max()
               .orElse(0);
       Violation.unless(
@@ -90,7 +91,7 @@ final class MembershipChecker implements DurableLogModel.Watcher {
               || server.checker().logModel().durable().last() >= since,
           () ->
               "entry %d makes a server a voter that lacks even entry %d, which added it"
-                  .formatted(place.index(), since));
+                  .formatted(entryId.index(), since));
     }
   }
 }

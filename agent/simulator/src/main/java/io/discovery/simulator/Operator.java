@@ -56,7 +56,7 @@ final class Operator {
     if (stopped) {
       return;
     }
-    if (!cluster.isFragile() && !cluster.isOperatorPaused()) {
+    if (!cluster.hasLostVoter() && !cluster.isOperatorPaused()) {
       switch (random.below(12)) {
         case 0, 1, 2, 3, 4 -> changeMembers();
         case 5, 6 -> transfer();
@@ -100,7 +100,7 @@ final class Operator {
   private @Nullable MemberChange addition(Configuration configuration) {
     List<Member> learners = new ArrayList<>();
     for (Member each : configuration.members()) {
-      if (each.standing() == Member.Standing.LEARNER) {
+      if (each.suffrage() == Member.Suffrage.LEARNER) {
         learners.add(each);
       }
     }
@@ -178,7 +178,7 @@ final class Operator {
 
   /** Removes lost servers from the cluster. */
   void removeLost() {
-    if (!cluster.isFragile()) {
+    if (!cluster.hasLostVoter()) {
       return;
     }
     Server leader = cluster.leader();

@@ -52,11 +52,11 @@ final class Partitions {
 
   /** Cuts a server off from all others, in both directions. */
   void isolate(Server server, long nanos) {
-    begin("s" + server.place() + " isolated", nanos);
+    begin("s" + server.slot() + " isolated", nanos);
     if (server.leads()) {
       cluster.coverage().add(Coverage.Counter.ISOLATED_LEADERS);
     }
-    network.isolate(Set.of(server.place()));
+    network.isolate(Set.of(server.slot()));
   }
 
   /** Divides the servers into two random sides. */
@@ -64,7 +64,7 @@ final class Partitions {
     Set<Integer> side = new HashSet<>();
     for (Server each : cluster.servers()) {
       if (random.nextBoolean()) {
-        side.add(each.place());
+        side.add(each.slot());
       }
     }
     begin("side " + side, nanos);
@@ -74,13 +74,13 @@ final class Partitions {
   /** Divides the servers into two sides, except for one server that is connected to both. */
   void bridge(long nanos) {
     List<Server> all = cluster.servers();
-    int middle = random.of(all).place();
+    int middle = random.of(all).slot();
     begin("bridge s" + middle, nanos);
     List<Integer> one = new ArrayList<>();
     List<Integer> other = new ArrayList<>();
     for (Server each : all) {
-      if (each.place() != middle) {
-        (random.nextBoolean() ? one : other).add(each.place());
+      if (each.slot() != middle) {
+        (random.nextBoolean() ? one : other).add(each.slot());
       }
     }
     for (int a : one) {
@@ -92,9 +92,9 @@ final class Partitions {
 
   /** Cuts the connections between one server and some others. */
   void cutSome(Server one, List<Server> others, long nanos) {
-    begin("s" + one.place() + " cut off from some servers", nanos);
+    begin("s" + one.slot() + " cut off from some servers", nanos);
     for (Server each : others) {
-      cut(one.place(), each.place());
+      cut(one.slot(), each.slot());
     }
   }
 
@@ -106,13 +106,13 @@ final class Partitions {
   /** Cuts the connections of a server in one direction. */
   void oneWay(Server server, long nanos) {
     boolean inbound = random.nextBoolean();
-    begin("s" + server.place() + (inbound ? " receives little" : " reaches few"), nanos);
+    begin("s" + server.slot() + (inbound ? " receives little" : " reaches few"), nanos);
     for (Server each : cluster.servers()) {
       if (each != server && !random.oneIn(4)) {
         if (inbound) {
-          network.cut(each.place(), server.place());
+          network.cut(each.slot(), server.slot());
         } else {
-          network.cut(server.place(), each.place());
+          network.cut(server.slot(), each.slot());
         }
       }
     }
@@ -128,8 +128,8 @@ final class Partitions {
             bad.lossPermille() * factor,
             bad.duplicatePermille() * factor,
             bad.latePermille() * factor,
-            bad.leastNanos(),
-            bad.mostNanos() * factor));
+            bad.minNanos(),
+            bad.maxNanos() * factor));
   }
 
   /** Cuts the connection between a client and a server in one or both directions. */
@@ -141,10 +141,10 @@ final class Partitions {
     }
     boolean out = random.nextBoolean();
     if (out) {
-      clientNetwork.cut(client, server.place());
+      clientNetwork.cut(client, server.slot());
     }
     if (!out || random.nextBoolean()) {
-      clientNetwork.cut(server.place(), client);
+      clientNetwork.cut(server.slot(), client);
     }
     world.after(
         nanos,

@@ -59,9 +59,9 @@ final class RecoveryChecker {
       try {
         SurvivingLog found = SurvivingLog.read(copy(each));
         logs.add(found);
-        survivors.add(found.remnant("s" + each.place()));
+        survivors.add(found.survivor("s" + each.slot()));
       } catch (IOException e) {
-        cluster.world().log(() -> "no usable data on s%d: %s".formatted(each.place(), e));
+        cluster.world().log(() -> "no usable data on s%d: %s".formatted(each.slot(), e));
       }
     }
     if (survivors.isEmpty()) {
@@ -72,8 +72,8 @@ final class RecoveryChecker {
     cluster.coverage().add(Coverage.Counter.RECOVERIES);
     cluster.coverage().add(Coverage.Counter.LOSSLESS_RECOVERIES, recovery.lossless() ? 1 : 0);
     try {
-      List<String> places = survivors.stream().map(SurvivingServer::place).toList();
-      SurvivingLog best = logs.get(places.indexOf(recovery.best().place()));
+      List<String> slots = survivors.stream().map(SurvivingServer::place).toList();
+      SurvivingLog best = logs.get(slots.indexOf(recovery.best().place()));
       checkNothingLost(recovery, committed(best), logs);
       startRecovered(recovery, best, state(best));
     } catch (IOException e) {
@@ -102,7 +102,7 @@ final class RecoveryChecker {
     SimulatedDisk copy = server.disk().copy(random.fork());
     List<Member> first = new ArrayList<>();
     for (Member each : server.initial().members()) {
-      first.add(new Member(each.id(), each.id() + ":8300", each.standing()));
+      first.add(new Member(each.id(), each.id() + ":8300", each.suffrage()));
     }
     UUID self = server.id();
     UUID identity = cluster.identity();

@@ -95,9 +95,9 @@ final class ScriptedFaults {
   private void watch(Server server, Server other, long nanos) {
     for (int i = 0; i < clients.size(); i++) {
       if (i % 2 == 0) {
-        clients.get(i).behave(Client.Habit.WATCH, server.place(), nanos);
+        clients.get(i).behave(Client.Workload.WATCH, server.slot(), nanos);
       } else {
-        clients.get(i).behave(Client.Habit.ANYTHING, other.place(), 0);
+        clients.get(i).behave(Client.Workload.ANYTHING, other.slot(), 0);
       }
     }
   }
@@ -142,8 +142,8 @@ final class ScriptedFaults {
     Server candidate = others.getFirst();
     cluster.pauseOperator(takes);
     for (int i = 0; i < clients.size(); i++) {
-      Client.Habit habit = i % 2 == 0 ? Client.Habit.WATCH : Client.Habit.SLEEP;
-      clients.get(i).behave(habit, leader.place(), i % 2 == 0 ? takes : quiet);
+      Client.Workload workload = i % 2 == 0 ? Client.Workload.WATCH : Client.Workload.SLEEP;
+      clients.get(i).behave(workload, leader.slot(), i % 2 == 0 ? takes : quiet);
     }
     later(settled, () -> partitions.cutSome(leader, List.of(candidate), takes));
     if (random.oneIn(3)) {
@@ -160,7 +160,7 @@ final class ScriptedFaults {
               each.restartNow();
             }
           }
-          clients.get(1).behave(Client.Habit.ANYTHING, candidate.place(), 2 * ELECTION);
+          clients.get(1).behave(Client.Workload.ANYTHING, candidate.slot(), 2 * ELECTION);
         });
     return takes;
   }
@@ -174,7 +174,7 @@ final class ScriptedFaults {
     log("diverging log");
     long takes = 5 * ELECTION;
     partitions.isolate(leader, takes);
-    clients.getFirst().writeMany(leader.place(), 2 * MANY_WRITES);
+    clients.getFirst().writeMany(leader.slot(), 2 * MANY_WRITES);
     if (random.nextBoolean()) {
       later(3 * ELECTION + ELECTION / 2, () -> writeManyAtLeader(others, MANY_WRITES));
       later(4 * ELECTION, () -> writeManyAtLeader(others, MANY_WRITES));
@@ -203,7 +203,7 @@ final class ScriptedFaults {
     long takes = 3 * ELECTION + random.between(0, ELECTION);
     partitions.isolate(leader, takes);
     leader.machine().block(takes + random.between(0, ELECTION / 4));
-    clients.getFirst().writeMany(leader.place(), MANY_WRITES);
+    clients.getFirst().writeMany(leader.slot(), MANY_WRITES);
     if (random.oneIn(3)) {
       later(takes, () -> leader.machine().fill(leader.disk(), 0, ELECTION));
     } else {
@@ -225,14 +225,14 @@ final class ScriptedFaults {
       rest.remove(leader);
       int enough = Math.clamp(cluster.voters().size() / 2 - 1, 0, rest.size());
       partitions.cutSome(leader, rest.subList(enough, rest.size()), ELECTION / 2);
-      clients.forEach(each -> each.behave(Client.Habit.WRITE, leader.place(), ELECTION / 2));
+      clients.forEach(each -> each.behave(Client.Workload.WRITE, leader.slot(), ELECTION / 2));
     }
   }
 
   private void writeManyAtLeader(List<Server> among, int writes) {
     for (Server each : among) {
       if (each.leads()) {
-        clients.getFirst().writeMany(each.place(), writes);
+        clients.getFirst().writeMany(each.slot(), writes);
       }
     }
   }
@@ -246,7 +246,7 @@ final class ScriptedFaults {
     Server follower = others.getFirst();
     long away = ELECTION;
     partitions.isolate(follower, away);
-    clients.getLast().writeMany(leader.place(), 2 * MANY_WRITES);
+    clients.getLast().writeMany(leader.slot(), 2 * MANY_WRITES);
     later(
         away + random.between(0, ELECTION),
         () -> {
@@ -310,7 +310,7 @@ final class ScriptedFaults {
    * A leader removes itself, and hardly any other server receives the change (dissertation §4.2.2).
    */
   private long isolatedRemoval(Server leader) {
-    if (cluster.isFragile()) {
+    if (cluster.hasLostVoter()) {
       return 0;
     }
     log("isolated removal");
@@ -329,13 +329,13 @@ final class ScriptedFaults {
    * the entries that it acknowledged since. So only the removed server has them.
    */
   private long removedSuccessor(Server paused, List<Server> others) {
-    if (others.size() != 2 || cluster.isFragile()) {
+    if (others.size() != 2 || cluster.hasLostVoter()) {
       return 0;
     }
     log("removal of the successor");
     long takes = 10 * ELECTION;
     cluster.pauseOperator(takes);
-    clients.forEach(each -> each.behave(Client.Habit.SLEEP, paused.place(), takes / 2));
+    clients.forEach(each -> each.behave(Client.Workload.SLEEP, paused.slot(), takes / 2));
     partitions.isolate(paused, takes / 2);
     paused.pause(takes / 2);
     awaitSuccessor(paused, others, world.now() + takes / 2);
@@ -376,7 +376,7 @@ final class ScriptedFaults {
    * Together they are a majority, but must not elect a leader.
    */
   private long tornTail(Server leader, List<Server> others) {
-    if (others.size() < 2 || cluster.isFragile()) {
+    if (others.size() < 2 || cluster.hasLostVoter()) {
       return 0;
     }
     log("torn tail");
@@ -384,7 +384,7 @@ final class ScriptedFaults {
     Server away = others.get(0);
     Server victim = others.get(1);
     partitions.isolate(away, takes);
-    clients.getFirst().writeMany(leader.place(), 5);
+    clients.getFirst().writeMany(leader.slot(), 5);
     later(
         random.between(100 * MILLI, 400 * MILLI),
         () -> {

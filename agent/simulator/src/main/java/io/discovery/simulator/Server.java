@@ -29,7 +29,7 @@ final class Server {
   private final Cluster cluster;
   private final World world;
   private final RandomSource random;
-  private final int place;
+  private final int slot;
   private final ServerChecker checker;
   private final ServerEndpoint endpoint;
   private final Machine machine;
@@ -46,9 +46,9 @@ final class Server {
   /**
    * @param initial the configuration that it has before it has a log
    */
-  Server(Cluster cluster, int place, UUID id, Configuration initial) {
+  Server(Cluster cluster, int slot, UUID id, Configuration initial) {
     this.cluster = cluster;
-    this.place = place;
+    this.slot = slot;
     this.id = id;
     this.initial = initial;
     world = cluster.world();
@@ -72,8 +72,8 @@ final class Server {
     return random;
   }
 
-  int place() {
-    return place;
+  int slot() {
+    return slot;
   }
 
   UUID id() {
@@ -120,7 +120,7 @@ final class Server {
   }
 
   void log(Supplier<String> line) {
-    world.log(() -> "s" + place + " " + line.get());
+    world.log(() -> "s" + slot + " " + line.get());
   }
 
   LocalClock newClock() {
@@ -193,7 +193,7 @@ final class Server {
     } catch (UnsupportedFeatureLevel e) {
       refusesLevel(e);
     } catch (RuntimeException e) {
-      throw new Violation("s%d failed: %s".formatted(place, e), e);
+      throw new Violation("s%d failed: %s".formatted(slot, e), e);
     }
   }
 
@@ -215,7 +215,7 @@ final class Server {
 
   /** The disk is too full to repair the log at the start. */
   private void notStarted(StorageFull e) {
-    Violation.unless(running == null, () -> "s%d failed: %s".formatted(place, e));
+    Violation.unless(running == null, () -> "s%d failed: %s".formatted(slot, e));
     log(() -> "not started: " + e.getMessage());
     restart();
   }
@@ -223,7 +223,7 @@ final class Server {
   private void stopped(IOException e) {
     if (!SimulatedDisk.SYNC_FAILED.equals(e.getMessage())) {
       throw new Violation(
-          "s%d: the log reported an error without a disk fault: %s".formatted(place, e), e);
+          "s%d: the log reported an error without a disk fault: %s".formatted(slot, e), e);
     }
     log(() -> "stopped: " + e.getMessage());
     coverage().add(Coverage.Counter.STOPPED);
@@ -254,7 +254,7 @@ final class Server {
 
   /** Ends the process, and with {@code power} cuts the power of the machine. */
   void crash(boolean power) {
-    boolean machineToo = power && !cluster.isFragile() && !mayNeedLostMember();
+    boolean machineToo = power && !cluster.hasLostVoter() && !mayNeedLostMember();
     log(() -> machineToo ? "power lost" : "killed");
     coverage().add(Coverage.Counter.CRASHES);
     if (machineToo) {
@@ -316,7 +316,7 @@ final class Server {
 
   /** Ends the process after so many effects, even within a step. */
   void endAfter(int effects) {
-    if (!cluster.isFragile()) {
+    if (!cluster.hasLostVoter()) {
       disk.countdown().start(effects);
     }
   }
@@ -350,7 +350,7 @@ final class Server {
     machine.diskReplaced();
     disk = new SimulatedDisk(world.random());
     checker.wiped();
-    id = seams().isAnotherOnceWiped() ? cluster.newId() : id;
+    id = seams().getsNewIdAfterWipe() ? cluster.newId() : id;
     initial = Configuration.NONE;
     cluster.serverIdChanged(id, this);
     cluster.wiped();

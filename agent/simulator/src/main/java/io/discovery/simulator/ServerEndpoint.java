@@ -13,8 +13,8 @@ final class ServerEndpoint {
   ServerEndpoint(Server server) {
     this.server = server;
     cluster = server.cluster();
-    cluster.network().join(server.place(), (_, message) -> receive(message));
-    cluster.clientNetwork().join(server.place(), this::called);
+    cluster.network().join(server.slot(), (_, message) -> receive(message));
+    cluster.clientNetwork().join(server.slot(), this::called);
   }
 
   private void receive(Message message) {
@@ -49,8 +49,8 @@ final class ServerEndpoint {
   /** Sends an answer to a client or server, which may be this server itself. */
   void answer(int receiver, Call call) {
     ServerProcess process = server.running();
-    if (receiver != server.place()) {
-      cluster.call(server.place(), receiver, call);
+    if (receiver != server.slot()) {
+      cluster.call(server.slot(), receiver, call);
     } else if (process != null) {
       process.called(receiver, call);
     }

@@ -71,15 +71,15 @@ final class SessionExpiry {
   }
 
   private void step(Input input) {
-    carryOut(timers.step(clock.now(), server.seams().seen(seen())));
-    carryOut(timers.step(clock.now(), input));
+    execute(timers.step(clock.now(), server.seams().seen(seen())));
+    execute(timers.step(clock.now(), input));
   }
 
   private Input.Seen seen() {
     return new Input.Seen(process.status().leads(), process.published());
   }
 
-  private void carryOut(SessionTimers.Output output) {
+  private void execute(SessionTimers.Output output) {
     for (SessionTimers.Answer each : output.answers()) {
       Renewing renewal = renewing.remove(each.ticket());
       if (renewal != null) {

@@ -200,7 +200,7 @@ final class SimulationRun {
     if (!cluster.checks().history().newest().sessions().all().isEmpty()) {
       return "a session exists that no client renews";
     }
-    return cluster.isFragile() ? "a lost server is still a member" : cluster.disagreement();
+    return cluster.hasLostVoter() ? "a lost server is still a member" : cluster.disagreement();
   }
 
   private void checkHistories() {
@@ -214,7 +214,7 @@ final class SimulationRun {
     }
     for (Map.Entry<String, List<Operation>> each : history.all().entrySet()) {
       coverage.add(Coverage.Counter.HISTORIES);
-      switch (Linearizability.judge(each.getValue())) {
+      switch (Linearizability.check(each.getValue())) {
         case Verdict.Linearizable _ -> {}
         case Verdict.NotLinearizable bad ->
             throw new Violation(each.getKey() + " is not linearizable: " + bad.why());

@@ -118,7 +118,7 @@ final class Trace {
     StringBuilder text = new StringBuilder("{");
     for (Member each : configuration.members()) {
       text.append(of(each.id()));
-      switch (each.standing()) {
+      switch (each.suffrage()) {
         case VOTER -> {}
         case JOINING -> text.append("(joining)");
         case LEARNER -> text.append("(learner)");

@@ -57,7 +57,8 @@ record BrokenSafetyRule(String name, SafetyRules rules) implements BugSeams {
               "votes despite heartbeats",
               new SafetyRules() {
                 @Override
-                protected boolean isContent(long now, long leaderHeardAt, Timing timing) {
+                protected boolean hasRecentLeaderContact(
+                    long now, long lastLeaderContactAt, Timing timing) {
                   return false;
                 }
               }),
@@ -132,7 +133,7 @@ record BrokenSafetyRule(String name, SafetyRules rules) implements BugSeams {
               "replaces committed entries",
               new SafetyRules() {
                 @Override
-                protected boolean isOvertaken(long prevIndex, long commitIndex) {
+                protected boolean isBelowCommitIndex(long prevIndex, long commitIndex) {
                   return false;
                 }
               }),
@@ -186,7 +187,7 @@ record BrokenSafetyRule(String name, SafetyRules rules) implements BugSeams {
               "lease read before all is applied",
               new SafetyRules() {
                 @Override
-                protected boolean mayShow(long handedOut, long commitIndex) {
+                protected boolean mayPublish(long handedOut, long commitIndex) {
                   return true;
                 }
               }),

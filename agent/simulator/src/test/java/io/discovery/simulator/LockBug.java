@@ -29,7 +29,7 @@ enum LockBug implements BugSeams {
   REPEATS_UNANSWERED_REQUESTS {
     @Override
     public AttemptResult ended(AttemptResult ending) {
-      return ending == AttemptResult.UNKNOWN ? AttemptResult.NOT_LED : ending;
+      return ending == AttemptResult.UNKNOWN ? AttemptResult.NO_LEADER : ending;
     }
   },
   /**

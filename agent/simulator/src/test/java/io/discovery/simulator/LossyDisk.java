@@ -55,10 +55,10 @@ record LossyDisk(Disk disk, String prefix, Set<Effect> omitted) implements Disk 
   }
 
   private Handle wrap(String name, Handle handle) {
-    return name.startsWith(prefix) ? new Forgetful(handle, omitted) : handle;
+    return name.startsWith(prefix) ? new LossyHandle(handle, omitted) : handle;
   }
 
-  private record Forgetful(Handle handle, Set<Effect> omitted) implements Handle {
+  private record LossyHandle(Handle handle, Set<Effect> omitted) implements Handle {
     @Override
     public long size() throws IOException {
       return handle.size();

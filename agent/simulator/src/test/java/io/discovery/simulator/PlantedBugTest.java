@@ -20,7 +20,7 @@ class PlantedBugTest {
   /** Most bugs are detected within the first few runs. */
   private static final int RUNS_WITHOUT_BUG = 30;
 
-  private static final int LONGEST_SHOWN = 100;
+  private static final int MAX_SHOWN = 100;
 
   /**
    * The first runs that detect the bugs which few runs detect, by name. Such a run is tried first.
@@ -65,11 +65,11 @@ class PlantedBugTest {
           default -> Kind.REGISTERS;
         };
     long first = kind.firstSeed() + FIRST;
-    int place = DETECTED_AT.getOrDefault(name(planted), 0);
-    if (place > 0) {
-      SimulationRunner.Found there = SimulationRunner.search(planted, first + place - 1, 1);
+    int slot = DETECTED_AT.getOrDefault(name(planted), 0);
+    if (slot > 0) {
+      SimulationRunner.Found there = SimulationRunner.search(planted, first + slot - 1, 1);
       if (there.seeds() > 0) {
-        return new SimulationRunner.Found(place, there.how());
+        return new SimulationRunner.Found(slot, there.how());
       }
     }
     return SimulationRunner.search(planted, first, RUNS);
@@ -87,8 +87,7 @@ class PlantedBugTest {
   private static String line(BugSeams bug, SimulationRunner.Found found) {
     String how = found.how().lines().findFirst().orElse("");
     return "%-40s %5d  %s%n"
-        .formatted(
-            name(bug), found.seeds(), how.substring(0, Math.min(how.length(), LONGEST_SHOWN)));
+        .formatted(name(bug), found.seeds(), how.substring(0, Math.min(how.length(), MAX_SHOWN)));
   }
 
   @Test

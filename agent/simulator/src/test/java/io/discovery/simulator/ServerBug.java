@@ -257,7 +257,7 @@ enum ServerBug implements BugSeams {
   /** A machine that lost its data returns with its old server id. */
   WIPED_SERVER_KEEPS_ITS_ID {
     @Override
-    public boolean isAnotherOnceWiped() {
+    public boolean getsNewIdAfterWipe() {
       return false;
     }
   },

@@ -51,7 +51,7 @@ public class CoreThroughput {
   public int batch;
 
   private final Map<UUID, RaftCore> cores = new HashMap<>();
-  private final Deque<Message> underWay = new ArrayDeque<>();
+  private final Deque<Message> inFlight = new ArrayDeque<>();
   private UUID leader = new UUID(0, 1);
   private long now;
   private long nextId;
@@ -78,14 +78,14 @@ public class CoreThroughput {
       leader = at;
     }
     Persist persist = output.persist();
-    underWay.addAll(output.messages());
+    inFlight.addAll(output.messages());
     for (Output.Resolved each : output.outcomes()) {
       if (each.outcome() instanceof Outcome.Committed) {
         committed++;
       }
     }
     if (persist != null) {
-      output.waiting().forEach(each -> underWay.add(each.message()));
+      output.waiting().forEach(each -> inFlight.add(each.message()));
       step(at, new Input.Persisted(persist.term(), persist.index()));
     }
     if (!output.apply().isEmpty()) {
@@ -98,8 +98,8 @@ public class CoreThroughput {
   }
 
   private void deliver() {
-    while (!underWay.isEmpty()) {
-      Message message = underWay.remove();
+    while (!inFlight.isEmpty()) {
+      Message message = inFlight.remove();
       step(message.to(), new Input.Received(message));
     }
   }

@@ -27,7 +27,7 @@ final class DeferredQueries {
 
   private final DnsCatalog catalog;
   private final DnsResponder responder;
-  private final ByteBuffer answer = ByteBuffer.allocate(DnsResponder.LONGEST_TCP);
+  private final ByteBuffer answer = ByteBuffer.allocate(DnsResponder.MAX_TCP);
   private final AtomicInteger waiting = new AtomicInteger();
   private final DnsCounters counters;
   private final Forwarder forwarder;
@@ -134,7 +134,7 @@ final class DeferredQueries {
         length =
             responder.respond(
                 catalog, ByteBuffer.wrap(query), answer.clear(), transport, System.nanoTime());
-        next = length == DnsResponder.NOT_YET ? responder.awaited() : null;
+        next = length == DnsResponder.DEFERRED ? responder.awaited() : null;
       }
       if (!fetched || topic.equals(next)) {
         next = null;

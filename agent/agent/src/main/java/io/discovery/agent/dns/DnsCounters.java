@@ -46,7 +46,7 @@ final class DnsCounters implements MetricValues.Source {
   }
 
   @Override
-  public void tell(MetricValues figures) {
+  public void collect(MetricValues metrics) {
     for (Transport each : Transport.values()) {
       String transport = each.name().toLowerCase(Locale.ROOT);
       for (int code = 0; code < CODES; code++) {
@@ -54,10 +54,10 @@ final class DnsCounters implements MetricValues.Source {
         // The named codes are reported from the start, so that monitoring can compute their rate.
         if (count > 0 || code < NAMES.size()) {
           String name = code < NAMES.size() ? NAMES.get(code) : Integer.toString(code);
-          figures.say(Metric.DNS_ANSWERS, count, transport, name);
+          metrics.add(Metric.DNS_ANSWERS, count, transport, name);
         }
       }
-      figures.say(Metric.DNS_DROPPED, of(each).dropped.sum(), transport);
+      metrics.add(Metric.DNS_DROPPED, of(each).dropped.sum(), transport);
     }
   }
 }

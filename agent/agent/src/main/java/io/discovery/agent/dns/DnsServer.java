@@ -81,8 +81,8 @@ public final class DnsServer implements MetricValues.Source, AutoCloseable {
   }
 
   @Override
-  public void tell(MetricValues figures) {
-    counters.tell(figures);
+  public void collect(MetricValues metrics) {
+    counters.collect(metrics);
   }
 
   /** Closes all sockets; returns after the threads of this server have ended. */

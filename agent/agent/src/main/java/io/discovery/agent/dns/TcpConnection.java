@@ -24,7 +24,7 @@ final class TcpConnection {
   private final TcpListener listener;
 
   /** The received part of the current query, including its length. */
-  private final ByteBuffer partial = ByteBuffer.allocate(LENGTH_BYTES + DnsResponder.LONGEST_QUERY);
+  private final ByteBuffer partial = ByteBuffer.allocate(LENGTH_BYTES + DnsResponder.MAX_QUERY);
 
   private long lastComplete = System.nanoTime();
   private Buffer received = Buffer.buffer();
@@ -98,7 +98,7 @@ final class TcpConnection {
       return answer();
     }
     int announced = partial.getShort(0) & 0xFFFF;
-    if (announced == 0 || announced > DnsResponder.LONGEST_QUERY) {
+    if (announced == 0 || announced > DnsResponder.MAX_QUERY) {
       abort();
       return false;
     }

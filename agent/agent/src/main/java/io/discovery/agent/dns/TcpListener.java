@@ -62,7 +62,7 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
   private final DnsResponder responder;
   private final long idleMillis;
   private final DnsCounters counters;
-  private final ByteBuffer answer = ByteBuffer.allocate(DnsResponder.LONGEST_TCP);
+  private final ByteBuffer answer = ByteBuffer.allocate(DnsResponder.MAX_TCP);
 
   /** Sorted by their last complete query, longest idle first. */
   private final LinkedHashSet<TcpConnection> connections = new LinkedHashSet<>();

@@ -94,8 +94,8 @@ final class UdpListener implements AutoCloseable {
   }
 
   private void serve() {
-    ByteBuffer query = ByteBuffer.allocateDirect(DnsResponder.LONGEST_QUERY);
-    ByteBuffer answer = ByteBuffer.allocateDirect(DnsResponder.LONGEST_UDP);
+    ByteBuffer query = ByteBuffer.allocateDirect(DnsResponder.MAX_QUERY);
+    ByteBuffer answer = ByteBuffer.allocateDirect(DnsResponder.MAX_UDP);
     long seed = System.nanoTime();
     while (true) {
       try {

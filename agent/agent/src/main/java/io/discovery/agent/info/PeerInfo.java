@@ -11,7 +11,7 @@ import io.discovery.agent.http.ServerView;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Registry;
-import io.discovery.catalog.leader.Reconciliation.Standing;
+import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.raft.Member;
 import io.discovery.raft.Status;
 import java.time.Duration;
@@ -47,7 +47,7 @@ public final class PeerInfo implements ServerView {
                 node(each),
                 each.address(),
                 each.id().equals(now.leader()),
-                each.standing() == Member.Standing.VOTER,
+                each.suffrage() == Member.Suffrage.VOTER,
                 isAlive(each, now)));
       }
     }
@@ -67,8 +67,8 @@ public final class PeerInfo implements ServerView {
 
   @Override
   public CompletionStage<ForwardedResponse> ask(
-      String address, ForwardedRequest asked, Duration patience) {
-    return cluster.agents().askServer(address, asked, patience);
+      String address, ForwardedRequest asked, Duration timeout) {
+    return cluster.agents().askServer(address, asked, timeout);
   }
 
   /** {@code ip:port} of every voter. */
@@ -81,11 +81,11 @@ public final class PeerInfo implements ServerView {
    * no contact to it for {@link #FAILED_AFTER_MILLIS}.
    */
   private boolean isAlive(Member member, Status now) {
-    Standing known = cluster.standing(member.id());
+    MemberStatus known = cluster.memberStatus(member.id());
     if (known != null) {
-      return known == Standing.ALIVE;
+      return known == MemberStatus.ALIVE;
     }
-    long silentMillis = cluster.sinceHeardMillis(member.id());
+    long silentMillis = cluster.lastContactMillis(member.id());
     return !now.leads()
         || member.id().equals(cluster.self())
         || (silentMillis >= 0 && silentMillis <= FAILED_AFTER_MILLIS);
@@ -126,7 +126,7 @@ public final class PeerInfo implements ServerView {
                         new Health(
                             server,
                             each.healthy(),
-                            Duration.ofMillis(each.silentMillis()),
+                            Duration.ofMillis(each.lastContactMillis()),
                             each.lastIndex(),
                             Duration.ofMillis(each.sinceMillis())));
                   }
@@ -137,8 +137,8 @@ public final class PeerInfo implements ServerView {
   }
 
   @Override
-  public AutopilotSettings care() {
-    return cluster.care();
+  public AutopilotSettings autopilotSettings() {
+    return cluster.autopilotSettings();
   }
 
   @Override

@@ -27,7 +27,7 @@ public final class RemoteServerInfo implements ServerView {
 
   @Override
   public List<Server> servers() {
-    ServerState now = catalog.standing();
+    ServerState now = catalog.serverState();
     return now.servers().stream()
         .map(each -> new Server(each, each, each, each.equals(now.leader()), true, true))
         .toList();
@@ -40,13 +40,13 @@ public final class RemoteServerInfo implements ServerView {
 
   @Override
   public String cluster() {
-    UUID known = catalog.standing().cluster();
+    UUID known = catalog.serverState().cluster();
     return known == null ? "" : known.toString();
   }
 
   @Override
   public CompletionStage<ForwardedResponse> ask(
-      String address, ForwardedRequest asked, Duration patience) {
+      String address, ForwardedRequest asked, Duration timeout) {
     return refused();
   }
 
@@ -66,7 +66,7 @@ public final class RemoteServerInfo implements ServerView {
   }
 
   @Override
-  public AutopilotSettings care() {
+  public AutopilotSettings autopilotSettings() {
     return AutopilotSettings.DEFAULT;
   }
 

@@ -87,18 +87,18 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
     settings.put("DNSAltDomain", new Setting.Text(config.dns().altDomain()));
     settings.put("DNSDomain", new Setting.Text(config.dns().domain()));
     settings.put("DNSOnlyPassing", new Setting.Flag(config.dns().onlyPassing()));
-    settings.put("DNSPort", new Setting.Whole(config.ports().dns()));
+    settings.put("DNSPort", new Setting.Int(config.ports().dns()));
     settings.put("DataDir", new Setting.Text(config.dataDirectory().toString()));
     settings.put("Datacenter", new Setting.Text(config.datacenter()));
     settings.put("EnableDebug", new Setting.Flag(false));
     settings.put("EnableRemoteScriptChecks", new Setting.Flag(config.scriptChecksOverHttp()));
     settings.put("HTTPAddrs", new Setting.Texts(config.httpAddresses()));
-    settings.put("HTTPPort", new Setting.Whole(config.ports().http()));
+    settings.put("HTTPPort", new Setting.Int(config.ports().http()));
     settings.put("LogLevel", new Setting.Text(config.logLevel()));
     settings.put("NodeID", new Setting.Text(nodeId));
     settings.put("NodeName", new Setting.Text(config.nodeName()));
     settings.put("ServerMode", new Setting.Flag(config.server()));
-    settings.put("ServerPort", new Setting.Whole(config.ports().server()));
+    settings.put("ServerPort", new Setting.Int(config.ports().server()));
     settings.put("Version", new Setting.Text(Version.CURRENT));
     return settings;
   }
@@ -109,22 +109,22 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
     SortedMap<String, SortedMap<String, String>> stats = new TreeMap<>();
     stats.put(
         "agent",
-        figures(
+        statsOf(
             "checks",
             view.checks().size(),
             "services",
             view.services().size(),
             "check_ttls",
             view.checks().values().stream().filter(check -> check.type().equals("ttl")).count()));
-    stats.put("build", figures("version", Version.CURRENT));
+    stats.put("build", statsOf("version", Version.CURRENT));
     stats.put("runtime", runtime());
     if (!config.refused().isEmpty()) {
-      stats.put("config", figures("in_force", "last good", "refused", config.refused()));
+      stats.put("config", statsOf("in_force", "last good", "refused", config.refused()));
     }
     if (config.server()) {
       addServerStats(stats);
     } else {
-      stats.put("consul", figures("known_servers", servers.servers().size(), "server", false));
+      stats.put("consul", statsOf("known_servers", servers.servers().size(), "server", false));
     }
     return stats;
   }
@@ -135,7 +135,7 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
     String index = Long.toString(published.snapshot().index());
     stats.put(
         "consul",
-        figures(
+        statsOf(
             "bootstrap",
             config.cluster().expect() == 1,
             "known_datacenters",
@@ -148,7 +148,7 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
             true));
     stats.put(
         "raft",
-        figures(
+        statsOf(
             "applied_index",
             index,
             "commit_index",
@@ -164,7 +164,7 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
   }
 
   private SortedMap<String, String> runtime() {
-    return figures(
+    return statsOf(
         "arch",
         System.getProperty("os.arch"),
         "cpu_count",
@@ -179,12 +179,12 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
         Runtime.version());
   }
 
-  private static SortedMap<String, String> figures(Object... namesAndValues) {
-    SortedMap<String, String> figures = new TreeMap<>();
+  private static SortedMap<String, String> statsOf(Object... namesAndValues) {
+    SortedMap<String, String> statsOf = new TreeMap<>();
     for (int i = 0; i < namesAndValues.length; i += 2) {
-      figures.put(namesAndValues[i].toString(), namesAndValues[i + 1].toString());
+      statsOf.put(namesAndValues[i].toString(), namesAndValues[i + 1].toString());
     }
-    return figures;
+    return statsOf;
   }
 
   @Override
@@ -199,8 +199,8 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
   }
 
   @Override
-  public void tell(MetricValues figures) {
-    figures.say(
+  public void collect(MetricValues statsOf) {
+    statsOf.add(
         Metric.INFO,
         1,
         Version.CURRENT,
@@ -208,8 +208,8 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
         config.nodeName(),
         config.server() ? "server" : "client");
     ConfigDirectories.Definitions now = definitions.get();
-    figures.say(Metric.DEFINITIONS, now.inForce().size(), "in_force");
-    figures.say(Metric.DEFINITIONS, now.quarantined().size(), "quarantined");
+    statsOf.add(Metric.DEFINITIONS, now.inForce().size(), "in_force");
+    statsOf.add(Metric.DEFINITIONS, now.quarantined().size(), "quarantined");
   }
 
   @Override
@@ -250,7 +250,7 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
     tags.put("dc", config.datacenter());
     tags.put("id", id);
     tags.put("role", role);
-    tags.put("vsn", Integer.toString(PROTOCOL.spoken()));
+    tags.put("vsn", Integer.toString(PROTOCOL.current()));
     return tags;
   }
 

@@ -5,7 +5,7 @@ import io.discovery.agent.host.HostPort;
 import io.discovery.agent.http.ServerView;
 import io.discovery.catalog.Node;
 import io.discovery.catalog.leader.Reconciliation.Agent;
-import io.discovery.catalog.leader.Reconciliation.Standing;
+import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.gossip.Member;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class AgentStatuses {
    * @param self this agent's node
    */
   AgentStatuses(Node self, String datacenter) {
-    this.self = new Agent(self.name(), self.id(), self.address(), Standing.ALIVE);
+    this.self = new Agent(self.name(), self.id(), self.address(), MemberStatus.ALIVE);
     this.datacenter = datacenter;
   }
 
@@ -77,7 +77,7 @@ public final class AgentStatuses {
       // server yet.
       if (named && each.alive() && !each.node().equals(self.name())) {
         String address = HostPort.of(each.address()).host();
-        agents.add(new Agent(each.node(), each.id(), address, Standing.ALIVE));
+        agents.add(new Agent(each.node(), each.id(), address, MemberStatus.ALIVE));
       }
     }
     return agents;
@@ -85,21 +85,22 @@ public final class AgentStatuses {
 
   /**
    * Returns the status for the catalog. A node keeps its services while its agent restarts. Code
-   * that needs a running server uses {@link #standing}, where a restarting server counts as failed.
+   * that needs a running server uses {@link #memberStatus}, where a restarting server counts as
+   * failed.
    */
-  private static Standing withRestarts(Member member) {
-    Standing standing = standing(member);
-    return standing == Standing.FAILED && Tags.isRestarting(member)
-        ? Standing.RESTARTING
-        : standing;
+  private static MemberStatus withRestarts(Member member) {
+    MemberStatus memberStatus = memberStatus(member);
+    return memberStatus == MemberStatus.FAILED && Tags.isRestarting(member)
+        ? MemberStatus.RESTARTING
+        : memberStatus;
   }
 
   /** Converts the status of a member; a leaving member still answers. */
-  public static Standing standing(Member member) {
+  public static MemberStatus memberStatus(Member member) {
     return switch (member.status()) {
-      case NONE, ALIVE, LEAVING -> Standing.ALIVE;
-      case LEFT -> Standing.LEFT;
-      case FAILED -> Standing.FAILED;
+      case NONE, ALIVE, LEAVING -> MemberStatus.ALIVE;
+      case LEFT -> MemberStatus.LEFT;
+      case FAILED -> MemberStatus.FAILED;
     };
   }
 }

@@ -167,7 +167,7 @@ public final class Reconciler implements AutoCloseable {
       running = true;
       due = NEVER;
     }
-    Reconciliation.Sight state = state();
+    Reconciliation.Input state = state();
     Reconciliation.Output output = reconciliation.step(now(), state);
     // The first entry of a log triggers no watch, because no topic has a lower index.
     boolean first = !state.leads() && state.snapshot().index() <= 1;
@@ -189,10 +189,10 @@ public final class Reconciler implements AutoCloseable {
             .whenComplete((_, failure) -> finished(written.isEmpty() ? next : 0, failure));
   }
 
-  private Reconciliation.Sight state() {
+  private Reconciliation.Input state() {
     PublishedState published = catalog.published();
     AgentStatuses.Present present = statuses.now();
-    return new Reconciliation.Sight(
+    return new Reconciliation.Input(
         leadership.leads(published),
         published.snapshot(),
         statuses.self(),

@@ -96,9 +96,9 @@ class ReconcilerTest {
   private Gossip member(int number, Map<String, String> tags) throws IOException {
     return members.start(
         number,
-        new Pool.Told()
+        new Pool.Options()
             .tags(tags)
-            .hearer(number == 1 ? reconciler::found : _ -> {})
+            .listener(number == 1 ? reconciler::found : _ -> {})
             .retryJoin(members.address(1))
             .rejoins());
   }

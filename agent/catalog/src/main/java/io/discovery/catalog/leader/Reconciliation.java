@@ -49,7 +49,7 @@ public final class Reconciliation {
    * Most commands of one step: enough for one group commit, and soon done if an agent fails
    * meanwhile.
    */
-  static final int MOST_AT_ONCE = 64;
+  static final int MAX_AT_ONCE = 64;
 
   private static final Check PASSING = health(CheckStatus.PASSING, "Agent alive and reachable");
 
@@ -57,7 +57,7 @@ public final class Reconciliation {
       health(CheckStatus.CRITICAL, "Agent not live or unreachable");
 
   /** The status of an agent. */
-  public enum Standing {
+  public enum MemberStatus {
     /** Includes suspected agents: a suspicion alone takes no traffic away. */
     ALIVE,
     /** It is stopped, and has announced that it will be back soon. */
@@ -73,7 +73,7 @@ public final class Reconciliation {
    * @param id UUID of its node, or empty
    * @param address IP address
    */
-  public record Agent(String name, String id, String address, Standing standing) {}
+  public record Agent(String name, String id, String address, MemberStatus memberStatus) {}
 
   /**
    * The input of one step.
@@ -84,7 +84,7 @@ public final class Reconciliation {
    * @param agents agents of the datacenter
    * @param all whether the list is complete, so that an agent that is not in it is no member
    */
-  public record Sight(
+  public record Input(
       boolean leads, Snapshot snapshot, String self, List<Agent> agents, boolean all) {}
 
   /**
@@ -115,7 +115,7 @@ public final class Reconciliation {
   private long lastNewMember;
 
   /** Agents that restart, with the time since when they are away. */
-  private final Map<String, Long> away = new HashMap<>();
+  private final Map<String, Long> restartingSince = new HashMap<>();
 
   /**
    * @param reconnect how long the node of a failed agent is kept
@@ -129,8 +129,8 @@ public final class Reconciliation {
    *
    * @param now by a monotonic clock, ns; never decreases
    */
-  public Output step(long now, Sight sight) {
-    return new Comparison(now, sight).output();
+  public Output step(long now, Input input) {
+    return new Comparison(now, input).output();
   }
 
   private static Check health(CheckStatus status, String output) {
@@ -145,7 +145,7 @@ public final class Reconciliation {
 
   private final class Comparison {
     private final long now;
-    private final Sight sight;
+    private final Input input;
     private final Registry registry;
     private final Map<String, Agent> agents = new HashMap<>();
 
@@ -161,14 +161,14 @@ public final class Reconciliation {
     private final List<Command> arrivals = new ArrayList<>();
     private long wakeAt;
 
-    Comparison(long now, Sight sight) {
+    Comparison(long now, Input input) {
       this.now = now;
-      this.sight = sight;
-      this.registry = sight.snapshot().registry();
+      this.input = input;
+      this.registry = input.snapshot().registry();
       this.wakeAt = now + INTERVAL_NANOS;
-      for (Agent each : sight.agents()) {
-        agents.merge(FoldedNames.fold(each.name()), each, Comparison::better);
-        if (each.standing() == Standing.ALIVE) {
+      for (Agent each : input.agents()) {
+        agents.merge(FoldedNames.fold(each.name()), each, Comparison::preferred);
+        if (each.memberStatus() == MemberStatus.ALIVE) {
           running.add(each.id());
         }
       }
@@ -178,20 +178,20 @@ public final class Reconciliation {
      * Names that differ only in case are one node in the catalog; an agent that is alive has
      * priority.
      */
-    private static Agent better(Agent one, Agent other) {
-      return one.standing().compareTo(other.standing()) <= 0 ? one : other;
+    private static Agent preferred(Agent one, Agent other) {
+      return one.memberStatus().compareTo(other.memberStatus()) <= 0 ? one : other;
     }
 
     Output output() {
       agents.forEach(this::compare);
-      if (sight.all()) {
+      if (input.all()) {
         registry.nodes().forEach(this::compareAbsent);
       }
       seen.keySet()
           .removeIf(name -> !agents.containsKey(name) && !registry.nodes().containsKey(name));
-      away.keySet().retainAll(agents.keySet());
+      restartingSince.keySet().retainAll(agents.keySet());
       unseen.keySet().removeIf(name -> agents.containsKey(name) || health(name) == null);
-      int left = MOST_AT_ONCE - departures.size();
+      int left = MAX_AT_ONCE - departures.size();
       departures.addAll(arrivals.subList(0, Math.min(left, arrivals.size())));
       return new Output(departures, wakeAt);
     }
@@ -204,14 +204,14 @@ public final class Reconciliation {
       NodeEntry node = registry.nodes().get(name);
       @Nullable String before = seen.put(name, agent.id());
       lastNewMember = before == null ? now : lastNewMember;
-      if (agent.standing() != Standing.RESTARTING) {
-        away.remove(name);
+      if (agent.memberStatus() != MemberStatus.RESTARTING) {
+        restartingSince.remove(name);
       }
-      switch (agent.standing()) {
+      switch (agent.memberStatus()) {
         case ALIVE -> {
           if (health(name) != CheckStatus.PASSING) {
             propose(register(agent, PASSING), arrivals);
-          } else if (before != null && !before.equals(agent.id()) && sight.leads()) {
+          } else if (before != null && !before.equals(agent.id()) && input.leads()) {
             // Another machine has taken the name. Sessions of the previous machine would hold their
             // keys for ever. They end when the check fails; only then is the new id recorded.
             seen.put(name, before);
@@ -219,7 +219,7 @@ public final class Reconciliation {
           }
         }
         case RESTARTING -> {
-          long until = away.computeIfAbsent(name, _ -> now) + RESTART_NANOS;
+          long until = restartingSince.computeIfAbsent(name, _ -> now) + RESTART_NANOS;
           if (now < until && !isRenamed(agent)) {
             wakeAt = Math.min(wakeAt, until);
           } else {
@@ -294,13 +294,13 @@ public final class Reconciliation {
     }
 
     private void remove(String name) {
-      if (!FoldedNames.fold(name).equals(FoldedNames.fold(sight.self()))) {
+      if (!FoldedNames.fold(name).equals(FoldedNames.fold(input.self()))) {
         propose(new Command.DeregisterNode(name), departures);
       }
     }
 
     private void propose(Command command, List<Command> among) {
-      if (sight.leads() && among.size() < MOST_AT_ONCE) {
+      if (input.leads() && among.size() < MAX_AT_ONCE) {
         among.add(command);
       }
     }

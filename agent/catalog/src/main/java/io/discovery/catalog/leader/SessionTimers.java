@@ -29,10 +29,10 @@ public final class SessionTimers {
    * Most expiries in progress at once, so that many that are due together do not block other
    * writes.
    */
-  static final int MOST_IN_PROGRESS = 64;
+  static final int MAX_IN_PROGRESS = 64;
 
   /** Most renewals that wait while the end of one session is decided; a session has one client. */
-  static final int MOST_WAITING = 64;
+  static final int MAX_WAITING = 64;
 
   /** An event. */
   public sealed interface Input {
@@ -230,7 +230,7 @@ public final class SessionTimers {
     } else if (!timer.ending) {
       restart(now, timer);
       answers.add(new Answer(renew.ticket(), Renewal.RENEWED));
-    } else if (timer.waiting.size() < MOST_WAITING) {
+    } else if (timer.waiting.size() < MAX_WAITING) {
       timer.waiting.add(renew.ticket());
     } else {
       answers.add(new Answer(renew.ticket(), Renewal.UNDECIDED));
@@ -257,7 +257,7 @@ public final class SessionTimers {
   }
 
   private void expire(long now) {
-    while (!due.isEmpty() && due.first().at <= now && inProgress.size() < MOST_IN_PROGRESS) {
+    while (!due.isEmpty() && due.first().at <= now && inProgress.size() < MAX_IN_PROGRESS) {
       Timer timer = due.removeFirst();
       timer.ending = true;
       inProgress.put(nextTicket, timer);
@@ -269,7 +269,7 @@ public final class SessionTimers {
   }
 
   private long wakeAt() {
-    return due.isEmpty() || inProgress.size() >= MOST_IN_PROGRESS ? NEVER : due.first().at;
+    return due.isEmpty() || inProgress.size() >= MAX_IN_PROGRESS ? NEVER : due.first().at;
   }
 
   private void restart(long now, Timer timer) {

@@ -12,8 +12,8 @@ import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateStream;
 import io.discovery.catalog.leader.Reconciliation.Agent;
-import io.discovery.catalog.leader.Reconciliation.Sight;
-import io.discovery.catalog.leader.Reconciliation.Standing;
+import io.discovery.catalog.leader.Reconciliation.Input;
+import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ class CatalogFollowsMembersTest {
   private static final int EVENTS = 250;
   private static final int SERVERS = 3;
   private static final int AGENTS = 5;
-  private static final List<Standing> STANDINGS = List.of(Standing.values());
+  private static final List<MemberStatus> STATUSES = List.of(MemberStatus.values());
   private static final Duration RECONNECT = Duration.ofDays(3);
 
   /** One history, determined by its seed. */
@@ -52,7 +52,7 @@ class CatalogFollowsMembersTest {
     Run(long seed) {
       random = new Random(seed);
       for (int i = 0; i < SERVERS; i++) {
-        members.put("s" + i, new Agent("s" + i, "s" + i, "10.0.0." + i, Standing.ALIVE));
+        members.put("s" + i, new Agent("s" + i, "s" + i, "10.0.0." + i, MemberStatus.ALIVE));
         views.add(new TreeMap<>());
         servers.add(new Reconciliation(RECONNECT));
         restart(i);
@@ -70,8 +70,8 @@ class CatalogFollowsMembersTest {
 
     private List<Command> step(int server) {
       List<Agent> seen = List.copyOf(views.get(server).values());
-      Sight sight = new Sight(server == leader, now, "s" + server, seen, true);
-      return servers.get(server).step(clock, sight).commands();
+      Input pathState = new Input(server == leader, now, "s" + server, seen, true);
+      return servers.get(server).step(clock, pathState).commands();
     }
 
     void event() {
@@ -111,13 +111,13 @@ class CatalogFollowsMembersTest {
     }
 
     private void change(String name) {
-      Standing standing = STANDINGS.get(random.nextInt(STANDINGS.size()));
+      MemberStatus memberStatus = STATUSES.get(random.nextInt(STATUSES.size()));
       if (random.nextInt(6) == 0) {
         members.remove(name);
       } else {
         String id = name + random.nextInt(2);
-        members.put(name, new Agent(name, id, "10.0.1.1", standing));
-        if (standing == Standing.ALIVE && random.nextBoolean()) {
+        members.put(name, new Agent(name, id, "10.0.1.1", memberStatus));
+        if (memberStatus == MemberStatus.ALIVE && random.nextBoolean()) {
           register(name);
         }
       }
@@ -171,9 +171,9 @@ class CatalogFollowsMembersTest {
         Agent agent = members.get(name);
         String actual = now.registry().node(name).map(Run::health).orElse("no node");
         String expected =
-            agent == null || agent.standing() == Standing.LEFT
+            agent == null || agent.memberStatus() == MemberStatus.LEFT
                 ? "no node"
-                : agent.standing() == Standing.ALIVE ? "PASSING" : "CRITICAL";
+                : agent.memberStatus() == MemberStatus.ALIVE ? "PASSING" : "CRITICAL";
         if (!(expected.equals("CRITICAL") && actual.equals("no node"))) {
           assertEquals(expected, actual, run + " " + agent);
         }

@@ -13,9 +13,9 @@ import io.discovery.catalog.Service;
 import io.discovery.catalog.Session;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.leader.Reconciliation.Agent;
+import io.discovery.catalog.leader.Reconciliation.Input;
+import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.catalog.leader.Reconciliation.Output;
-import io.discovery.catalog.leader.Reconciliation.Sight;
-import io.discovery.catalog.leader.Reconciliation.Standing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,16 +33,16 @@ class ReconciliationTest {
   private long clock;
 
   ReconciliationTest() {
-    member("s1", Standing.ALIVE);
+    member("s1", MemberStatus.ALIVE);
     settle();
   }
 
-  private void member(String name, Standing standing) {
-    member(name, "id-" + name, standing);
+  private void member(String name, MemberStatus memberStatus) {
+    member(name, "id-" + name, memberStatus);
   }
 
-  private void member(String name, String id, Standing standing) {
-    members.put(name, new Agent(name, id, "10.0.0.1", standing));
+  private void member(String name, String id, MemberStatus memberStatus) {
+    members.put(name, new Agent(name, id, "10.0.0.1", memberStatus));
   }
 
   private void apply(Command command) {
@@ -50,7 +50,7 @@ class ReconciliationTest {
   }
 
   private Output step(boolean leads) {
-    return leader.step(clock, new Sight(leads, now, "s1", List.copyOf(members.values()), true));
+    return leader.step(clock, new Input(leads, now, "s1", List.copyOf(members.values()), true));
   }
 
   /** Runs steps until the leader proposes nothing more; returns the number of its commands. */
@@ -84,7 +84,7 @@ class ReconciliationTest {
 
   @Test
   void aJoiningAgentGetsAPassingNodeAndNothingIsWrittenTwice() {
-    member("web1", Standing.ALIVE);
+    member("web1", MemberStatus.ALIVE);
     assertEquals(1, settle());
     assertEquals("PASSING: Agent alive and reachable, services []", shown("web1"));
     Node node = now.registry().node("web1").orElseThrow().node().value();
@@ -95,7 +95,7 @@ class ReconciliationTest {
   @Test
   void dataThatAnAgentRegistersOnItsNodeIsKept() {
     registers("web1", "id-web1");
-    member("web1", Standing.ALIVE);
+    member("web1", MemberStatus.ALIVE);
     assertEquals(1, settle());
     assertEquals("PASSING: Agent alive and reachable, services [web]", shown("web1"));
     Node node = now.registry().node("web1").orElseThrow().node().value();
@@ -104,48 +104,48 @@ class ReconciliationTest {
 
   @Test
   void aFailedAgentKeepsItsServicesAndIsCriticalUntilItReturns() {
-    member("web1", Standing.ALIVE);
+    member("web1", MemberStatus.ALIVE);
     registers("web1", "id-web1");
     settle();
-    member("web1", Standing.FAILED);
+    member("web1", MemberStatus.FAILED);
     assertEquals(1, settle());
     assertEquals("CRITICAL: Agent not live or unreachable, services [web]", shown("web1"));
-    member("web1", Standing.ALIVE);
+    member("web1", MemberStatus.ALIVE);
     assertEquals(1, settle());
     assertEquals("PASSING: Agent alive and reachable, services [web]", shown("web1"));
   }
 
   @Test
   void aRestartingAgentStaysPassingForHalfAMinute() {
-    member("web1", Standing.ALIVE);
+    member("web1", MemberStatus.ALIVE);
     registers("web1", "id-web1");
     settle();
     String healthy = shown("web1");
     for (int restarts = 0; restarts < 2; restarts++) {
-      member("web1", Standing.RESTARTING);
+      member("web1", MemberStatus.RESTARTING);
       assertEquals(new Output(List.of(), clock + Reconciliation.RESTART_NANOS), step(true));
       clock += Reconciliation.RESTART_NANOS - 1;
       assertEquals(new Output(List.of(), clock + 1), step(true));
-      member("web1", Standing.ALIVE);
+      member("web1", MemberStatus.ALIVE);
       assertEquals(0, settle(), "it is back in time");
     }
     assertEquals(healthy, shown("web1"));
-    member("web1", Standing.RESTARTING);
+    member("web1", MemberStatus.RESTARTING);
     assertEquals(0, settle());
     clock += Reconciliation.RESTART_NANOS;
     assertEquals(1, settle());
     assertEquals("CRITICAL: Agent not live or unreachable, services [web]", shown("web1"));
-    member("web1", Standing.ALIVE);
+    member("web1", MemberStatus.ALIVE);
     assertEquals(1, settle());
     assertEquals(healthy, shown("web1"));
   }
 
   @Test
   void aNewLeaderDoesNotGiveARestartingAgentMoreTime() {
-    member("web1", Standing.ALIVE);
+    member("web1", MemberStatus.ALIVE);
     registers("web1", "id-web1");
     settle();
-    member("web1", Standing.RESTARTING);
+    member("web1", MemberStatus.RESTARTING);
     Output _ = step(false);
     clock += Reconciliation.RESTART_NANOS;
     assertEquals(1, settle());
@@ -154,11 +154,11 @@ class ReconciliationTest {
   @Test
   void theNodeOfAnAgentThatLeavesOrIsForgottenIsRemoved() {
     for (String each : List.of("web1", "web2")) {
-      member(each, Standing.ALIVE);
+      member(each, MemberStatus.ALIVE);
       registers(each, "id-" + each);
     }
     settle();
-    member("web1", Standing.LEFT);
+    member("web1", MemberStatus.LEFT);
     members.remove("web2");
     assertEquals(2, settle());
     assertEquals("no node", shown("web1"));
@@ -173,7 +173,7 @@ class ReconciliationTest {
   void nodesWithoutAnAgentAreNotChanged() {
     registers("router", "");
     assertEquals(0, settle());
-    member("web1", Standing.LEFT);
+    member("web1", MemberStatus.LEFT);
     registers("web1", "");
     assertEquals(0, settle(), "a client has registered the name of an agent that had left");
     clock += RECONNECT.toNanos();
@@ -182,20 +182,20 @@ class ReconciliationTest {
 
   @Test
   void theLeaderNeverRemovesItsOwnNode() {
-    member("s1", Standing.LEFT);
+    member("s1", MemberStatus.LEFT);
     assertEquals(0, settle());
   }
 
   @Test
   void afterARestartALeaderWaitsForAMissingAgentWhileNewMembersAppear() {
-    member("last", Standing.ALIVE);
+    member("last", MemberStatus.ALIVE);
     registers("last", "id-last");
     settle();
     leader = new Reconciliation(RECONNECT);
     members.remove("last");
     long longest = clock + Reconciliation.DISCOVERY_NANOS;
     for (int i = 1; clock < longest; i++) {
-      member("web" + i, Standing.ALIVE);
+      member("web" + i, MemberStatus.ALIVE);
       settle();
       assertEquals("PASSING: Agent alive and reachable, services [web]", shown("last"));
       clock += Reconciliation.NO_NEW_MEMBER_NANOS - 1;
@@ -207,7 +207,7 @@ class ReconciliationTest {
   @Test
   void afterARestartALeaderGivesAgentsTimeToReappear() {
     for (String each : List.of("web1", "web2")) {
-      member(each, Standing.ALIVE);
+      member(each, MemberStatus.ALIVE);
       registers(each, "id-" + each);
     }
     settle();
@@ -228,12 +228,12 @@ class ReconciliationTest {
 
   @Test
   void aFollowerProposesNothingButRemembersMembersForItsOwnTerm() {
-    member("web1", Standing.ALIVE);
+    member("web1", MemberStatus.ALIVE);
     settle();
     leader = new Reconciliation(RECONNECT);
     assertEquals(List.of(), step(false).commands());
     members.remove("web1");
-    member("web2", Standing.ALIVE);
+    member("web2", MemberStatus.ALIVE);
     assertEquals(List.of(), step(false).commands());
     assertEquals(2, settle());
     assertEquals("no node", shown("web1"));
@@ -242,22 +242,22 @@ class ReconciliationTest {
   @Test
   void aLeaderWithAnIncompleteMemberListChangesNoMissingAgent() {
     registers("web1", "id-web1");
-    member("web1", Standing.ALIVE);
+    member("web1", MemberStatus.ALIVE);
     settle();
     clock += RECONNECT.toNanos();
-    Agent self = new Agent("s1", "id-s1", "10.0.0.1", Standing.ALIVE);
-    Sight alone = new Sight(true, now, "s1", List.of(self), false);
+    Agent self = new Agent("s1", "id-s1", "10.0.0.1", MemberStatus.ALIVE);
+    Input alone = new Input(true, now, "s1", List.of(self), false);
     assertEquals(List.of(), leader.step(clock, alone).commands());
   }
 
   @Test
   void aRenamedAgentHasOneNode() {
-    for (Standing before : List.of(Standing.FAILED, Standing.RESTARTING)) {
+    for (MemberStatus before : List.of(MemberStatus.FAILED, MemberStatus.RESTARTING)) {
       String name = "new after " + before;
-      member("old", "machine", Standing.ALIVE);
+      member("old", "machine", MemberStatus.ALIVE);
       settle();
       member("old", "machine", before);
-      member(name, "machine", Standing.ALIVE);
+      member(name, "machine", MemberStatus.ALIVE);
       assertEquals(2, settle());
       assertEquals("no node", shown("old"));
       assertEquals("PASSING: Agent alive and reachable, services []", shown(name));
@@ -268,7 +268,7 @@ class ReconciliationTest {
 
   @Test
   void sessionsEndWhenAnotherMachineTakesTheNameOfTheirNode() {
-    member("web1", Standing.ALIVE);
+    member("web1", MemberStatus.ALIVE);
     settle();
     apply(
         new Command.SessionCreate(
@@ -284,7 +284,7 @@ class ReconciliationTest {
                 "",
                 Duration.ZERO)));
     assertEquals(1, now.sessions().all().size());
-    member("web1", "another", Standing.ALIVE);
+    member("web1", "another", MemberStatus.ALIVE);
     registers("web1", "another");
     assertEquals(2, settle());
     assertEquals(0, now.sessions().all().size());
@@ -293,14 +293,14 @@ class ReconciliationTest {
 
   @Test
   void failedAgentsAreHandledBeforeJoiningOnes() {
-    member("web1", Standing.ALIVE);
+    member("web1", MemberStatus.ALIVE);
     settle();
     for (int i = 0; i < 1_000; i++) {
-      member("a" + i, Standing.ALIVE);
+      member("a" + i, MemberStatus.ALIVE);
     }
-    member("web1", Standing.FAILED);
+    member("web1", MemberStatus.FAILED);
     List<Command> first = step(true).commands();
-    assertEquals(Reconciliation.MOST_AT_ONCE, first.size());
+    assertEquals(Reconciliation.MAX_AT_ONCE, first.size());
     Command.Register failure = (Command.Register) first.getFirst();
     assertEquals("web1", failure.node().name());
     assertEquals(CheckStatus.CRITICAL, failure.checks().getFirst().status());
@@ -308,8 +308,8 @@ class ReconciliationTest {
 
   @Test
   void namesThatDifferOnlyInCaseAreOneNodeWhichIsPassingIfEitherAgentIsAlive() {
-    member("Web1", Standing.FAILED);
-    member("web1", Standing.ALIVE);
+    member("Web1", MemberStatus.FAILED);
+    member("web1", MemberStatus.ALIVE);
     settle();
     assertEquals("PASSING: Agent alive and reachable, services []", shown("WEB1"));
     assertEquals(60 * SECOND, step(true).wakeAt() - clock);

@@ -252,7 +252,7 @@ class SessionTimersTest {
 
   @Test
   void theNumberOfExpiriesInProgressIsLimited() {
-    int all = 3 * SessionTimers.MOST_IN_PROGRESS;
+    int all = 3 * SessionTimers.MAX_IN_PROGRESS;
     for (int i = 0; i < all; i++) {
       create("s" + i, TTL);
     }
@@ -260,7 +260,7 @@ class SessionTimersTest {
     int ended = 0;
     List<Expiry> batch = timers.step(FULL, new Input.TimePassed()).expiries();
     while (!batch.isEmpty()) {
-      assertTrue(batch.size() <= SessionTimers.MOST_IN_PROGRESS);
+      assertTrue(batch.size() <= SessionTimers.MAX_IN_PROGRESS);
       List<Expiry> next = List.of();
       for (Expiry expiry : batch) {
         apply(expiry.command());
@@ -282,7 +282,7 @@ class SessionTimersTest {
     create("s", TTL);
     seen(0);
     due(FULL);
-    for (int i = 0; i < SessionTimers.MOST_WAITING; i++) {
+    for (int i = 0; i < SessionTimers.MAX_WAITING; i++) {
       assertEquals(List.of(), timers.step(FULL, new Input.Renew(i, "s")).answers());
     }
     assertEquals(Renewal.UNDECIDED, renew(FULL, "s"));

@@ -17,7 +17,7 @@ public final class CommandFailure extends RuntimeException {
     /** Not applied, and never will be: the command is too large for a log entry. */
     TOO_LARGE,
     /** Not applied, and will not be: not all servers of the cluster support the command. */
-    NOT_YET,
+    UNSUPPORTED,
     /** Not applied, and will not be: the command is invalid in the current state. */
     REFUSED,
     /** The command may or may not be applied. */

@@ -16,7 +16,7 @@ public interface LeaderConnection {
    * fails with {@link CommandFailure}.
    *
    * @param command encoded by {@link io.discovery.catalog.CommandCodec}, without a timestamp
-   * @param patienceMillis how long to wait for the answer, ms
+   * @param timeoutMillis how long to wait for the answer, ms
    */
-  CompletionStage<CatalogAccess.Applied> submit(UUID leader, byte[] command, int patienceMillis);
+  CompletionStage<CatalogAccess.Applied> submit(UUID leader, byte[] command, int timeoutMillis);
 }

@@ -17,9 +17,9 @@ public final class LeaderRetry {
     /**
      * Makes one attempt; fails with {@link CommandFailure}.
      *
-     * @param patienceMillis how long the attempt may take, ms
+     * @param timeoutMillis how long the attempt may take, ms
      */
-    CompletionStage<T> make(int patienceMillis);
+    CompletionStage<T> make(int timeoutMillis);
   }
 
   private volatile boolean ended;
@@ -63,7 +63,7 @@ public final class LeaderRetry {
   private static AttemptResult result(@Nullable Throwable why) {
     return switch (why) {
       case CommandFailure failure when failure.kind() == CommandFailure.Kind.NO_LEADER ->
-          AttemptResult.NOT_LED;
+          AttemptResult.NO_LEADER;
       case CommandFailure failure when failure.kind() != CommandFailure.Kind.INDETERMINATE ->
           AttemptResult.ANSWERED;
       case null, default -> AttemptResult.UNKNOWN;

@@ -81,14 +81,14 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   /**
    * Opens the log through {@code open}, which gets the state machine of this catalog. Called once.
    */
-  public Consensus<Command.Result> start(Opening open) throws IOException {
+  public Consensus<Command.Result> start(LogOpener open) throws IOException {
     Consensus<Command.Result> opened = open.open(stateMachine);
     consensus = opened;
     return opened;
   }
 
   /** Opens the log: {@link Consensus#open} with all its arguments except the state machine. */
-  public interface Opening {
+  public interface LogOpener {
     /** Opens the log and replays it into the state machine. */
     Consensus<Command.Result> open(StateMachine<Command.Result> stateMachine) throws IOException;
   }
@@ -169,7 +169,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
       return CompletableFuture.failedStage(failure);
     }
     byte[] unstamped = CommandCodec.encode(0, command);
-    return retry.run(patience -> submit(command, unstamped, patience));
+    return retry.run(timeout -> submit(command, unstamped, timeout));
   }
 
   private @Nullable CommandFailure unsupported(Command command) {
@@ -178,12 +178,12 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
     return since <= level
         ? null
         : new CommandFailure(
-            CommandFailure.Kind.NOT_YET,
+            CommandFailure.Kind.UNSUPPORTED,
             "refused: this needs feature level %d, but the cluster has level %d; upgrade all servers"
                 .formatted(since, level));
   }
 
-  private CompletionStage<Applied> submit(Command command, byte[] unstamped, int patienceMillis) {
+  private CompletionStage<Applied> submit(Command command, byte[] unstamped, int timeoutMillis) {
     Consensus<Command.Result> log = consensus;
     if (log == null) {
       return CompletableFuture.failedStage(noLeader());
@@ -195,7 +195,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
     return leader == null
         ? CompletableFuture.failedStage(noLeader())
         : leaderConnection
-            .submit(leader, unstamped, patienceMillis)
+            .submit(leader, unstamped, timeoutMillis)
             .thenCompose(done -> applyWaiters.await(done.index()).thenApply(_ -> done));
   }
 
@@ -232,7 +232,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
     } catch (RefusedCommand e) {
       throw new CommandFailure(CommandFailure.Kind.REFUSED, String.valueOf(e.getMessage()));
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(CommandFailure.Kind.NOT_YET, String.valueOf(e.getMessage()));
+      throw new CommandFailure(CommandFailure.Kind.UNSUPPORTED, String.valueOf(e.getMessage()));
     }
   }
 
@@ -302,18 +302,18 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   }
 
   @Override
-  public void tell(MetricValues values) {
+  public void collect(MetricValues values) {
     Snapshot now = published.snapshot();
-    values.say(Metric.RAFT_APPLIED, now.index());
-    values.say(Metric.CATALOG_NODES, now.registry().nodes().size());
-    values.say(Metric.CATALOG_SERVICES, now.registry().services().size());
-    values.say(Metric.CATALOG_KEYS, now.kv().entries().size());
-    values.say(Metric.CATALOG_SESSIONS, now.sessions().all().size());
+    values.add(Metric.RAFT_APPLIED, now.index());
+    values.add(Metric.CATALOG_NODES, now.registry().nodes().size());
+    values.add(Metric.CATALOG_SERVICES, now.registry().services().size());
+    values.add(Metric.CATALOG_KEYS, now.kv().entries().size());
+    values.add(Metric.CATALOG_SESSIONS, now.sessions().all().size());
     StateSize size = stateMachine.size();
-    values.say(Metric.CATALOG_BYTES, size.keys(), "keys");
-    values.say(Metric.CATALOG_BYTES, size.registry(), "registry");
-    values.say(Metric.CATALOG_BYTES, size.sessions(), "sessions");
-    values.say(Metric.CATALOG_MAX_BYTES, sizeLimit.bytes());
+    values.add(Metric.CATALOG_BYTES, size.keys(), "keys");
+    values.add(Metric.CATALOG_BYTES, size.registry(), "registry");
+    values.add(Metric.CATALOG_BYTES, size.sessions(), "sessions");
+    values.add(Metric.CATALOG_MAX_BYTES, sizeLimit.bytes());
   }
 
   @Override

@@ -70,15 +70,15 @@ public final class ClientRpcHandler {
   public CompletionStage<Reply> called(PeerIdentity from, Call call) {
     try {
       return switch (call.method()) {
-        case STANDING -> done(ForwardingCodec.encode(state.get()));
-        case REST -> rest(from, call.body());
-        case ASK -> {
+        case SERVER_STATE -> done(ForwardingCodec.encode(state.get()));
+        case NEXT_PART -> nextPart(from, call.body());
+        case FORWARD_HTTP -> {
           ForwardedRequest request = ForwardingCodec.decodeRequest(call.body());
           yield limited(
               request.about().isEmpty() ? api.ask(request) : agents.apply(from, request),
               response ->
                   ForwardingCodec.encode(
-                      response, rest -> pendingResponses.keep(from.server(), rest)),
+                      response, nextPart -> pendingResponses.keep(from.server(), nextPart)),
               response -> response.body().drop());
         }
         case FOLLOW ->
@@ -89,11 +89,11 @@ public final class ClientRpcHandler {
                 : limited(
                     subscribers.follow(
                         ForwardingCodec.decodeTopicRequest(call.body()),
-                        call.patienceMillis(),
-                        rest -> pendingResponses.keep(from.server(), rest)),
+                        call.timeoutMillis(),
+                        nextPart -> pendingResponses.keep(from.server(), nextPart)),
                     Function.identity(),
                     _ -> {});
-        case GREET, JOIN, SUBMIT, OPERATE, RENEW ->
+        case BOOTSTRAP_STATUS, JOIN, SUBMIT, OPERATE, RENEW ->
             throw new IllegalArgumentException("this method is not for client agents");
       };
     } catch (IllegalArgumentException e) {
@@ -101,17 +101,18 @@ public final class ClientRpcHandler {
     }
   }
 
-  private CompletionStage<Reply> rest(PeerIdentity from, byte[] body) {
-    ResponsePart.Rest rest = pendingResponses.take(from.server(), ForwardingCodec.ticket(body));
-    if (rest == null) {
+  private CompletionStage<Reply> nextPart(PeerIdentity from, byte[] body) {
+    ResponsePart.Continuation nextPart =
+        pendingResponses.take(from.server(), ForwardingCodec.ticket(body));
+    if (nextPart == null) {
       return refused("this response is no longer available");
     }
     if (ForwardingCodec.isDropped(body)) {
-      rest.drop();
+      nextPart.drop();
       return done(NOTHING);
     }
     return limited(
-        rest.next().toCompletableFuture(),
+        nextPart.next().toCompletableFuture(),
         part -> ForwardingCodec.encode(part, next -> pendingResponses.keep(from.server(), next)),
         ResponsePart::drop);
   }

@@ -23,7 +23,7 @@ final class PendingResponses {
   /** Maximum number of long responses in progress. Beyond it, the oldest is dropped. */
   private static final int MAX_PENDING = 512;
 
-  private record Pending(UUID client, ResponsePart.Rest rest) {}
+  private record Pending(UUID client, ResponsePart.Continuation continuation) {}
 
   private final SecureRandom random = new SecureRandom();
   private final Map<Long, Pending> byTicket = new LinkedHashMap<>();
@@ -32,11 +32,11 @@ final class PendingResponses {
    * Keeps the rest of a response for a client, and returns the number with which the client
    * requests it.
    */
-  long keep(UUID client, ResponsePart.Rest rest) {
+  long keep(UUID client, ResponsePart.Continuation continuation) {
     long ticket = random.nextLong(1, Long.MAX_VALUE);
     Pending dropped = null;
     synchronized (byTicket) {
-      byTicket.put(ticket, new Pending(client, rest));
+      byTicket.put(ticket, new Pending(client, continuation));
       if (byTicket.size() > MAX_PENDING) {
         dropped = byTicket.remove(byTicket.keySet().iterator().next());
       }
@@ -49,7 +49,7 @@ final class PendingResponses {
   }
 
   /** Returns the rest once; null if it does not exist or belongs to another client. */
-  ResponsePart.@Nullable Rest take(UUID client, long ticket) {
+  ResponsePart.@Nullable Continuation take(UUID client, long ticket) {
     Pending pending;
     synchronized (byTicket) {
       pending = byTicket.get(ticket);
@@ -58,7 +58,7 @@ final class PendingResponses {
       }
       byTicket.remove(ticket);
     }
-    return pending.rest();
+    return pending.continuation();
   }
 
   private @Nullable Pending take(long ticket) {
@@ -69,7 +69,7 @@ final class PendingResponses {
 
   private static void drop(@Nullable Pending pending) {
     if (pending != null) {
-      pending.rest().drop();
+      pending.continuation().drop();
     }
   }
 }

@@ -55,19 +55,19 @@ final class TopicSubscribers {
    * Completes once the content of a topic differs from what the client has. The caller cancels the
    * result if it no longer waits for it.
    *
-   * @param patienceMillis the timeout of the client, ms; the result completes before it in any case
+   * @param timeoutMillis the timeout of the client, ms; the result completes before it in any case
    * @param tickets keeps the rest of a long response and returns its number
    * @return the body of the response
    */
   CompletableFuture<byte[]> follow(
-      TopicRequest request, int patienceMillis, ToLongFunction<ResponsePart.Rest> tickets) {
+      TopicRequest request, int timeoutMillis, ToLongFunction<ResponsePart.Continuation> tickets) {
     UUID here = cluster.get();
     long seen = here != null && here.equals(request.cluster()) ? request.seen() : 0;
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
     thread.execute(() -> check(request, seen, tickets, answer));
     // Completes a little earlier, so that the response arrives in time.
     return answer.completeOnTimeout(
-        unchanged(here, 0, seen), patienceMillis - patienceMillis / 10, TimeUnit.MILLISECONDS);
+        unchanged(here, 0, seen), timeoutMillis - timeoutMillis / 10, TimeUnit.MILLISECONDS);
   }
 
   private static byte[] unchanged(@Nullable UUID cluster, long index, long mark) {
@@ -77,7 +77,7 @@ final class TopicSubscribers {
   private void check(
       TopicRequest request,
       long seen,
-      ToLongFunction<ResponsePart.Rest> tickets,
+      ToLongFunction<ResponsePart.Continuation> tickets,
       CompletableFuture<byte[]> answer) {
     if (answer.isDone()) {
       return;
@@ -106,7 +106,7 @@ final class TopicSubscribers {
       TopicRequest request,
       long seen,
       Snapshot snapshot,
-      ToLongFunction<ResponsePart.Rest> tickets,
+      ToLongFunction<ResponsePart.Continuation> tickets,
       CompletableFuture<byte[]> answer) {
     CatalogAccess.Watch watch =
         catalog.watch(

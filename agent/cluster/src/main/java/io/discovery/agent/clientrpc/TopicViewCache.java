@@ -51,7 +51,7 @@ final class TopicViewCache {
       Snapshot snapshot,
       Topic topic,
       @Nullable UUID cluster,
-      ToLongFunction<ResponsePart.Rest> tickets) {
+      ToLongFunction<ResponsePart.Continuation> tickets) {
     Encoded now = encoded(snapshot, topic, cluster);
     byte[] shared = now.answer();
     return shared != null
@@ -84,7 +84,7 @@ final class TopicViewCache {
     byte[] state = all.toByteArray();
     ResponsePart whole = ResponsePart.of(state);
     byte[] answer =
-        whole.rest() == null
+        whole.continuation() == null
             ? ForwardingCodec.encode(
                 new TopicUpdate(cluster, snapshot.index(), mark, whole), _ -> 0)
             : null;

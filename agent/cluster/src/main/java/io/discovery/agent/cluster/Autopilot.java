@@ -1,7 +1,7 @@
 package io.discovery.agent.cluster;
 
 import io.discovery.catalog.AutopilotSettings;
-import io.discovery.catalog.leader.Reconciliation.Standing;
+import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.raft.Configuration;
 import io.discovery.raft.Member;
 import io.discovery.raft.Status;
@@ -66,28 +66,28 @@ final class Autopilot {
    * @param lastIndex index of the last entry that this server applied
    * @param matched index up to which each member has the log, all taken at the same moment; known
    *     to the leader only
-   * @param silentNanos time since the last message of each member; without members that have sent
-   *     none
+   * @param lastContactNanos time since the last message of each member; without members that have
+   *     sent none
    * @param serverAt the server that last answered at each address
-   * @param standings status of the servers as gossip members; without unknown ones
+   * @param memberStatuses status of the servers as gossip members; without unknown ones
    */
   record Observation(
       Status status,
       long lastIndex,
       Map<UUID, Long> matched,
-      Map<UUID, Long> silentNanos,
+      Map<UUID, Long> lastContactNanos,
       Map<String, UUID> serverAt,
-      Map<UUID, Standing> standings,
+      Map<UUID, MemberStatus> memberStatuses,
       AutopilotSettings settings) {}
 
   /**
    * The health of a member as the leader sees it.
    *
-   * @param silentNanos time since its last message; {@link Long#MAX_VALUE} if there was none
+   * @param lastContactNanos time since its last message; {@link Long#MAX_VALUE} if there was none
    * @param sinceNanos time since {@code healthy} last changed
    */
   record Health(
-      Member member, boolean healthy, long silentNanos, long lastIndex, long sinceNanos) {}
+      Member member, boolean healthy, long lastContactNanos, long lastIndex, long sinceNanos) {}
 
   /**
    * The result of a step.
@@ -186,7 +186,8 @@ final class Autopilot {
 
   private Health assess(Member member, long now, Observation observation) {
     boolean own = member.id().equals(self);
-    long silent = own ? 0 : observation.silentNanos().getOrDefault(member.id(), Long.MAX_VALUE);
+    long silent =
+        own ? 0 : observation.lastContactNanos().getOrDefault(member.id(), Long.MAX_VALUE);
     long index =
         own ? observation.lastIndex() : observation.matched().getOrDefault(member.id(), 0L);
     // Indexes are compared at the same moment: under load the log grows by thousands of entries
@@ -204,7 +205,7 @@ final class Autopilot {
   /** If voters are missing, a healthy learner is promoted without the stabilization time. */
   private boolean mayPromote(Health health, Observation observation) {
     Configuration members = observation.status().configuration();
-    return health.member().standing() == Member.Standing.LEARNER
+    return health.member().suffrage() == Member.Suffrage.LEARNER
         && health.healthy()
         && members.voters().size() < Configuration.MAX_VOTERS
         && (members.voters().size() < expect
@@ -219,8 +220,8 @@ final class Autopilot {
     UUID server = health.member().id();
     return !server.equals(self)
         && now - ledSince > LEFT_NANOS
-        && observation.standings().get(server) == Standing.LEFT
-        && health.silentNanos() > LEFT_NANOS;
+        && observation.memberStatuses().get(server) == MemberStatus.LEFT
+        && health.lastContactNanos() > LEFT_NANOS;
   }
 
   private boolean mayRemove(Health health, List<Health> all, long now, Observation observation) {
@@ -228,7 +229,7 @@ final class Autopilot {
     if (member.id().equals(self) || !observation.settings().cleanupDeadServers()) {
       return false;
     }
-    boolean votes = member.standing() == Member.Standing.VOTER;
+    boolean votes = member.suffrage() == Member.Suffrage.VOTER;
     int left = observation.status().configuration().voters().size() - (votes ? 1 : 0);
     if (left < observation.settings().minQuorum()) {
       return false;
@@ -243,7 +244,7 @@ final class Autopilot {
 
   private long alive(List<Health> all, long now, Observation observation) {
     return all.stream()
-        .filter(each -> each.member().standing() == Member.Standing.VOTER)
+        .filter(each -> each.member().suffrage() == Member.Suffrage.VOTER)
         .filter(each -> !isDead(each, now, observation))
         .count();
   }
@@ -253,7 +254,7 @@ final class Autopilot {
    */
   private boolean isDead(Health health, long now, Observation observation) {
     return now - ledSince > DEAD_NANOS
-        && health.silentNanos() > DEAD_NANOS
-        && observation.standings().get(health.member().id()) != Standing.ALIVE;
+        && health.lastContactNanos() > DEAD_NANOS
+        && observation.memberStatuses().get(health.member().id()) != MemberStatus.ALIVE;
   }
 }

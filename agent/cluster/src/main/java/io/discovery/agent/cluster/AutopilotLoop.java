@@ -6,7 +6,7 @@ import io.discovery.agent.rpc.PeerConnections;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Versioned;
-import io.discovery.catalog.leader.Reconciliation.Standing;
+import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.raft.Member;
 import io.discovery.raft.MemberChange;
 import io.discovery.raft.Status;
@@ -109,15 +109,15 @@ final class AutopilotLoop {
     Status status = log.status();
     Map<UUID, Long> silent = new HashMap<>();
     Map<String, UUID> serverAt = new HashMap<>();
-    Map<UUID, Standing> standings = new HashMap<>();
+    Map<UUID, MemberStatus> memberStatuses = new HashMap<>();
     for (Member each : status.configuration().members()) {
-      long millis = connections.sinceHeardMillis(each.id());
+      long millis = connections.lastContactMillis(each.id());
       if (millis >= 0) {
         silent.put(each.id(), TimeUnit.MILLISECONDS.toNanos(millis));
       }
-      Standing standing = serverMembers.standing(each.id());
-      if (standing != null) {
-        standings.put(each.id(), standing);
+      MemberStatus memberStatus = serverMembers.memberStatus(each.id());
+      if (memberStatus != null) {
+        memberStatuses.put(each.id(), memberStatus);
       }
       UUID server = connections.serverAt(each.address());
       if (server != null) {
@@ -130,7 +130,7 @@ final class AutopilotLoop {
         log.matched(),
         silent,
         serverAt,
-        standings,
+        memberStatuses,
         settings());
   }
 

@@ -126,12 +126,12 @@ final class BootstrapLoop {
   /**
    * Answers the query of another server. The result is cancelled if too many queries are waiting.
    */
-  CompletionStage<PeerStatus> answer(PeerStatus greeting) {
+  CompletionStage<PeerStatus> answer(PeerStatus peerStatus) {
     CompletableFuture<PeerStatus> reply = new CompletableFuture<>();
     boolean taken =
         post(
             () -> {
-              PeerStatus status = step(new Input.Asked(greeting));
+              PeerStatus status = step(new Input.Queried(peerStatus));
               if (status == null) {
                 reply.cancel(false);
               } else {
@@ -151,7 +151,7 @@ final class BootstrapLoop {
 
   /** Adds server addresses that other members know. */
   void learned(List<String> addresses) {
-    var _ = post(() -> step(new Input.Heard(addresses)));
+    var _ = post(() -> step(new Input.Discovered(addresses)));
   }
 
   /** Stops the bootstrap. */
@@ -193,8 +193,8 @@ final class BootstrapLoop {
     }
     Output output = bootstrap.step(now(), input);
     PeerStatus reply = output.reply();
-    BootstrapState remember = output.remember();
-    carryOut(output);
+    BootstrapState remember = output.persist();
+    execute(output);
     if (remember != null) {
       step(store(remember));
     }
@@ -204,18 +204,18 @@ final class BootstrapLoop {
   private Input store(BootstrapState state) throws IOException {
     try {
       BootstrapFile.write(disk, state);
-      return new Input.Remembered();
+      return new Input.Persisted();
     } catch (StorageFull e) {
-      return new Input.NotRemembered(String.valueOf(e.getMessage()));
+      return new Input.NotPersisted(String.valueOf(e.getMessage()));
     }
   }
 
-  private void carryOut(Output output) throws IOException {
+  private void execute(Output output) throws IOException {
     UUID successor = output.replacedBy();
     if (successor != null) {
       throw new IOException(events.replacedBy(successor));
     }
-    output.asks().forEach(this::ask);
+    output.queries().forEach(this::ask);
     if (!output.waiting().isEmpty()) {
       LOG.log(System.Logger.Level.INFO, output.waiting());
     }
@@ -257,7 +257,7 @@ final class BootstrapLoop {
   }
 
   private void ask(PeerQuery ask) {
-    Call call = new Call(Call.Method.GREET, "", CALL_MILLIS, ask.greeting().encode());
+    Call call = new Call(Call.Method.BOOTSTRAP_STATUS, "", CALL_MILLIS, ask.peerStatus().encode());
     var _ =
         connections
             .call(ask.address(), call)

@@ -19,23 +19,23 @@ final class ClusterMetrics {
    * @param server null if this server does not listen yet
    * @param log null if this server has no cluster yet
    */
-  static void tell(@Nullable RpcServer server, @Nullable Consensus<?> log, MetricValues values) {
+  static void collect(@Nullable RpcServer server, @Nullable Consensus<?> log, MetricValues values) {
     if (server != null) {
-      server.tell(values);
+      server.collect(values);
     }
     if (log != null) {
-      tell(log, values);
+      collect(log, values);
     }
   }
 
-  private static void tell(Consensus<?> log, MetricValues values) {
+  private static void collect(Consensus<?> log, MetricValues values) {
     Status now = log.status();
-    values.say(Metric.RAFT_LEADING, now.leads());
-    values.say(Metric.RAFT_LEADER_KNOWN, now.leader() != null);
-    values.say(Metric.RAFT_TERM, now.term());
-    values.say(Metric.RAFT_VOTERS, now.configuration().voters().size());
-    values.say(Metric.RAFT_CONTACT, now.leads() ? 0 : log.sinceLeaderContactNanos() / NANOS);
-    values.say(Metric.LOG_WRITE, log.writes());
-    values.say(Metric.LOG_WRITABLE, now.writable());
+    values.add(Metric.RAFT_LEADING, now.leads());
+    values.add(Metric.RAFT_LEADER_KNOWN, now.leader() != null);
+    values.add(Metric.RAFT_TERM, now.term());
+    values.add(Metric.RAFT_VOTERS, now.configuration().voters().size());
+    values.add(Metric.RAFT_CONTACT, now.leads() ? 0 : log.sinceLeaderContactNanos() / NANOS);
+    values.add(Metric.LOG_WRITE, log.writes());
+    values.add(Metric.LOG_WRITABLE, now.writable());
   }
 }

@@ -100,6 +100,6 @@ final class ClusterPeers {
 
   private Member withCurrentAddress(Member member) {
     String address = gossipAddresses.getOrDefault(member.id(), member.address());
-    return new Member(member.id(), address, member.standing());
+    return new Member(member.id(), address, member.suffrage());
   }
 }

@@ -40,7 +40,7 @@ public final class ConnectedAgents implements RequestForwarder {
       new ForwardedResponse(404, List.of(), ResponsePart.END, "");
 
   /** Responses of agents are short and have only one part. */
-  private static final ResponsePart.Rest NOTHING_MORE =
+  private static final ResponsePart.Continuation NO_CONTINUATION =
       () ->
           CompletableFuture.failedStage(
               new IllegalStateException("the response has only one part"));
@@ -97,14 +97,16 @@ public final class ConnectedAgents implements RequestForwarder {
    * @param address {@code ip:port}
    */
   public CompletionStage<ForwardedResponse> askServer(
-      String address, ForwardedRequest request, Duration patience) {
-    int millis = Math.toIntExact(patience.toMillis());
+      String address, ForwardedRequest request, Duration timeout) {
+    int millis = Math.toIntExact(timeout.toMillis());
     return connections
-        .call(address, new Call(Call.Method.ASK, "", millis, ForwardingCodec.encode(request)))
+        .call(
+            address,
+            new Call(Call.Method.FORWARD_HTTP, "", millis, ForwardingCodec.encode(request)))
         .handle(
             (reply, failure) -> {
               if (reply != null && reply.status() == Reply.Status.DONE) {
-                return ForwardingCodec.decodeResponse(reply.body(), _ -> NOTHING_MORE);
+                return ForwardingCodec.decodeResponse(reply.body(), _ -> NO_CONTINUATION);
               }
               throw new CommandFailure(
                   CommandFailure.Kind.BUSY, reply == null ? why(failure) : reply.text());
@@ -119,7 +121,7 @@ public final class ConnectedAgents implements RequestForwarder {
   }
 
   private static Call call(ForwardedRequest request) {
-    return new Call(Call.Method.ASK, "", TIMEOUT_MILLIS, ForwardingCodec.encode(request));
+    return new Call(Call.Method.FORWARD_HTTP, "", TIMEOUT_MILLIS, ForwardingCodec.encode(request));
   }
 
   private CompletableFuture<ForwardedResponse> askThisServer(ForwardedRequest request, Call call) {
@@ -140,7 +142,7 @@ public final class ConnectedAgents implements RequestForwarder {
   /** A call that could not be sent shows that the agent is not connected. */
   private static ForwardedResponse decode(@Nullable Reply reply, @Nullable Throwable failure) {
     if (reply != null && reply.status() == Reply.Status.DONE) {
-      return ForwardingCodec.decodeResponse(reply.body(), _ -> NOTHING_MORE);
+      return ForwardingCodec.decodeResponse(reply.body(), _ -> NO_CONTINUATION);
     }
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof CallFailure call && !call.sent()) {

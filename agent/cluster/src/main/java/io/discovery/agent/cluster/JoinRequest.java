@@ -84,7 +84,7 @@ final class JoinRequest {
   }
 
   private Call request() {
-    byte[] body = RpcBodies.encode(new RpcBodies.Joining(self, settings.address()));
+    byte[] body = RpcBodies.encode(new RpcBodies.JoinBody(self, settings.address()));
     return new Call(Call.Method.JOIN, "", CALL_MILLIS, body);
   }
 

@@ -21,7 +21,7 @@ public final class LeaderCalls {
               CommandFailure.Kind.BUSY, Reply.Status.BUSY,
               CommandFailure.Kind.STORAGE_FULL, Reply.Status.STORAGE_FULL,
               CommandFailure.Kind.TOO_LARGE, Reply.Status.TOO_LARGE,
-              CommandFailure.Kind.NOT_YET, Reply.Status.NOT_YET,
+              CommandFailure.Kind.UNSUPPORTED, Reply.Status.UNSUPPORTED,
               CommandFailure.Kind.REFUSED, Reply.Status.REFUSED,
               CommandFailure.Kind.INDETERMINATE, Reply.Status.UNKNOWN));
 
@@ -72,7 +72,7 @@ public final class LeaderCalls {
     }
     boolean sent = !(why instanceof CallFailure call && !call.sent());
     return switch (AttemptResult.unanswered(sent)) {
-      case NOT_LED -> new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader");
+      case NO_LEADER -> new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader");
       case UNKNOWN, ANSWERED ->
           new CommandFailure(
               CommandFailure.Kind.INDETERMINATE,

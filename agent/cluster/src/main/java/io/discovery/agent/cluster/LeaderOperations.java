@@ -58,13 +58,13 @@ final class LeaderOperations {
       return switch (call.method()) {
         case JOIN -> join(RpcBodies.joining(call.body()));
         case OPERATE ->
-            switch (RpcBodies.operating(call.body())) {
-              case RpcBodies.Operating.Remove r -> remove(r.server());
-              case RpcBodies.Operating.Leave l -> leave(l.server());
-              case RpcBodies.Operating.Transfer t -> transfer(t.to());
-              case RpcBodies.Operating.Examine _ -> examine();
+            switch (RpcBodies.operatorRequest(call.body())) {
+              case RpcBodies.OperatorRequest.Remove r -> remove(r.server());
+              case RpcBodies.OperatorRequest.Leave l -> leave(l.server());
+              case RpcBodies.OperatorRequest.Transfer t -> transfer(t.to());
+              case RpcBodies.OperatorRequest.GetHealth _ -> reportHealth();
             };
-        case GREET, SUBMIT, RENEW, ASK, REST, FOLLOW, STANDING ->
+        case BOOTSTRAP_STATUS, SUBMIT, RENEW, FORWARD_HTTP, NEXT_PART, FOLLOW, SERVER_STATE ->
             throw new IllegalArgumentException("this method is not for the leader only");
       };
     } catch (IllegalArgumentException e) {
@@ -86,7 +86,7 @@ final class LeaderOperations {
     }
   }
 
-  private CompletionStage<Reply> examine() {
+  private CompletionStage<Reply> reportHealth() {
     List<MemberHealth> found =
         autopilot.health().stream().map(LeaderOperations::toMemberHealth).toList();
     return found.isEmpty()
@@ -95,7 +95,7 @@ final class LeaderOperations {
   }
 
   private static MemberHealth toMemberHealth(Autopilot.Health health) {
-    long silent = health.silentNanos();
+    long silent = health.lastContactNanos();
     return new MemberHealth(
         health.member().id(),
         health.healthy(),
@@ -104,7 +104,7 @@ final class LeaderOperations {
         TimeUnit.NANOSECONDS.toMillis(health.sinceNanos()));
   }
 
-  private CompletionStage<Reply> join(RpcBodies.Joining server) {
+  private CompletionStage<Reply> join(RpcBodies.JoinBody server) {
     Member known = log.status().configuration().find(server.server());
     if (known != null && known.address().equals(server.address())) {
       return CompletableFuture.completedStage(members());
@@ -148,7 +148,7 @@ final class LeaderOperations {
   }
 
   private boolean isAlive(UUID server) {
-    long silent = connections.sinceHeardMillis(server);
+    long silent = connections.lastContactMillis(server);
     return server.equals(log.identity().server()) || (silent >= 0 && silent <= ALIVE_MILLIS);
   }
 
@@ -167,7 +167,7 @@ final class LeaderOperations {
   private @Nullable UUID mostRecentVoter() {
     return log.status().configuration().voters().stream()
         .filter(each -> !each.equals(log.identity().server()) && isAlive(each))
-        .min(Comparator.comparingLong(connections::sinceHeardMillis))
+        .min(Comparator.comparingLong(connections::lastContactMillis))
         .orElse(null);
   }
 

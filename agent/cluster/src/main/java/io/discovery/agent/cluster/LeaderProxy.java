@@ -68,8 +68,8 @@ public final class LeaderProxy implements LeaderConnection {
 
   @Override
   public CompletionStage<CatalogAccess.Applied> submit(
-      UUID leader, byte[] command, int patienceMillis) {
-    return call(leader, new Call(Call.Method.SUBMIT, "", patienceMillis, command))
+      UUID leader, byte[] command, int timeoutMillis) {
+    return call(leader, new Call(Call.Method.SUBMIT, "", timeoutMillis, command))
         .handle(LeaderCalls::outcome)
         .thenCompose(outcome -> outcome);
   }
@@ -98,14 +98,14 @@ public final class LeaderProxy implements LeaderConnection {
     return CompletableFuture.completedStage(Reply.of(Reply.Status.NOT_LEADER, "No cluster leader"));
   }
 
-  private CompletionStage<Reply> operate(RpcBodies.Operating operating) {
+  private CompletionStage<Reply> operate(RpcBodies.OperatorRequest operating) {
     return call(new Call(Call.Method.OPERATE, "", OPERATION_MILLIS, RpcBodies.encode(operating)))
         .thenCompose(LeaderCalls::done);
   }
 
   /** Removes a server from the cluster; fails with {@link CommandFailure}. */
   public CompletionStage<@Nullable Void> remove(UUID member) {
-    return operate(new RpcBodies.Operating.Remove(member)).thenApply(_ -> null);
+    return operate(new RpcBodies.OperatorRequest.Remove(member)).thenApply(_ -> null);
   }
 
   /**
@@ -115,7 +115,7 @@ public final class LeaderProxy implements LeaderConnection {
    * @param to the new leader, or null for any other voter
    */
   public CompletionStage<String> transfer(@Nullable UUID to) {
-    return operate(new RpcBodies.Operating.Transfer(to)).thenApply(Reply::text);
+    return operate(new RpcBodies.OperatorRequest.Transfer(to)).thenApply(Reply::text);
   }
 
   /**
@@ -124,19 +124,21 @@ public final class LeaderProxy implements LeaderConnection {
    *
    * @param force whether to leave in any case
    */
-  public CompletionStage<@Nullable Void> letGo(boolean force) {
+  public CompletionStage<@Nullable Void> leaveCluster(boolean force) {
     Status now = status();
     if (now == null || now.configuration().voters().equals(List.of(self))) {
       return CompletableFuture.completedStage(null);
     }
     return operate(
-            force ? new RpcBodies.Operating.Remove(self) : new RpcBodies.Operating.Leave(self))
+            force
+                ? new RpcBodies.OperatorRequest.Remove(self)
+                : new RpcBodies.OperatorRequest.Leave(self))
         .thenApply(_ -> null);
   }
 
   /** Returns the health of the members as the leader sees it. Fails with {@link CommandFailure}. */
   public CompletionStage<List<MemberHealth>> health() {
-    return operate(new RpcBodies.Operating.Examine())
+    return operate(new RpcBodies.OperatorRequest.GetHealth())
         .thenApply(reply -> RpcBodies.healths(reply.body()));
   }
 

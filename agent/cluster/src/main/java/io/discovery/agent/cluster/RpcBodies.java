@@ -25,24 +25,24 @@ final class RpcBodies {
   private RpcBodies() {}
 
   /** A server that asks to join the cluster, and its address. */
-  record Joining(UUID server, String address) {}
+  record JoinBody(UUID server, String address) {}
 
   /** An operation on the members of the cluster. */
-  sealed interface Operating {
+  sealed interface OperatorRequest {
     /** Removes a server. */
-    record Remove(UUID server) implements Operating {}
+    record Remove(UUID server) implements OperatorRequest {}
 
     /** Removes a server at its own request if the others keep a quorum. */
-    record Leave(UUID server) implements Operating {}
+    record Leave(UUID server) implements OperatorRequest {}
 
     /** Transfers leadership to a voter; null: to any other voter. */
-    record Transfer(@Nullable UUID to) implements Operating {}
+    record Transfer(@Nullable UUID to) implements OperatorRequest {}
 
     /** Requests the health of the members. */
-    record Examine() implements Operating {}
+    record GetHealth() implements OperatorRequest {}
   }
 
-  static byte[] encode(Joining joining) {
+  static byte[] encode(JoinBody joining) {
     return Join.newBuilder()
         .setServer(ByteString.copyFromUtf8(joining.server().toString()))
         .setAddress(joining.address())
@@ -50,39 +50,39 @@ final class RpcBodies {
         .toByteArray();
   }
 
-  static Joining joining(byte[] body) {
+  static JoinBody joining(byte[] body) {
     try {
       Join join = Join.parseFrom(body);
-      return new Joining(id(join.getServer()), join.getAddress());
+      return new JoinBody(id(join.getServer()), join.getAddress());
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalArgumentException("invalid join request: " + e.getMessage(), e);
     }
   }
 
-  static byte[] encode(Operating operating) {
+  static byte[] encode(OperatorRequest operatorRequest) {
     Operation.Builder b = Operation.newBuilder();
-    switch (operating) {
-      case Operating.Remove r -> b.setRemove(ByteString.copyFromUtf8(r.server().toString()));
-      case Operating.Leave l -> b.setLeave(ByteString.copyFromUtf8(l.server().toString()));
-      case Operating.Transfer t -> {
+    switch (operatorRequest) {
+      case OperatorRequest.Remove r -> b.setRemove(ByteString.copyFromUtf8(r.server().toString()));
+      case OperatorRequest.Leave l -> b.setLeave(ByteString.copyFromUtf8(l.server().toString()));
+      case OperatorRequest.Transfer t -> {
         UUID to = t.to();
         b.setTransfer(ByteString.copyFromUtf8(to == null ? "" : to.toString()));
       }
-      case Operating.Examine _ -> b.setHealth(true);
+      case OperatorRequest.GetHealth _ -> b.setHealth(true);
     }
     return b.build().toByteArray();
   }
 
-  static Operating operating(byte[] body) {
+  static OperatorRequest operatorRequest(byte[] body) {
     try {
       Operation operation = Operation.parseFrom(body);
       return switch (operation.getWhatCase()) {
-        case REMOVE -> new Operating.Remove(id(operation.getRemove()));
-        case LEAVE -> new Operating.Leave(id(operation.getLeave()));
+        case REMOVE -> new OperatorRequest.Remove(id(operation.getRemove()));
+        case LEAVE -> new OperatorRequest.Leave(id(operation.getLeave()));
         case TRANSFER ->
-            new Operating.Transfer(
+            new OperatorRequest.Transfer(
                 operation.getTransfer().isEmpty() ? null : id(operation.getTransfer()));
-        case HEALTH -> new Operating.Examine();
+        case HEALTH -> new OperatorRequest.GetHealth();
         case WHAT_NOT_SET ->
             throw new IllegalArgumentException("unknown operation of a newer version");
       };
@@ -100,8 +100,8 @@ final class RpcBodies {
               .setHealthy(each.healthy())
               .setLastIndex(each.lastIndex())
               .setSinceMillis(each.sinceMillis());
-      if (each.silentMillis() >= 0) {
-        member.setSilentMillis(each.silentMillis());
+      if (each.lastContactMillis() >= 0) {
+        member.setSilentMillis(each.lastContactMillis());
       }
       report.addMembers(member);
     }

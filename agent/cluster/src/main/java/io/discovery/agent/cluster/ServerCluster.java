@@ -13,7 +13,7 @@ import io.discovery.agent.sessions.Renewals;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.FeatureLevel;
-import io.discovery.catalog.leader.Reconciliation.Standing;
+import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.raft.Message;
 import io.discovery.raft.Status;
 import io.discovery.raft.bootstrap.BootstrapState;
@@ -151,8 +151,8 @@ public final class ServerCluster
   }
 
   /** Returns the time since the last message of a member, ms; -1 if there was none. */
-  public long sinceHeardMillis(UUID member) {
-    return connections.sinceHeardMillis(member);
+  public long lastContactMillis(UUID member) {
+    return connections.lastContactMillis(member);
   }
 
   /**
@@ -169,8 +169,8 @@ public final class ServerCluster
   }
 
   /** Returns the gossip status of a server, or null if it is unknown. */
-  public @Nullable Standing standing(UUID server) {
-    return serverMembers.standing(server);
+  public @Nullable MemberStatus memberStatus(UUID server) {
+    return serverMembers.memberStatus(server);
   }
 
   /** Sets what renews sessions while this server is the leader. */
@@ -266,15 +266,15 @@ public final class ServerCluster
   }
 
   /** Returns the autopilot settings of the cluster, as far as this server knows them. */
-  public AutopilotSettings care() {
+  public AutopilotSettings autopilotSettings() {
     AutopilotLoop loop = autopilot;
     return loop == null ? settings.autopilot() : loop.settings();
   }
 
   @Override
-  public void tell(MetricValues values) {
-    connections.tell(values);
-    ClusterMetrics.tell(server, log, values);
+  public void collect(MetricValues values) {
+    connections.collect(values);
+    ClusterMetrics.collect(server, log, values);
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.discovery.agent.cluster;
 
-import io.discovery.catalog.leader.Reconciliation.Standing;
+import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 
 /**
  * A server of this datacenter as its gossip members know it.
@@ -8,4 +8,4 @@ import io.discovery.catalog.leader.Reconciliation.Standing;
  * @param id UUID of its node: the server's id, unless another one is configured
  * @param address {@code ip:port} at which it listens for other servers
  */
-public record ServerMember(String id, String address, Standing standing) {}
+public record ServerMember(String id, String address, MemberStatus memberStatus) {}

@@ -1,6 +1,6 @@
 package io.discovery.agent.cluster;
 
-import io.discovery.catalog.leader.Reconciliation.Standing;
+import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,10 +16,10 @@ final class ServerMembers {
    */
   private static final int MAX_REMEMBERED = 64;
 
-  private final Map<UUID, Standing> standings =
+  private final Map<UUID, MemberStatus> memberStatuses =
       new LinkedHashMap<>(MAX_REMEMBERED, 1, true) {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<UUID, Standing> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<UUID, MemberStatus> eldest) {
           return size() > MAX_REMEMBERED;
         }
       };
@@ -29,25 +29,25 @@ final class ServerMembers {
   /** Sets all known servers. A server that the members no longer know has left. */
   synchronized void found(List<ServerMember> now) {
     servers = List.copyOf(now);
-    standings.replaceAll((_, _) -> Standing.LEFT);
+    memberStatuses.replaceAll((_, _) -> MemberStatus.LEFT);
     for (ServerMember each : now) {
       UUID id = id(each);
       if (id != null) {
         // A server with a new node name is known under both names.
-        standings.merge(id, each.standing(), (a, b) -> a.compareTo(b) <= 0 ? a : b);
+        memberStatuses.merge(id, each.memberStatus(), (a, b) -> a.compareTo(b) <= 0 ? a : b);
       }
     }
   }
 
   /** Returns the status of a server, or null if the members do not know it. */
-  synchronized @Nullable Standing standing(UUID server) {
-    return standings.get(server);
+  synchronized @Nullable MemberStatus memberStatus(UUID server) {
+    return memberStatuses.get(server);
   }
 
   /** Returns the addresses of the servers that are alive. */
   synchronized List<String> aliveAddresses() {
     return servers.stream()
-        .filter(each -> each.standing() == Standing.ALIVE)
+        .filter(each -> each.memberStatus() == MemberStatus.ALIVE)
         .map(ServerMember::address)
         .toList();
   }
@@ -57,7 +57,7 @@ final class ServerMembers {
     Map<UUID, String> addresses = new HashMap<>();
     for (ServerMember each : servers) {
       UUID id = id(each);
-      if (id != null && each.standing() == Standing.ALIVE) {
+      if (id != null && each.memberStatus() == MemberStatus.ALIVE) {
         addresses.put(id, each.address());
       }
     }

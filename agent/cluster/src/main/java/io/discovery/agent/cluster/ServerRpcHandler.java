@@ -23,10 +23,10 @@ final class ServerRpcHandler implements RpcHandler {
   private static final Set<Call.Method> FOR_CLIENTS =
       EnumSet.of(
           Call.Method.SUBMIT,
-          Call.Method.ASK,
-          Call.Method.REST,
+          Call.Method.FORWARD_HTTP,
+          Call.Method.NEXT_PART,
           Call.Method.FOLLOW,
-          Call.Method.STANDING);
+          Call.Method.SERVER_STATE);
 
   private final ServerCluster cluster;
   private final ConnectionPolicy policy;
@@ -68,17 +68,17 @@ final class ServerRpcHandler implements RpcHandler {
 
   @Override
   public CompletionStage<Reply> called(PeerIdentity from, Call call) {
-    String objection = cluster.identity().clusterObjection(from);
-    if (objection != null && call.method() != Call.Method.GREET) {
-      return refused(objection);
+    String rejectionReason = cluster.identity().clusterRejectionReason(from);
+    if (rejectionReason != null && call.method() != Call.Method.BOOTSTRAP_STATUS) {
+      return refused(rejectionReason);
     }
     if (from.client() && !FOR_CLIENTS.contains(call.method())) {
       return refused("only servers may call this method");
     }
     return switch (call.method()) {
-      case GREET -> greet(call.body());
+      case BOOTSTRAP_STATUS -> exchangeBootstrapStatus(call.body());
       case SUBMIT -> from.client() ? forClient(call.body()) : submitted(from, call.body());
-      case ASK, REST, FOLLOW, STANDING -> clients.called(from, call);
+      case FORWARD_HTTP, NEXT_PART, FOLLOW, SERVER_STATE -> clients.called(from, call);
       case JOIN -> cluster.leader().call(call);
       case RENEW -> SessionRenewals.renewed(cluster.renewals(), call.body());
       case OPERATE ->
@@ -88,15 +88,15 @@ final class ServerRpcHandler implements RpcHandler {
     };
   }
 
-  private CompletionStage<Reply> greet(byte[] body) {
-    PeerStatus greeting;
+  private CompletionStage<Reply> exchangeBootstrapStatus(byte[] body) {
+    PeerStatus peerStatus;
     try {
-      greeting = PeerStatus.decode(body);
+      peerStatus = PeerStatus.decode(body);
     } catch (IllegalArgumentException e) {
       return refused("invalid greeting: " + e.getMessage());
     }
     return bootstrap
-        .answer(greeting)
+        .answer(peerStatus)
         .handle(
             (reply, failure) ->
                 failure == null

@@ -43,10 +43,10 @@ public final class SessionRenewals implements Renewals {
 
   @Override
   public CompletionStage<Optional<Versioned<Session>>> renew(String id) {
-    return retry.run(patience -> attempt(id, patience));
+    return retry.run(timeout -> attempt(id, timeout));
   }
 
-  private CompletionStage<Optional<Versioned<Session>>> attempt(String id, int patienceMillis) {
+  private CompletionStage<Optional<Versioned<Session>>> attempt(String id, int timeoutMillis) {
     UUID leader = cluster.leader().id();
     if (leader == null) {
       return CompletableFuture.failedStage(
@@ -55,8 +55,7 @@ public final class SessionRenewals implements Renewals {
     if (leader.equals(cluster.self())) {
       return local.renew(id);
     }
-    Call call =
-        new Call(Call.Method.RENEW, "", patienceMillis, id.getBytes(StandardCharsets.UTF_8));
+    Call call = new Call(Call.Method.RENEW, "", timeoutMillis, id.getBytes(StandardCharsets.UTF_8));
     return cluster
         .leader()
         .call(leader, call)

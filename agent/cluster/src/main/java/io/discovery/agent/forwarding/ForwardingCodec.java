@@ -11,7 +11,7 @@ import io.discovery.agent.rpc.wire.Followed;
 import io.discovery.agent.rpc.wire.HttpHeader;
 import io.discovery.agent.rpc.wire.HttpRequest;
 import io.discovery.agent.rpc.wire.HttpResponse;
-import io.discovery.agent.rpc.wire.RestWanted;
+import io.discovery.agent.rpc.wire.NextPartRequest;
 import io.discovery.catalog.Topic;
 import java.util.List;
 import java.util.UUID;
@@ -82,7 +82,7 @@ public final class ForwardingCodec {
    * @param tickets keeps the rest of the body and returns its number, which is not 0
    */
   public static byte[] encode(
-      ForwardedResponse answered, ToLongFunction<ResponsePart.Rest> tickets) {
+      ForwardedResponse answered, ToLongFunction<ResponsePart.Continuation> tickets) {
     return HttpResponse.newBuilder()
         .setStatus(answered.status())
         .addAllHeaders(encode(answered.headers()))
@@ -98,7 +98,7 @@ public final class ForwardingCodec {
    * @param rests returns the access to the rest of the body with a number
    */
   public static ForwardedResponse decodeResponse(
-      byte[] body, LongFunction<ResponsePart.Rest> rests) {
+      byte[] body, LongFunction<ResponsePart.Continuation> rests) {
     HttpResponse m = read("response", () -> HttpResponse.parseFrom(body));
     return new ForwardedResponse(
         m.getStatus(), decode(m.getHeadersList()), decodePart(m.getBody(), rests), m.getAbout());
@@ -116,18 +116,20 @@ public final class ForwardingCodec {
   }
 
   /** Encodes the reply to REST. */
-  public static byte[] encode(ResponsePart piece, ToLongFunction<ResponsePart.Rest> tickets) {
+  public static byte[] encode(
+      ResponsePart piece, ToLongFunction<ResponsePart.Continuation> tickets) {
     return wire(piece, tickets).toByteArray();
   }
 
   /** Decodes the reply to REST. */
-  public static ResponsePart decodePart(byte[] body, LongFunction<ResponsePart.Rest> rests) {
+  public static ResponsePart decodePart(
+      byte[] body, LongFunction<ResponsePart.Continuation> rests) {
     return decodePart(read("part", () -> io.discovery.agent.rpc.wire.Piece.parseFrom(body)), rests);
   }
 
   private static io.discovery.agent.rpc.wire.Piece wire(
-      ResponsePart piece, ToLongFunction<ResponsePart.Rest> tickets) {
-    ResponsePart.Rest rest = piece.rest();
+      ResponsePart piece, ToLongFunction<ResponsePart.Continuation> tickets) {
+    ResponsePart.Continuation rest = piece.continuation();
     return io.discovery.agent.rpc.wire.Piece.newBuilder()
         .setContent(wrap(piece.content()))
         .setRest(rest == null ? 0 : tickets.applyAsLong(rest))
@@ -135,7 +137,7 @@ public final class ForwardingCodec {
   }
 
   private static ResponsePart decodePart(
-      io.discovery.agent.rpc.wire.Piece m, LongFunction<ResponsePart.Rest> rests) {
+      io.discovery.agent.rpc.wire.Piece m, LongFunction<ResponsePart.Continuation> rests) {
     return new ResponsePart(
         m.getContent().toByteArray(), m.getRest() == 0 ? null : rests.apply(m.getRest()));
   }
@@ -146,22 +148,22 @@ public final class ForwardingCodec {
    * @param drop whether the rest is no longer needed
    */
   public static byte[] encode(long ticket, boolean drop) {
-    return RestWanted.newBuilder().setRest(ticket).setDrop(drop).build().toByteArray();
+    return NextPartRequest.newBuilder().setRest(ticket).setDrop(drop).build().toByteArray();
   }
 
   /** Returns the number in the body of REST. */
   public static long ticket(byte[] body) {
-    return read("number", () -> RestWanted.parseFrom(body)).getRest();
+    return read("number", () -> NextPartRequest.parseFrom(body)).getRest();
   }
 
   /** Returns whether the body of REST says that the rest is no longer needed. */
   public static boolean isDropped(byte[] body) {
-    return read("number", () -> RestWanted.parseFrom(body)).getDrop();
+    return read("number", () -> NextPartRequest.parseFrom(body)).getDrop();
   }
 
   /** Encodes the body of FOLLOW. */
   public static byte[] encode(TopicRequest wanted) {
-    if (!(wanted.topic() instanceof Topic.Followed topic)) {
+    if (!(wanted.topic() instanceof Topic.Subscribable topic)) {
       throw new IllegalStateException("this topic cannot be followed: " + wanted.topic());
     }
     Follow.Builder b =
@@ -196,7 +198,8 @@ public final class ForwardingCodec {
   }
 
   /** Encodes the reply to FOLLOW. */
-  public static byte[] encode(TopicUpdate shown, ToLongFunction<ResponsePart.Rest> tickets) {
+  public static byte[] encode(
+      TopicUpdate shown, ToLongFunction<ResponsePart.Continuation> tickets) {
     Followed.Builder b =
         Followed.newBuilder()
             .setCluster(cluster(shown.cluster()))
@@ -210,7 +213,8 @@ public final class ForwardingCodec {
   }
 
   /** Decodes the reply to FOLLOW. */
-  public static TopicUpdate decodeTopicUpdate(byte[] body, LongFunction<ResponsePart.Rest> rests) {
+  public static TopicUpdate decodeTopicUpdate(
+      byte[] body, LongFunction<ResponsePart.Continuation> rests) {
     Followed m = read("content", () -> Followed.parseFrom(body));
     return new TopicUpdate(
         cluster(m.getCluster()),
@@ -220,20 +224,20 @@ public final class ForwardingCodec {
   }
 
   /** Encodes the reply to STANDING. */
-  public static byte[] encode(ServerState standing) {
-    return io.discovery.agent.rpc.wire.Standing.newBuilder()
-        .setCluster(cluster(standing.cluster()))
-        .setIndex(standing.index())
-        .setLeader(standing.leader())
-        .setContactMillis(standing.contactMillis())
-        .addAllServers(standing.servers())
+  public static byte[] encode(ServerState serverState) {
+    return io.discovery.agent.rpc.wire.ServerStatus.newBuilder()
+        .setCluster(cluster(serverState.cluster()))
+        .setIndex(serverState.index())
+        .setLeader(serverState.leader())
+        .setContactMillis(serverState.contactMillis())
+        .addAllServers(serverState.servers())
         .build()
         .toByteArray();
   }
 
   /** Decodes the reply to STANDING. */
   public static ServerState decodeState(byte[] body) {
-    var m = read("server state", () -> io.discovery.agent.rpc.wire.Standing.parseFrom(body));
+    var m = read("server state", () -> io.discovery.agent.rpc.wire.ServerStatus.parseFrom(body));
     return new ServerState(
         cluster(m.getCluster()),
         m.getIndex(),

@@ -35,7 +35,7 @@ public final class LocalAgentHandler implements RequestForwarder {
 
   /** Answers the call of a server. */
   public CompletionStage<Reply> called(Call call) {
-    if (call.method() != Call.Method.ASK) {
+    if (call.method() != Call.Method.FORWARD_HTTP) {
       throw new IllegalArgumentException("this agent is not a server");
     }
     return ask(ForwardingCodec.decodeRequest(call.body()))
@@ -61,7 +61,7 @@ public final class LocalAgentHandler implements RequestForwarder {
     var _ = answer.whenComplete((_, _) -> inProgress.decrementAndGet());
     return answer.thenCompose(
         answered -> {
-          if (answered.body().rest() == null) {
+          if (answered.body().continuation() == null) {
             return CompletableFuture.completedFuture(answered);
           }
           answered.body().drop();

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A part of content that may be long.
  *
- * @param rest returns the next part; null for the last part
+ * @param continuation returns the next part; null for the last part
  */
-public record ResponsePart(byte[] content, @Nullable Rest rest) {
+public record ResponsePart(byte[] content, @Nullable Continuation continuation) {
   /**
    * Maximum size of a part, bytes. It is small enough that urgent messages can be sent between two
    * parts.
@@ -23,7 +23,7 @@ public record ResponsePart(byte[] content, @Nullable Rest rest) {
   public static final ResponsePart END = new ResponsePart(NOTHING, null);
 
   /** The rest of the content. Any thread. */
-  public interface Rest {
+  public interface Continuation {
     /**
      * Returns the next part. Called once. Fails if the next part is missing; the parts received
      * before are incomplete then.
@@ -45,8 +45,8 @@ public record ResponsePart(byte[] content, @Nullable Rest rest) {
 
   /** Releases the rest, which is no longer needed. */
   public void drop() {
-    if (rest != null) {
-      rest.drop();
+    if (continuation != null) {
+      continuation.drop();
     }
   }
 
@@ -69,11 +69,15 @@ public record ResponsePart(byte[] content, @Nullable Rest rest) {
    * @param most maximum size, bytes; longer content fails with {@link TooLong}
    */
   public CompletionStage<byte[]> whole(int most) {
-    return rest == null ? CompletableFuture.completedStage(content) : gather(content, rest, most);
+    return continuation == null
+        ? CompletableFuture.completedStage(content)
+        : gather(content, continuation, most);
   }
 
-  private static CompletionStage<byte[]> gather(byte[] before, Rest rest, int most) {
-    return rest.next()
+  private static CompletionStage<byte[]> gather(
+      byte[] before, Continuation continuation, int most) {
+    return continuation
+        .next()
         .thenCompose(
             part -> {
               if (before.length + part.content().length > most) {
@@ -82,7 +86,7 @@ public record ResponsePart(byte[] content, @Nullable Rest rest) {
               }
               byte[] all = Arrays.copyOf(before, before.length + part.content().length);
               System.arraycopy(part.content(), 0, all, before.length, part.content().length);
-              Rest more = part.rest();
+              Continuation more = part.continuation();
               return more == null ? CompletableFuture.completedStage(all) : gather(all, more, most);
             });
   }

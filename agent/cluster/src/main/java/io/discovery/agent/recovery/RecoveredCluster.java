@@ -40,7 +40,7 @@ public record RecoveredCluster(ServerIdentity identity, Optional<Path> kept) {
       RecoveredLogWriter.write(
           replacement.aside(),
           identity,
-          best.remains().memory(),
+          best.survivingLog().memory(),
           recovery.term(),
           recovery.index(),
           configuration,

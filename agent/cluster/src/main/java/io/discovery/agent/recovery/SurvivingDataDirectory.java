@@ -9,7 +9,7 @@ import java.nio.file.Path;
 
 /** A data directory whose log can be read at least in part. */
 public record SurvivingDataDirectory(
-    Path directory, SurvivingLog remains, SurvivingServer remnant) {
+    Path directory, SurvivingLog survivingLog, SurvivingServer survivor) {
   /**
    * Reads a directory without changing it. Blocks.
    *
@@ -26,8 +26,9 @@ public record SurvivingDataDirectory(
           directory + " contains no log (directory raft); specify the data_dir of a server");
     }
     try {
-      SurvivingLog remains = SurvivingLog.read(DataDirectory.toRead(directory));
-      return new SurvivingDataDirectory(directory, remains, remains.remnant(directory.toString()));
+      SurvivingLog survivingLog = SurvivingLog.read(DataDirectory.toRead(directory));
+      return new SurvivingDataDirectory(
+          directory, survivingLog, survivingLog.survivor(directory.toString()));
     } catch (IOException e) {
       throw new IOException(directory + ": " + e.getMessage(), e);
     }

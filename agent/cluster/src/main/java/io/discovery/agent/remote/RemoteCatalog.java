@@ -63,7 +63,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
    * The last state that a server sent, when it arrived, ns, and whether servers can still be
    * reached.
    */
-  private record Contact(ServerState standing, long at, boolean reachable) {}
+  private record Contact(ServerState serverState, long at, boolean reachable) {}
 
   private final ServerDirectory directory;
   private final ServerClient servers;
@@ -135,8 +135,8 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   }
 
   /** Returns the last state that a server sent. */
-  public ServerState standing() {
-    return contact.standing();
+  public ServerState serverState() {
+    return contact.serverState();
   }
 
   /** Requests the state of a server. */
@@ -166,15 +166,15 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     }
   }
 
-  private void reached(String which, ServerState standing) {
+  private void reached(String which, ServerState serverState) {
     if (!contact.reachable()) {
       LOG.log(System.Logger.Level.INFO, "server reached server=" + which);
       directory.reached(which);
     }
-    contact = new Contact(standing, System.nanoTime(), true);
+    contact = new Contact(serverState, System.nanoTime(), true);
     servers.unreachable(false);
-    servers.setMembers(standing.servers());
-    if (standing.leader().isEmpty()) {
+    servers.setMembers(serverState.servers());
+    if (serverState.leader().isEmpty()) {
       // Another server may know the leader; if none does, this server is soon used again.
       servers.avoid(which);
     }
@@ -190,7 +190,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
       LOG.log(
           System.Logger.Level.WARNING,
           "no server can be reached; queries are answered with the last known data: " + why);
-      contact = new Contact(contact.standing(), contact.at(), false);
+      contact = new Contact(contact.serverState(), contact.at(), false);
     } else if (server.isEmpty() && ++failures == FAILURES_BEFORE_WARNING) {
       LOG.log(
           System.Logger.Level.WARNING,
@@ -210,7 +210,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
 
   private PublishedState published(Snapshot snapshot) {
     Contact last = contact;
-    return new PublishedState(snapshot, 0, last.reachable() ? last.standing().leader() : "");
+    return new PublishedState(snapshot, 0, last.reachable() ? last.serverState().leader() : "");
   }
 
   @Override
@@ -256,7 +256,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
 
   @Override
   public long lastContactMillis() {
-    return contact.standing().contactMillis() + age();
+    return contact.serverState().contactMillis() + age();
   }
 
   @Override
@@ -320,7 +320,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     boolean waits = request.target().contains("index=");
     Call forwarded =
         new Call(
-            Call.Method.ASK,
+            Call.Method.FORWARD_HTTP,
             "",
             waits ? WAITING_MILLIS : REQUEST_MILLIS,
             ForwardingCodec.encode(request));

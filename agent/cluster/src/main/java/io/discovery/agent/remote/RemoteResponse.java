@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionStage;
  * @param ticket number of the rest at that server
  */
 record RemoteResponse(ServerClient servers, String server, long ticket)
-    implements ResponsePart.Rest {
+    implements ResponsePart.Continuation {
   /**
    * Timeout for the next part, ms. Producing it may be slow, as for a snapshot of the whole state.
    */
@@ -29,7 +29,7 @@ record RemoteResponse(ServerClient servers, String server, long ticket)
   }
 
   private CompletableFuture<Reply> call(boolean drop) {
-    Call call = new Call(Call.Method.REST, "", MILLIS, ForwardingCodec.encode(ticket, drop));
+    Call call = new Call(Call.Method.NEXT_PART, "", MILLIS, ForwardingCodec.encode(ticket, drop));
     return servers.sameServer(server, call);
   }
 

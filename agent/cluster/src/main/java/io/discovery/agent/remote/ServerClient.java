@@ -23,7 +23,7 @@ final class ServerClient {
   static final int ANSWER_MILLIS = 1_500;
 
   /** A call that every running server answers. */
-  static final Call GET_STATE = new Call(Call.Method.STANDING, "", ANSWER_MILLIS, new byte[0]);
+  static final Call GET_STATE = new Call(Call.Method.SERVER_STATE, "", ANSWER_MILLIS, new byte[0]);
 
   /** Pause after all servers were tried in vain, ms. */
   private static final long PAUSE_MILLIS = 50;

@@ -39,7 +39,7 @@ final class Subscriptions {
   /** The same time for topics that do not exist. Resolvers repeat such queries much sooner. */
   static final long KEEP_UNKNOWN_NANOS = 60_000_000_000L;
 
-  private static final Comparator<Subscription> LONGEST_UNUSED =
+  private static final Comparator<Subscription> MAX_UNUSED =
       Comparator.comparingLong(each -> each.usedAt);
 
   private final ConcurrentHashMap<Topic, Subscription> byTopic = new ConcurrentHashMap<>();
@@ -94,7 +94,8 @@ final class Subscriptions {
       subscription.mark = mark;
       subscription.cluster = cluster;
       subscription.bytes = bytes;
-      subscription.update(indexOffset == 0 ? content : TopicView.raised(content, indexOffset));
+      subscription.update(
+          indexOffset == 0 ? content : TopicView.withIndexOffset(content, indexOffset));
       highest = Math.max(highest, toLocalIndex(content.index()));
     }
   }
@@ -129,7 +130,7 @@ final class Subscriptions {
       long most = each.exists() ? KEEP_NANOS : KEEP_UNKNOWN_NANOS;
       (reached && now - each.usedAt > most ? removed : kept).add(each);
     }
-    kept.sort(LONGEST_UNUSED);
+    kept.sort(MAX_UNUSED);
     long bytes = kept.stream().mapToLong(each -> each.bytes).sum();
     long unknown = kept.stream().filter(each -> !each.exists()).count();
     int left = kept.size();

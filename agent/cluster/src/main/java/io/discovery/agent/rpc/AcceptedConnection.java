@@ -53,7 +53,7 @@ final class AcceptedConnection {
   private long lastReverseCall;
 
   /** Name of the node whose agent answers reverse calls; empty if it answers none. */
-  private String answersFor = "";
+  private String reverseCallNode = "";
 
   private boolean closed;
 
@@ -109,11 +109,11 @@ final class AcceptedConnection {
   /**
    * Returns whether the agent of that node has opened this connection and answers reverse calls.
    */
-  boolean answersFor(String node) {
-    return answersFor.equalsIgnoreCase(node);
+  boolean reverseCallNode(String node) {
+    return reverseCallNode.equalsIgnoreCase(node);
   }
 
-  /** Calls the agent that has opened this connection; see {@link #answersFor}. */
+  /** Calls the agent that has opened this connection; see {@link #reverseCallNode}. */
   void call(Call call, CompletableFuture<Reply> answer) {
     long id = ++lastReverseCall;
     boolean sent =
@@ -141,7 +141,7 @@ final class AcceptedConnection {
   }
 
   /** Closes the connection in favor of a new one, because it has not sent its hello yet. */
-  void closeForAnother() {
+  void evict() {
     refusals.add(address(), "it sent no hello, and too many other connections were opened");
     closeNow();
   }
@@ -193,10 +193,12 @@ final class AcceptedConnection {
     if (named != null) {
       peer = peer.withPrincipal(named);
     }
-    String roleObjection = peer.client() ? clientObjection(wanted) : serverObjection(named);
-    String objection = roleObjection == null ? self.get().objection(peer, wanted) : roleObjection;
-    if (objection != null) {
-      refuse(objection);
+    String roleObjection =
+        peer.client() ? clientRejectionReason(wanted) : serverRejectionReason(named);
+    String rejectionReason =
+        roleObjection == null ? self.get().rejectionReason(peer, wanted) : roleObjection;
+    if (rejectionReason != null) {
+      refuse(rejectionReason);
       return;
     }
     if (self.get().lacksCluster(peer, wanted)) {
@@ -210,14 +212,14 @@ final class AcceptedConnection {
     }
     loop.owner().cancelTimer(helloTimer);
     identified = peer;
-    answersFor = frame.getHello().getAnswersFor();
+    reverseCallNode = frame.getHello().getAnswersFor();
     purpose = wanted;
     reader.allow(wanted.maxFrameBytes);
     writer.write(Frame.newBuilder().setHello(self.get().hello(wanted)).build());
   }
 
   /** Returns why the peer is not accepted as a server, or null. */
-  private @Nullable String serverObjection(@Nullable String certificate) {
+  private @Nullable String serverRejectionReason(@Nullable String certificate) {
     if (certificate == null) {
       return origin.known()
           ? null
@@ -229,7 +231,7 @@ final class AcceptedConnection {
             .formatted(certificate);
   }
 
-  private static @Nullable String clientObjection(ConnectionPurpose purpose) {
+  private static @Nullable String clientRejectionReason(ConnectionPurpose purpose) {
     return purpose == ConnectionPurpose.CALLS
         ? null
         : "a client agent cannot take part in the consensus";
@@ -279,7 +281,7 @@ final class AcceptedConnection {
       answer(request.getId(), Reply.of(Reply.Status.REFUSED, String.valueOf(e.getMessage())));
       return;
     }
-    if (!registry.hasRoomFor(call.body().length)) {
+    if (!registry.hasCapacityFor(call.body().length)) {
       answer(
           request.getId(),
           Reply.of(Reply.Status.BUSY, "the calls in progress use too much memory; try again"));

@@ -9,9 +9,9 @@ import io.discovery.agent.rpc.wire.Request;
  *
  * @param method one of {@link Method}
  * @param token token of the client for which the call is made, or empty
- * @param patienceMillis how long the caller waits for the reply, ms
+ * @param timeoutMillis how long the caller waits for the reply, ms
  */
-public record Call(Method method, String token, int patienceMillis, byte[] body) {
+public record Call(Method method, String token, int timeoutMillis, byte[] body) {
   Frame frame(long id, String datacenter) {
     return Frame.newBuilder()
         .setRequest(
@@ -20,7 +20,7 @@ public record Call(Method method, String token, int patienceMillis, byte[] body)
                 .setMethod(method.code)
                 .setDatacenter(datacenter)
                 .setToken(token)
-                .setPatienceMillis(patienceMillis)
+                .setTimeoutMillis(timeoutMillis)
                 .setBody(UnsafeByteOperations.unsafeWrap(body)))
         .build();
   }
@@ -34,35 +34,39 @@ public record Call(Method method, String token, int patienceMillis, byte[] body)
     return new Call(
         Method.of(request.getMethod()),
         request.getToken(),
-        request.getPatienceMillis(),
+        request.getTimeoutMillis(),
         request.getBody().toByteArray());
   }
 
   /** The methods. */
   public enum Method {
     /** Servers without a cluster exchange their bootstrap status. */
-    GREET(1),
+    BOOTSTRAP_STATUS(1, "greet"),
     /** A server without a cluster asks to join this one. */
-    JOIN(2),
+    JOIN(2, "join"),
     /** Submits a command to the leader's log. */
-    SUBMIT(3),
+    SUBMIT(3, "submit"),
     /** Changes the members or the leader. */
-    OPERATE(4),
+    OPERATE(4, "operate"),
     /** Renews a session. Only the leader counts the time of sessions. */
-    RENEW(5),
+    RENEW(5, "renew"),
     /** Forwards an HTTP request that an agent cannot answer itself. */
-    ASK(6),
+    FORWARD_HTTP(6, "ask"),
     /** Requests the next part of a response that is too long for one message. */
-    REST(7),
+    NEXT_PART(7, "rest"),
     /** Requests the content of a topic as soon as it has changed. */
-    FOLLOW(8),
+    FOLLOW(8, "follow"),
     /** Requests the state of a server and the addresses of all servers. */
-    STANDING(9);
+    SERVER_STATE(9, "standing");
 
     final int code;
 
-    Method(int code) {
+    /** Value of the label {@code method} in metrics; dashboards depend on it. */
+    final String label;
+
+    Method(int code, String label) {
       this.code = code;
+      this.label = label;
     }
 
     static Method of(int code) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The open connections of other agents. Servers, client agents and connections without a hello have
  * separate limits. So client agents exclude no server, and an agent that opens connections all day
- * excludes no other. Used by the event loop, except {@link #tell}.
+ * excludes no other. Used by the event loop, except {@link #collect}.
  */
 final class ConnectionRegistry implements MetricValues.Source {
   /**
@@ -55,7 +55,7 @@ final class ConnectionRegistry implements MetricValues.Source {
   private final Map<AcceptedConnection, Part> parts = new LinkedHashMap<>();
 
   private long partBytes;
-  private long calledBytes;
+  private long callBytes;
   private final RpcCounters calls = new RpcCounters(Metric.RPC_SERVED);
 
   /** Numbers of connections, read by other threads. */
@@ -77,7 +77,7 @@ final class ConnectionRegistry implements MetricValues.Source {
   void opened(AcceptedConnection connection) {
     AcceptedConnection evicted = unidentified.opened(connection.client(), connection);
     if (evicted != null) {
-      evicted.closeForAnother();
+      evicted.evict();
     }
   }
 
@@ -103,7 +103,7 @@ final class ConnectionRegistry implements MetricValues.Source {
    */
   @Nullable AcceptedConnection agent(String node) {
     return clients.all().stream()
-        .filter(each -> each.answersFor(node))
+        .filter(each -> each.reverseCallNode(node))
         .reduce((_, b) -> b)
         .orElse(null);
   }
@@ -139,19 +139,19 @@ final class ConnectionRegistry implements MetricValues.Source {
   }
 
   /** Returns whether there is room for a call with a body of this size. */
-  boolean hasRoomFor(int bytes) {
-    return calledBytes + bytes <= MAX_BYTES;
+  boolean hasCapacityFor(int bytes) {
+    return callBytes + bytes <= MAX_BYTES;
   }
 
   /** Records a call in progress. */
   void called(Call call) {
     calls.add(call.method());
-    calledBytes += call.body().length;
+    callBytes += call.body().length;
   }
 
   /** Records the end of a call. */
   void answered(Call call) {
-    calledBytes -= call.body().length;
+    callBytes -= call.body().length;
   }
 
   private void count() {
@@ -168,9 +168,9 @@ final class ConnectionRegistry implements MetricValues.Source {
   }
 
   @Override
-  public void tell(MetricValues values) {
-    calls.tell(values);
-    values.say(Metric.RPC_CONNECTIONS, serversNow, "servers");
-    values.say(Metric.RPC_CONNECTIONS, clientsNow, "clients");
+  public void collect(MetricValues values) {
+    calls.collectMetrics(values);
+    values.add(Metric.RPC_CONNECTIONS, serversNow, "servers");
+    values.add(Metric.RPC_CONNECTIONS, clientsNow, "clients");
   }
 }

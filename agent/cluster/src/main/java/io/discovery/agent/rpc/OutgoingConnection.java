@@ -21,7 +21,7 @@ final class OutgoingConnection {
   /** Writes frames once both sides have sent their hello. */
   final FrameWriter writer;
 
-  private boolean greeted;
+  private boolean helloReceived;
   private boolean ended;
 
   /**
@@ -60,7 +60,7 @@ final class OutgoingConnection {
         .setTimer(
             HELLO_MILLIS,
             _ -> {
-              if (!greeted) {
+              if (!helloReceived) {
                 failed("it sent no hello within %d ms".formatted(HELLO_MILLIS));
               }
             });
@@ -78,13 +78,13 @@ final class OutgoingConnection {
   }
 
   /** Records that the peer has sent its hello and was accepted. */
-  void greeted() {
-    greeted = true;
+  void helloReceived() {
+    helloReceived = true;
   }
 
   /** Returns whether both sides have sent their hello, so that other frames may follow. */
-  boolean isGreeted() {
-    return greeted;
+  boolean isHelloReceived() {
+    return helloReceived;
   }
 
   /** Returns whether this agent's identity has changed since it sent its hello. */
@@ -97,7 +97,7 @@ final class OutgoingConnection {
    * this agent has failed.
    */
   void announceClose() {
-    if (greeted) {
+    if (helloReceived) {
       Refusal refusal = Refusal.newBuilder().setWhy("the connection is no longer needed").build();
       write(Frame.newBuilder().setRefusal(refusal).build());
     }

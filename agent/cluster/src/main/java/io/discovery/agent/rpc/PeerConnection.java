@@ -101,7 +101,7 @@ final class PeerConnection {
     }
     long id = ++lastCall;
     Frame frame = call.frame(id, datacenter);
-    long timer = loop.owner().setTimer(Math.max(1, call.patienceMillis()), _ -> timedOut(id));
+    long timer = loop.owner().setTimer(Math.max(1, call.timeoutMillis()), _ -> timedOut(id));
     var _ =
         answer.whenComplete(
             (_, _) -> {
@@ -130,7 +130,7 @@ final class PeerConnection {
    */
   private @Nullable OutgoingConnection ready() {
     OutgoingConnection now = connection;
-    if (now == null || !now.isGreeted()) {
+    if (now == null || !now.isHelloReceived()) {
       return null;
     }
     if (now.isOutdated(connections.self())) {
@@ -179,13 +179,13 @@ final class PeerConnection {
   }
 
   private void hello(OutgoingConnection from, PeerIdentity peer) {
-    String objection = connections.self().objection(peer, purpose);
-    if (objection != null) {
-      connections.refused(address, objection);
-      lost("it does not belong to this cluster: " + objection);
+    String rejectionReason = connections.self().rejectionReason(peer, purpose);
+    if (rejectionReason != null) {
+      connections.refused(address, rejectionReason);
+      lost("it does not belong to this cluster: " + rejectionReason);
       return;
     }
-    from.greeted();
+    from.helloReceived();
     dialer.reached();
     connections.reached(peer.server(), address, this);
     for (Frame next = waiting.poll(); next != null; next = waiting.poll()) {

@@ -200,9 +200,9 @@ public final class PeerConnections implements MetricValues.Source {
   }
 
   @Override
-  public void tell(MetricValues values) {
-    calls.tell(values);
-    failures.tell(values);
+  public void collect(MetricValues values) {
+    calls.collectMetrics(values);
+    failures.collectMetrics(values);
   }
 
   /**
@@ -244,7 +244,7 @@ public final class PeerConnections implements MetricValues.Source {
   }
 
   /** Returns the time since the last message of a member, ms; -1 if there was none. */
-  public long sinceHeardMillis(UUID server) {
+  public long lastContactMillis(UUID server) {
     Long at = receivedAt.get(server);
     return at == null ? -1 : millis() - at;
   }

@@ -75,20 +75,20 @@ public record PeerIdentity(
    *
    * @param other the agent that has sent a hello
    */
-  @Nullable String objection(PeerIdentity other, ConnectionPurpose purpose) {
+  @Nullable String rejectionReason(PeerIdentity other, ConnectionPurpose purpose) {
     if (!datacenter.equals(other.datacenter)) {
       return "this server is in datacenter \"%s\", the other in \"%s\"; configure the same datacenter"
           .formatted(datacenter, other.datacenter);
     }
     // Agents of two clusters may call each other, because one cluster may have replaced the other.
-    return purpose == ConnectionPurpose.CALLS ? null : clusterObjection(other);
+    return purpose == ConnectionPurpose.CALLS ? null : clusterRejectionReason(other);
   }
 
   /**
    * Returns why the other agent does not belong to this cluster, or null. It is null if one of the
    * two has no cluster yet.
    */
-  public @Nullable String clusterObjection(PeerIdentity other) {
+  public @Nullable String clusterRejectionReason(PeerIdentity other) {
     UUID ours = cluster;
     UUID theirs = other.cluster;
     return ours == null || theirs == null || ours.equals(theirs)

@@ -22,7 +22,7 @@ public record Reply(Status status, byte[] body) {
     /** Not done, and never will be: the request is too large. */
     TOO_LARGE(5),
     /** Not done: not all servers support the request. */
-    NOT_YET(6),
+    UNSUPPORTED(6),
     /** Not done, and never will be: the request is invalid. */
     REFUSED(7),
     /** The request may or may not be done. */

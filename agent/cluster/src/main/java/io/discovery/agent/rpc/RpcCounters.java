@@ -2,7 +2,6 @@ package io.discovery.agent.rpc;
 
 import io.discovery.agent.metrics.Metric;
 import io.discovery.agent.metrics.MetricValues;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -23,8 +22,7 @@ final class RpcCounters {
     calls.computeIfAbsent(method, _ -> new LongAdder()).increment();
   }
 
-  void tell(MetricValues values) {
-    calls.forEach(
-        (method, count) -> values.say(metric, count.sum(), method.name().toLowerCase(Locale.ROOT)));
+  void collectMetrics(MetricValues values) {
+    calls.forEach((method, count) -> values.add(metric, count.sum(), method.label));
   }
 }

@@ -106,12 +106,12 @@ public final class RpcServer implements MetricValues.Source {
             agent.call(call, answer);
           }
         });
-    return answer.orTimeout(call.patienceMillis(), TimeUnit.MILLISECONDS);
+    return answer.orTimeout(call.timeoutMillis(), TimeUnit.MILLISECONDS);
   }
 
   @Override
-  public void tell(MetricValues values) {
-    registry.tell(values);
+  public void collect(MetricValues values) {
+    registry.collect(values);
   }
 
   /** Stops listening. */

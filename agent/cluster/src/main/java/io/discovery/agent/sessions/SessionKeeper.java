@@ -145,11 +145,11 @@ public final class SessionKeeper implements Renewals {
   private void step(Input input) {
     PublishedState published = catalog.published();
     long now = clock.getAsLong();
-    carryOut(timers.step(now, new Input.Seen(leadership.leads(published), published.snapshot())));
-    carryOut(timers.step(now, input));
+    execute(timers.step(now, new Input.Seen(leadership.leads(published), published.snapshot())));
+    execute(timers.step(now, input));
   }
 
-  private void carryOut(SessionTimers.Output output) {
+  private void execute(SessionTimers.Output output) {
     for (Answer answer : output.answers()) {
       answer(answer);
     }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.AutopilotSettings;
-import io.discovery.catalog.leader.Reconciliation.Standing;
+import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.raft.Configuration;
 import io.discovery.raft.Member;
 import io.discovery.raft.Role;
@@ -30,20 +30,20 @@ class AutopilotTest {
   private static final UUID D = new UUID(0, 4);
 
   private final Map<UUID, Member> members = new TreeMap<>();
-  private final Map<UUID, Long> silent = new HashMap<>();
+  private final Map<UUID, Long> lastContact = new HashMap<>();
   private final Map<UUID, Long> matched = new HashMap<>();
   private final Map<String, UUID> serverAt = new HashMap<>();
-  private final Map<UUID, Standing> standings = new HashMap<>();
+  private final Map<UUID, MemberStatus> memberStatuses = new HashMap<>();
   private final Autopilot autopilot = new Autopilot(SELF, "1:1", 3);
   private AutopilotSettings settings = AutopilotSettings.DEFAULT;
   private Role role = Role.LEADER;
   private long now;
   private long applied = 100;
 
-  private void addMember(UUID id, Member.Standing standing) {
+  private void addMember(UUID id, Member.Suffrage memberStatus) {
     String address = id.getLeastSignificantBits() + ":1";
-    members.put(id, new Member(id, address, standing));
-    silent.put(id, 0L);
+    members.put(id, new Member(id, address, memberStatus));
+    lastContact.put(id, 0L);
     matched.put(id, 100L);
     serverAt.put(address, id);
   }
@@ -53,7 +53,7 @@ class AutopilotTest {
   }
 
   private void threeVoters() {
-    List.of(SELF, B, C).forEach(each -> addMember(each, Member.Standing.VOTER));
+    List.of(SELF, B, C).forEach(each -> addMember(each, Member.Suffrage.VOTER));
   }
 
   private Autopilot.Observation observation() {
@@ -62,9 +62,9 @@ class AutopilotTest {
         new Status(7, role, role == Role.LEADER ? SELF : B, now, true),
         applied,
         matched,
-        silent,
+        lastContact,
         serverAt,
-        standings,
+        memberStatuses,
         settings);
   }
 
@@ -84,9 +84,9 @@ class AutopilotTest {
   void aServerReportsItsNewAddressUntilTheClusterHasIt() {
     threeVoters();
     role = Role.FOLLOWER;
-    members.put(SELF, new Member(SELF, "old:1", Member.Standing.VOTER));
+    members.put(SELF, new Member(SELF, "old:1", Member.Suffrage.VOTER));
     assertEquals(new Autopilot.Action.ReportAddress(), actionWithin(1));
-    addMember(SELF, Member.Standing.VOTER);
+    addMember(SELF, Member.Suffrage.VOTER);
     assertEquals(
         new Autopilot.Output(null, Autopilot.NEVER),
         autopilot.step(now, observation()),
@@ -104,10 +104,10 @@ class AutopilotTest {
   @Test
   void aLearnerIsPromotedAfterTheStabilizationTime() {
     threeVoters();
-    addMember(D, Member.Standing.LEARNER);
-    silent.put(D, SECOND);
+    addMember(D, Member.Suffrage.LEARNER);
+    lastContact.put(D, SECOND);
     assertNull(actionWithin(30), "it is not healthy");
-    silent.put(D, 0L);
+    lastContact.put(D, 0L);
     long begun = now;
     assertEquals(new Autopilot.Action.Promote(member(D)), actionWithin(30));
     assertEquals(10 * SECOND, now - begun);
@@ -115,8 +115,8 @@ class AutopilotTest {
 
   @Test
   void aLearnerIsPromotedAtOnceIfVotersAreMissing() {
-    addMember(SELF, Member.Standing.VOTER);
-    addMember(B, Member.Standing.LEARNER);
+    addMember(SELF, Member.Suffrage.VOTER);
+    addMember(B, Member.Suffrage.LEARNER);
     matched.put(B, 0L);
     settings = new AutopilotSettings(true, Duration.ofSeconds(1), 50, 0, Duration.ofSeconds(10));
     assertNull(actionWithin(3));
@@ -127,20 +127,20 @@ class AutopilotTest {
   @Test
   void aWipedServerIsRemovedOnceItsSuccessorVotes() {
     threeVoters();
-    members.put(D, new Member(D, "3:1", Member.Standing.LEARNER));
+    members.put(D, new Member(D, "3:1", Member.Suffrage.LEARNER));
     serverAt.put("3:1", D);
-    silent.remove(C);
+    lastContact.remove(C);
     assertNull(actionWithin(5));
-    members.put(D, new Member(D, "3:1", Member.Standing.VOTER));
+    members.put(D, new Member(D, "3:1", Member.Suffrage.VOTER));
     assertEquals(new Autopilot.Action.RemoveReplaced(member(C)), actionWithin(1));
   }
 
   @Test
   void aSilentServerIsRemovedOnlyIfEnoughVotersAreAlive() {
     threeVoters();
-    silent.put(C, 1_000 * SECOND);
+    lastContact.put(C, 1_000 * SECOND);
     assertNull(actionWithin(300), "it may be booting, and no server has replaced it");
-    addMember(D, Member.Standing.VOTER);
+    addMember(D, Member.Suffrage.VOTER);
     assertEquals(new Autopilot.Action.RemoveReplaced(member(C)), actionWithin(1));
     settings = new AutopilotSettings(false, Duration.ofSeconds(1), 50, 0, Duration.ZERO);
     assertNull(actionWithin(5), "dead servers are not removed");
@@ -151,9 +151,9 @@ class AutopilotTest {
   @Test
   void aServerThatLeftTheDatacenterIsRemovedOnceItIsSilent() {
     threeVoters();
-    standings.put(C, Standing.LEFT);
+    memberStatuses.put(C, MemberStatus.LEFT);
     assertNull(actionWithin(5), "it has returned, and the members do not know it yet");
-    silent.put(C, 3 * SECOND);
+    lastContact.put(C, 3 * SECOND);
     settings = new AutopilotSettings(false, Duration.ofSeconds(1), 50, 3, Duration.ZERO);
     assertEquals(new Autopilot.Action.RemoveLeft(member(C)), actionWithin(1));
   }
@@ -161,11 +161,11 @@ class AutopilotTest {
   @Test
   void aServerThatOtherMembersReachIsNotDead() {
     threeVoters();
-    addMember(D, Member.Standing.VOTER);
-    silent.put(C, 1_000 * SECOND);
-    standings.put(C, Standing.ALIVE);
+    addMember(D, Member.Suffrage.VOTER);
+    lastContact.put(C, 1_000 * SECOND);
+    memberStatuses.put(C, MemberStatus.ALIVE);
     assertNull(actionWithin(300));
-    standings.put(C, Standing.FAILED);
+    memberStatuses.put(C, MemberStatus.FAILED);
     assertEquals(new Autopilot.Action.RemoveReplaced(member(C)), actionWithin(1));
   }
 
@@ -173,25 +173,25 @@ class AutopilotTest {
   void healthIncludesTheTimeSinceItsLastChange() {
     threeVoters();
     assertNull(actionWithin(5));
-    silent.put(B, SECOND);
+    lastContact.put(B, SECOND);
     assertTrue(autopilot.assess(now, observation()).get(1).healthy(), "it may have been late once");
     Autopilot.Health bad = autopilot.assess(now + SECOND, observation()).get(1);
     assertFalse(bad.healthy());
     assertEquals(SECOND, bad.sinceNanos());
-    Autopilot.Health well = autopilot.assess(now + SECOND, observation()).get(2);
-    assertTrue(well.healthy());
-    assertEquals(6 * SECOND, well.sinceNanos());
+    Autopilot.Health requireSuccess = autopilot.assess(now + SECOND, observation()).get(2);
+    assertTrue(requireSuccess.healthy());
+    assertEquals(6 * SECOND, requireSuccess.sinceNanos());
   }
 
   @Test
   void aLearnerThatIsLateNowAndThenIsPromoted() {
     threeVoters();
-    addMember(D, Member.Standing.LEARNER);
+    addMember(D, Member.Suffrage.LEARNER);
     for (int i = 0; i < 5; i++) {
       assertNull(actionWithin(1));
-      silent.put(D, SECOND);
+      lastContact.put(D, SECOND);
       assertNull(actionWithin(1));
-      silent.put(D, 0L);
+      lastContact.put(D, 0L);
     }
     assertEquals(new Autopilot.Action.Promote(member(D)), actionWithin(1));
   }
@@ -199,7 +199,7 @@ class AutopilotTest {
   @Test
   void underLoadIndexesAreComparedAtTheSameMoment() {
     threeVoters();
-    addMember(D, Member.Standing.LEARNER);
+    addMember(D, Member.Suffrage.LEARNER);
     applied = 5_000;
     assertEquals(new Autopilot.Action.Promote(member(D)), actionWithin(30));
   }

@@ -279,7 +279,7 @@ class ClientAgentTest {
   }
 
   /** A response that never ends; its next part is always available. */
-  private static final class Endless implements ResponsePart.Rest {
+  private static final class Endless implements ResponsePart.Continuation {
     final CompletableFuture<@Nullable Void> dropped = new CompletableFuture<>();
     final ForwardedResponse answer =
         new ForwardedResponse(200, List.of(), new ResponsePart(new byte[1], this), "");

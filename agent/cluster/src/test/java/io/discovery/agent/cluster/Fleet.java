@@ -182,10 +182,10 @@ final class Fleet implements AutoCloseable {
 
   /** Returns the leader once there is one. */
   Server leader() {
-    return server(leaderPlace());
+    return server(leaderSlot());
   }
 
-  int leaderPlace() {
+  int leaderSlot() {
     for (long left = 6_000; left > 0; left--) {
       for (int i = 0; i < servers.size(); i++) {
         Server each = servers.get(i);

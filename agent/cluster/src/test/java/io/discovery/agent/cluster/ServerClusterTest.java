@@ -9,7 +9,7 @@ import io.discovery.agent.tls.TestAuthority;
 import io.discovery.agent.tls.Tls;
 import io.discovery.agent.tls.TlsFiles;
 import io.discovery.agent.tls.TlsSettings;
-import io.discovery.catalog.leader.Reconciliation.Standing;
+import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.raft.Member;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.Status;
@@ -89,7 +89,7 @@ class ServerClusterTest {
    */
   private static boolean receivesNothing(Fleet.Server one, Fleet.Server... others) {
     return Stream.of(others)
-            .mapToLong(each -> one.cluster.sinceHeardMillis(each.cluster.self()))
+            .mapToLong(each -> one.cluster.lastContactMillis(each.cluster.self()))
             .filter(since -> since >= 0)
             .min()
             .orElse(0)
@@ -113,9 +113,9 @@ class ServerClusterTest {
         fleet.start(i);
       }
       fleet.leader().put("key", "before");
-      int stopped = fleet.leaderPlace();
+      int stopped = fleet.leaderSlot();
       fleet.stop(stopped);
-      int now = fleet.leaderPlace();
+      int now = fleet.leaderSlot();
       assertNotEquals(stopped, now);
       fleet.leader().put("key", "without it");
       Fleet.Server back = fleet.start(stopped);
@@ -130,7 +130,7 @@ class ServerClusterTest {
         fleet.start(i);
       }
       fleet.leader().put("key", "value");
-      int last = fleet.leaderPlace();
+      int last = fleet.leaderSlot();
       long begun = System.nanoTime();
       fleet.stop((last + 1) % 3);
       fleet.stop((last + 2) % 3);
@@ -190,8 +190,8 @@ class ServerClusterTest {
       }
       fleet.leader().put("key", "value");
       for (int left = 2; left > 0; left--) {
-        int leaver = fleet.leaderPlace();
-        Object _ = Fleet.get(fleet.leader().cluster.leader().letGo(false));
+        int leaver = fleet.leaderSlot();
+        Object _ = Fleet.get(fleet.leader().cluster.leader().leaveCluster(false));
         fleet.stop(leaver);
         assertEquals(left, voters(fleet.leader()));
         assertEquals("value", fleet.leader().read("key", ReadConsistency.QUORUM));
@@ -206,7 +206,7 @@ class ServerClusterTest {
         fleet.start(i);
       }
       fleet.leader().put("key", "value");
-      int wiped = (fleet.leaderPlace() + 1) % 3;
+      int wiped = (fleet.leaderSlot() + 1) % 3;
       fleet.stop(wiped);
       Fleet.Server replacement = fleet.start(wiped, root.resolve("new"));
       assertEquals("value", replacement.read("key", ReadConsistency.QUORUM));
@@ -220,7 +220,7 @@ class ServerClusterTest {
       for (int i = 0; i < 3; i++) {
         fleet.start(i);
       }
-      int moved = (fleet.leaderPlace() + 1) % 3;
+      int moved = (fleet.leaderSlot() + 1) % 3;
       UUID id = fleet.server(moved).cluster.self();
       fleet.stop(moved);
       Fleet.Server restarted = fleet.start(3, root.resolve("s" + moved));
@@ -243,7 +243,7 @@ class ServerClusterTest {
       List<ServerMember> moved = new ArrayList<>();
       for (int i = 0; i < 3; i++) {
         String id = fleet.server(i).cluster.self().toString();
-        moved.add(new ServerMember(id, fleet.addresses.get(i + 3), Standing.ALIVE));
+        moved.add(new ServerMember(id, fleet.addresses.get(i + 3), MemberStatus.ALIVE));
       }
       for (int i = 0; i < 3; i++) {
         fleet.stop(i);
@@ -285,7 +285,7 @@ class ServerClusterTest {
       return false;
     }
     Member self = status.configuration().find(server.cluster.self());
-    return self != null && self.standing() == Member.Standing.VOTER;
+    return self != null && self.suffrage() == Member.Suffrage.VOTER;
   }
 
   private static int voters(Fleet.Server server) {

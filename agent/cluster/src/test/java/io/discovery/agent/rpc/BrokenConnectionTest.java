@@ -160,7 +160,7 @@ class BrokenConnectionTest {
     answer = new CompletableFuture<>();
     PeerConnections connections = new PeerConnections(() -> vertx, "", () -> agent("calls"), null);
     connections.members(
-        List.of(new Member(SERVER.server(), "127.0.0.1:" + port, Member.Standing.VOTER)));
+        List.of(new Member(SERVER.server(), "127.0.0.1:" + port, Member.Suffrage.VOTER)));
     connections.leads(SERVER.server(), 0);
     Call call = new Call(Call.Method.SUBMIT, "", 60_000, new byte[0]);
     CompletableFuture<Reply> waits =

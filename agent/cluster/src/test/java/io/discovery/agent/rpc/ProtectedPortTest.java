@@ -218,9 +218,9 @@ class ProtectedPortTest {
     port = listen(Tls.read("server", settings(authority.issue("server.test"), "member.test")));
     assertThatAMemberIsServed();
     Tls web = Tls.read("web", settings(authority.issue("web.test")));
-    PeerIdentity pretender = new PeerIdentity(new UUID(3, 3), CLUSTER, "dc1", "server.test");
+    PeerIdentity impostor = new PeerIdentity(new UUID(3, 3), CLUSTER, "dc1", "server.test");
     ExecutionException refusal =
-        assertThrows(ExecutionException.class, () -> submit(pretender, web));
+        assertThrows(ExecutionException.class, () -> submit(impostor, web));
     String why = String.valueOf(refusal.getMessage());
     assertTrue(why.contains("the certificate of web.test is not that of a server"), why);
     submit(new PeerIdentity(new UUID(4, 4), null, "dc1", "server.test", true), web);

@@ -29,7 +29,7 @@ class ReverseCallTest {
       new PeerIdentity(new UUID(1, 1), CLUSTER, "dc1", "server");
   private static final PeerIdentity AGENT =
       new PeerIdentity(new UUID(2, 2), null, "dc1", "Web1", true);
-  private static final Call WHO = new Call(Call.Method.ASK, "", 30_000, new byte[0]);
+  private static final Call IDENTIFY = new Call(Call.Method.FORWARD_HTTP, "", 30_000, new byte[0]);
 
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
   private final PeerConnections connections =
@@ -81,13 +81,13 @@ class ReverseCallTest {
 
   @Test
   void aConnectedAgentCanBeCalledByItsNodeName() throws Exception {
-    assertEquals("it is not connected", failure(server.call("web1", WHO)).getMessage());
+    assertEquals("it is not connected", failure(server.call("web1", IDENTIFY)).getMessage());
     connections.answerBy(
         call ->
             CompletableFuture.completedStage(Reply.of(Reply.Status.DONE, "for " + call.method())));
-    Object _ = get(connections.call("127.0.0.1:" + port, WHO));
-    assertEquals("for ASK", get(server.call("web1", WHO)).text());
-    assertEquals("it is not connected", failure(server.call("web2", WHO)).getMessage());
+    Object _ = get(connections.call("127.0.0.1:" + port, IDENTIFY));
+    assertEquals("for ASK", get(server.call("web1", IDENTIFY)).text());
+    assertEquals("it is not connected", failure(server.call("web2", IDENTIFY)).getMessage());
   }
 
   @Test
@@ -98,8 +98,8 @@ class ReverseCallTest {
           asked.complete(call);
           return new CompletableFuture<>();
         });
-    Object _ = get(connections.call("127.0.0.1:" + port, WHO));
-    CompletionStage<Reply> answer = server.call("web1", WHO);
+    Object _ = get(connections.call("127.0.0.1:" + port, IDENTIFY));
+    CompletionStage<Reply> answer = server.call("web1", IDENTIFY);
     Object _ = get(asked);
     connections.close();
     assertEquals("its connection has ended", failure(answer).getMessage());
@@ -114,7 +114,7 @@ class ReverseCallTest {
           .getOutputStream()
           .write(FrameReader.buffer(Frame.newBuilder().setHello(hello).build()).getBytes());
       assertEquals(0, socket.getInputStream().read(), "the reply begins with its length");
-      assertEquals("it is not connected", failure(server.call("web1", WHO)).getMessage());
+      assertEquals("it is not connected", failure(server.call("web1", IDENTIFY)).getMessage());
     }
   }
 }

@@ -109,7 +109,7 @@ class ServerPortLimitsTest {
     byte[] body = new byte[ConnectionPurpose.CALLS.maxFrameBytes / 2];
     long calls = ConnectionRegistry.MAX_BYTES / body.length + 1;
     for (int id = 1; id <= calls; id++) {
-      Call ask = new Call(Call.Method.ASK, "", 60_000, body);
+      Call ask = new Call(Call.Method.FORWARD_HTTP, "", 60_000, body);
       socket.getOutputStream().write(FrameReader.buffer(ask.frame(id, "dc1")).getBytes());
     }
     Response busy = next(socket).getResponse();

@@ -11,7 +11,7 @@ public final class Vivaldi {
   /** Maximum weight of one answer for the error and for the position (c_e and c_c of the paper). */
   private static final double ERROR_STEP = 0.25;
 
-  private static final double PLACE_STEP = 0.25;
+  private static final double POSITION_STEP = 0.25;
 
   /** Number of round trips over which the adjustment averages the error (Lee et al.). */
   private static final int ADJUSTED_OVER = 20;
@@ -28,7 +28,7 @@ public final class Vivaldi {
   private static final double MIN_DISTANCE = 1e-6;
 
   /** Longer round trips are ignored, because they do not measure the network, ns. */
-  private static final long LONGEST_NANOS = 10_000_000_000L;
+  private static final long MAX_NANOS = 10_000_000_000L;
 
   private static final Coordinate ORIGIN =
       new Coordinate(new double[CoordinateSpace.DIMENSIONS], MAX_ERROR, 0, MIN_HEIGHT);
@@ -57,7 +57,7 @@ public final class Vivaldi {
    * change nothing.
    */
   public void update(Coordinate other, long roundTripNanos) {
-    if (!CoordinateSpace.has(other) || roundTripNanos < 0 || roundTripNanos > LONGEST_NANOS) {
+    if (!CoordinateSpace.has(other) || roundTripNanos < 0 || roundTripNanos > MAX_NANOS) {
       return;
     }
     double seconds = Math.max(roundTripNanos / 1e9, MIN_DISTANCE);
@@ -79,7 +79,7 @@ public final class Vivaldi {
     double error = Math.min(step * wrong + coordinate.error() * (1 - step), MAX_ERROR);
     coordinate =
         new Coordinate(coordinate.vector(), error, coordinate.adjustment(), coordinate.height());
-    coordinate = pushed(PLACE_STEP * weight * (seconds - distance), other);
+    coordinate = pushed(POSITION_STEP * weight * (seconds - distance), other);
   }
 
   private void adjust(Coordinate other, double seconds) {

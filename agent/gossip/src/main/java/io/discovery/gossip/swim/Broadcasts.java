@@ -23,7 +23,7 @@ final class Broadcasts {
   private final int capacity;
 
   /** Number of broadcasts that do not fit after which a packet counts as full. */
-  private static final int MAX_MISFITS = 16;
+  private static final int MAX_SKIPPED = 16;
 
   private final TreeSet<Broadcast> queue = new TreeSet<>();
   private final Map<String, Broadcast> named = new HashMap<>();
@@ -70,7 +70,7 @@ final class Broadcasts {
     int left = free;
     int misfits = 0;
     for (Iterator<Broadcast> each = queue.iterator();
-        each.hasNext() && misfits < MAX_MISFITS && to.size() < Overhead.MAX_PARTS; ) {
+        each.hasNext() && misfits < MAX_SKIPPED && to.size() < Overhead.MAX_PARTS; ) {
       Broadcast next = each.next();
       if (next.size + overhead > left) {
         misfits++;

@@ -115,7 +115,7 @@ public final class Dissemination {
 
   /** A member that has just failed still receives gossip, so that it can refute the failure. */
   private boolean receivesGossip(int member) {
-    return context.members.isLiving(member)
+    return context.members.isLive(member)
         || (context.members.condition(member) == Condition.DEAD
             && context.now - context.members.goneSince(member)
                 <= context.timing.gossipToTheDeadNanos());

@@ -18,7 +18,7 @@ final class IndirectProbes {
    * Part of the probe timeout after which a negative answer is sent, in percent. The requesting
    * member must receive it before it decides.
    */
-  private static final int PATIENCE_PERCENT = 80;
+  private static final int TIMEOUT_PERCENT = 80;
 
   /**
    * The acknowledgement carries no coordinate, because its round trip time does not belong to the
@@ -56,11 +56,11 @@ final class IndirectProbes {
     }
     Endpoint source = request.source();
     long sequence = context.nextSequence();
-    long until = context.now + context.timing.probeTimeoutNanos() * PATIENCE_PERCENT / 100;
+    long until = context.now + context.timing.probeTimeoutNanos() * TIMEOUT_PERCENT / 100;
     running.add(
         new Request(
             sequence, request.sequence(), source == null ? from : source, request.nack(), until));
-    alarm.hasten(until);
+    alarm.exchangeNow(until);
     dissemination.send(request.target(), false, context.ping(sequence, request.node()));
   }
 

@@ -110,7 +110,7 @@ public final class MemberTable {
   }
 
   /** Whether a member is alive, suspected or not. */
-  public boolean isLiving(int member) {
+  public boolean isLive(int member) {
     Condition condition = conditions[member];
     return condition == Condition.ALIVE || condition == Condition.SUSPECT;
   }
@@ -131,7 +131,7 @@ public final class MemberTable {
   }
 
   /** Returns the number of living members, this one included. */
-  public int living() {
+  public int live() {
     return known - goneSince.size();
   }
 
@@ -176,10 +176,10 @@ public final class MemberTable {
     for (int i = 0; i < count; i++) {
       verified += hasAnswered(members[i]) ? 1 : 0;
     }
-    int room = Math.max(verified, FEW_UNVERIFIED);
+    int capacity = Math.max(verified, FEW_UNVERIFIED);
     int kept = 0;
     for (int i = 0; i < count; i++) {
-      if (hasAnswered(members[i]) || room-- > 0) {
+      if (hasAnswered(members[i]) || capacity-- > 0) {
         members[kept++] = members[i];
       }
     }
@@ -217,7 +217,7 @@ public final class MemberTable {
   void setCondition(int member, Condition condition, long incarnation, long now) {
     incarnations[member] = (int) incarnation;
     conditions[member] = condition;
-    if (isLiving(member)) {
+    if (isLive(member)) {
       goneSince.remove(member);
     } else {
       goneSince.put(member, now);

@@ -65,12 +65,12 @@ final class MemberUpdates {
       return false;
     }
     Alive known = context.members.facts(member);
-    boolean there = context.members.isLiving(member);
+    boolean there = context.members.isLive(member);
     if (there && !known.endpoint().equals(claim.endpoint()) && !isSameMachine(known, claim)) {
       conflicts.handle(member, claim);
       return false;
     }
-    if (!context.rules.isNews(context.members.incarnation(member), claim.incarnation())) {
+    if (!context.rules.isNewer(context.members.incarnation(member), claim.incarnation())) {
       if (!there) {
         staleReplies.replyTo(member, claim);
       }
@@ -93,7 +93,7 @@ final class MemberUpdates {
 
   private void accept(int member, Alive known, Alive claim) {
     Condition before = context.members.condition(member);
-    boolean there = context.members.isLiving(member);
+    boolean there = context.members.isLive(member);
     suspicions.end(member);
     context.members.renew(member, claim, claim.incarnation());
     context.members.clear(member);
@@ -217,7 +217,7 @@ final class MemberUpdates {
     if (member < 0 || !counts(member, claim, claim.from())) {
       return;
     }
-    if (!context.members.isLiving(member)) {
+    if (!context.members.isLive(member)) {
       return;
     }
     if (member == MemberTable.SELF) {
@@ -278,7 +278,7 @@ final class MemberUpdates {
   Message accusation(int member) {
     String node = context.members.facts(member).node();
     long incarnation = context.members.incarnation(member);
-    return context.members.isLiving(member)
+    return context.members.isLive(member)
         ? new Message.Suspect(incarnation, node, context.name())
         : new Message.Dead(incarnation, node, context.name());
   }
@@ -292,7 +292,7 @@ final class MemberUpdates {
   }
 
   void forget(int member) {
-    Invariant.check(!context.members.isLiving(member), "only a dead member is removed");
+    Invariant.check(!context.members.isLive(member), "only a dead member is removed");
     staleReplies.forget(context.members.facts(member).node(), context.members.incarnation(member));
     context.members.remove(member);
   }

@@ -51,7 +51,7 @@ final class NameConflicts {
     Claimant before = claimants.get(claim.node());
     if (before != null && context.now < before.until) {
       if (claim.endpoint().equals(before.claim.endpoint())
-          && context.rules.isNews(before.claim.incarnation(), claim.incarnation())) {
+          && context.rules.isNewer(before.claim.incarnation(), claim.incarnation())) {
         claimants.replace(
             claim.node(), new Claimant(claim, before.sequence, before.answered, before.until));
       }

@@ -30,7 +30,7 @@ final class PauseDetector {
     context.now = now - context.missed;
     if (late >= context.timing.probeTimeoutNanos()) {
       long score = 1 + late / context.timing.probeIntervalNanos();
-      context.awareness.change((int) Math.min(score, context.timing.awarenessMost()));
+      context.awareness.change((int) Math.min(score, context.timing.awarenessMax()));
     }
     return late;
   }

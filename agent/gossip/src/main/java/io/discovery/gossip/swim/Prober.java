@@ -100,7 +100,7 @@ final class Prober {
     for (int rounds = 0; rounds < 2; rounds++) {
       while (next < order.length) {
         int member = order[next++];
-        if (context.members.isTaken(member) && context.members.isLiving(member)) {
+        if (context.members.isTaken(member) && context.members.isLive(member)) {
           return member;
         }
       }
@@ -118,7 +118,7 @@ final class Prober {
     int count = 0;
     order = members.places() == order.length ? order : new int[members.places()];
     for (int member = 0; member < members.places(); member++) {
-      if (member != MemberTable.SELF && members.isTaken(member) && members.isLiving(member)) {
+      if (member != MemberTable.SELF && members.isTaken(member) && members.isLive(member)) {
         int other = context.random.nextInt(count + 1);
         order[count++] = order[other];
         order[other] = member;

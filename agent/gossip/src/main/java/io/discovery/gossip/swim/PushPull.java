@@ -64,12 +64,12 @@ final class PushPull {
   }
 
   /** Starts an exchange now, because this member may have missed many updates. */
-  void hasten() {
+  void exchangeNow() {
     alarm.set(context.now);
   }
 
   private void withRandomMember() {
-    long usual = context.timing.pushPullNanos() * intervals(context.members.living());
+    long usual = context.timing.pushPullNanos() * intervals(context.members.live());
     soon = soon < usual ? 2 * soon : Long.MAX_VALUE;
     alarm.set(context.now + Math.min(soon, usual));
     int[] other =
@@ -93,7 +93,7 @@ final class PushPull {
    * @param ended receives the reason of a failure, or null after a success
    */
   void with(Endpoint other, boolean join, Consumer<@Nullable String> ended) {
-    BitSet sent = living();
+    BitSet sent = live();
     boolean opened =
         calls.open(
             other,
@@ -141,7 +141,7 @@ final class PushPull {
     }
     // The answer is the state before the merge, because the other member knows its own.
     StreamMessage answer = state(state.join());
-    merge(state, state.join(), living());
+    merge(state, state.join(), live());
     return answer;
   }
 
@@ -193,7 +193,7 @@ final class PushPull {
   private void merge(StreamMessage.PushPull state, boolean join, BitSet sent) {
     boolean spread = true;
     if (join) {
-      BitSet unknown = living();
+      BitSet unknown = live();
       unknown.clear(MemberTable.SELF);
       for (StreamMessage.Known known : state.members()) {
         int member = context.members.find(known.claim().node());
@@ -234,13 +234,13 @@ final class PushPull {
     }
   }
 
-  private BitSet living() {
-    BitSet living = new BitSet(context.members.places());
+  private BitSet live() {
+    BitSet live = new BitSet(context.members.places());
     for (int member = 0; member < context.members.places(); member++) {
-      if (context.members.isTaken(member) && context.members.isLiving(member)) {
-        living.set(member);
+      if (context.members.isTaken(member) && context.members.isLive(member)) {
+        live.set(member);
       }
     }
-    return living;
+    return live;
   }
 }

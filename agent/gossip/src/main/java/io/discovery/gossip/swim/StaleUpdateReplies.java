@@ -58,7 +58,7 @@ final class StaleUpdateReplies {
     Removed one = removed.get(claim.node());
     if (one == null
         || one.until <= context.now
-        || context.rules.isNews(one.incarnation, claim.incarnation())) {
+        || context.rules.isNewer(one.incarnation, claim.incarnation())) {
       return false;
     }
     reply(claim, one.incarnation);

@@ -14,8 +14,8 @@ final class Suspicion {
 
   final int member;
   private final long since;
-  private final long leastNanos;
-  private final long mostNanos;
+  private final long minNanos;
+  private final long maxNanos;
 
   /** Number of confirmations for the shortest time. */
   private final int needed;
@@ -40,15 +40,15 @@ final class Suspicion {
       String from,
       long now,
       int needed,
-      long leastNanos,
-      long mostNanos) {
+      long minNanos,
+      long maxNanos) {
     this.member = member;
     this.incarnation = incarnation;
     this.since = now;
     this.needed = needed;
-    this.leastNanos = leastNanos;
-    this.mostNanos = mostNanos;
-    this.until = now + (needed > 0 ? mostNanos : leastNanos);
+    this.minNanos = minNanos;
+    this.maxNanos = maxNanos;
+    this.until = now + (needed > 0 ? maxNanos : minNanos);
     accusers.add(from);
   }
 
@@ -59,14 +59,14 @@ final class Suspicion {
     }
     accusers.add(from);
     double part = Math.log(confirmations() + 1.0) / Math.log(needed + 1.0);
-    long nanos = (long) (mostNanos - part * (mostNanos - leastNanos));
-    until = Math.min(until, since + Math.max(nanos, leastNanos));
+    long nanos = (long) (maxNanos - part * (maxNanos - minNanos));
+    until = Math.min(until, since + Math.max(nanos, minNanos));
     late = until <= now;
     return true;
   }
 
   /** Shortens the time, because there is better evidence than missing answers. */
-  void hasten(long until) {
+  void exchangeNow(long until) {
     this.until = Math.min(this.until, until);
   }
 

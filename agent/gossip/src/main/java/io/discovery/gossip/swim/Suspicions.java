@@ -40,7 +40,7 @@ final class Suspicions {
 
   void begin(int member, long incarnation, String from) {
     Timing timing = context.timing;
-    int members = context.members.living();
+    int members = context.members.live();
     int needed = timing.suspicionMultiplier() - SPARE_CONFIRMATIONS;
     // This member and the suspected one cannot confirm it.
     if (members - 2 < needed) {
@@ -55,9 +55,9 @@ final class Suspicions {
             context.now,
             needed,
             least,
-            timing.suspicionMostMultiplier() * least);
+            timing.suspicionMaxMultiplier() * least);
     running.put(member, suspicion);
-    alarm.hasten(nextAt(suspicion));
+    alarm.exchangeNow(nextAt(suspicion));
   }
 
   private long nextAt(Suspicion suspicion) {
@@ -67,15 +67,15 @@ final class Suspicions {
   /** Adds a confirmation. Returns whether it was new. */
   boolean confirm(Suspicion suspicion, String from) {
     boolean isNew = suspicion.confirm(from, context.now);
-    alarm.hasten(nextAt(suspicion));
+    alarm.exchangeNow(nextAt(suspicion));
     return isNew;
   }
 
-  void hasten(int member, long until) {
+  void exchangeNow(int member, long until) {
     Suspicion suspicion = running.get(member);
     if (suspicion != null) {
-      suspicion.hasten(until);
-      alarm.hasten(nextAt(suspicion));
+      suspicion.exchangeNow(until);
+      alarm.exchangeNow(nextAt(suspicion));
     }
   }
 
@@ -95,7 +95,7 @@ final class Suspicions {
         each.remove();
         ended.add(suspicion);
       } else {
-        alarm.hasten(nextAt(suspicion));
+        alarm.exchangeNow(nextAt(suspicion));
       }
     }
     ended.forEach(expired);

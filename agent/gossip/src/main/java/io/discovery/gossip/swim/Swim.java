@@ -61,8 +61,8 @@ public final class Swim {
       prober.start();
       pushPull.begin();
     }
-    if (pause >= context.rules.suspicionNanos(context.timing, context.members.living())) {
-      pushPull.hasten();
+    if (pause >= context.rules.suspicionNanos(context.timing, context.members.live())) {
+      pushPull.exchangeNow();
     }
   }
 

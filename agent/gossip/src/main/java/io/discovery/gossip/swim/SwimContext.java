@@ -45,7 +45,7 @@ final class SwimContext {
     this.outbox = outbox;
     this.delegate = delegate;
     this.members = new MemberTable(self, seed);
-    this.awareness = new Awareness(timing.awarenessMost());
+    this.awareness = new Awareness(timing.awarenessMax());
     // Begins at a random number, so that a late answer to the previous process is not mistaken for
     // an answer to this one.
     this.sequence = random.nextLong() & SEQUENCES;

@@ -26,7 +26,7 @@ public class SwimRules {
   protected SwimRules() {}
 
   /** A claim that a member is alive is new only if its incarnation is higher (SWIM §4.2). */
-  protected boolean isNews(long known, long claimed) {
+  protected boolean isNewer(long known, long claimed) {
     return (int) (claimed - known) > 0;
   }
 

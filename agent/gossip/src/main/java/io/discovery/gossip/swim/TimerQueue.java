@@ -59,7 +59,7 @@ public final class TimerQueue {
     }
 
     /** Sets the time unless the timer runs earlier. */
-    public void hasten(long time) {
+    public void exchangeNow(long time) {
       times[place] = Math.min(times[place], time);
     }
 

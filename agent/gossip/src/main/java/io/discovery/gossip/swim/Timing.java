@@ -14,9 +14,9 @@ package io.discovery.gossip.swim;
  * @param suspicionMultiplier a suspected member has this times log10(members) probe intervals to
  *     refute it, if enough other members confirm it. A higher value tolerates longer pauses and
  *     detects failures later
- * @param suspicionMostMultiplier factor by which that time is longer without confirmations. A
- *     higher value tolerates more faults of the accuser itself
- * @param awarenessMost factor by which a member with the worst local health probes more slowly
+ * @param suspicionMaxMultiplier factor by which that time is longer without confirmations. A higher
+ *     value tolerates more faults of the accuser itself
+ * @param awarenessMax factor by which a member with the worst local health probes more slowly
  * @param gossipIntervalNanos interval between two gossip packets, ns. A shorter one spreads updates
  *     faster, in more packets
  * @param gossipNodes number of members that receive them each time; the same trade-off
@@ -33,8 +33,8 @@ public record Timing(
     long probeTimeoutNanos,
     int indirectProbes,
     int suspicionMultiplier,
-    int suspicionMostMultiplier,
-    int awarenessMost,
+    int suspicionMaxMultiplier,
+    int awarenessMax,
     long gossipIntervalNanos,
     int gossipNodes,
     int retransmitMultiplier,
@@ -65,7 +65,7 @@ public record Timing(
         0 < probeTimeoutNanos && probeTimeoutNanos < probeIntervalNanos,
         "the probe timeout is shorter than the interval");
     Invariant.check(
-        gossipIntervalNanos > 0 && pushPullNanos > 0 && streamNanos > 0 && awarenessMost > 0,
+        gossipIntervalNanos > 0 && pushPullNanos > 0 && streamNanos > 0 && awarenessMax > 0,
         "intervals and timeouts are positive");
   }
 }

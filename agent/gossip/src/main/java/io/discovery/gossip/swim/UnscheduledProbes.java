@@ -52,14 +52,14 @@ final class UnscheduledProbes {
   }
 
   void begin(int member) {
-    if (!context.members.isLiving(member)
+    if (!context.members.isLive(member)
         || running.size() >= MAX_PROBES
         || running.stream().anyMatch(each -> each.member == member)) {
       return;
     }
     ProbeAttempt attempt = new ProbeAttempt(context, member);
     running.add(attempt);
-    alarm.hasten(context.now + ANSWER_NANOS);
+    alarm.exchangeNow(context.now + ANSWER_NANOS);
     attempt.probe(dissemination);
     attempt.probeIndirectly(dissemination, calls, context.now + ANSWER_NANOS);
   }
@@ -110,7 +110,7 @@ final class UnscheduledProbes {
       reached(attempt);
     } else if (attempt.nacks() > 0 && context.awareness.score() == 0) {
       updates.suspect(attempt.accusation());
-      updates.suspicions().hasten(attempt.member, attempt.startedAt + DECISION_NANOS);
+      updates.suspicions().exchangeNow(attempt.member, attempt.startedAt + DECISION_NANOS);
     }
   }
 }

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessagePackWriter {
   private static final int FIX_RAW = 0xa0;
-  private static final int FIX_RAW_MOST = 31;
+  private static final int FIX_RAW_MAX = 31;
   private static final int FIX_MAP = 0x80;
   private static final int FIX_ARRAY = 0x90;
-  private static final int FIX_MOST = 15;
+  private static final int FIX_MAX = 15;
 
   private final byte @Nullable [] to;
   private int length;
@@ -60,12 +60,12 @@ final class MessagePackWriter {
 
   /** Writes the head of a map with that number of pairs. */
   MessagePackWriter map(int entries) {
-    return entries <= FIX_MOST ? octet(FIX_MAP | entries) : sized(0xde, entries);
+    return entries <= FIX_MAX ? octet(FIX_MAP | entries) : sized(0xde, entries);
   }
 
   /** Writes the head of a list. */
   MessagePackWriter array(int values) {
-    return values <= FIX_MOST ? octet(FIX_ARRAY | values) : sized(0xdc, values);
+    return values <= FIX_MAX ? octet(FIX_ARRAY | values) : sized(0xdc, values);
   }
 
   /** Writes a list of texts; an empty one is written as nil, as Serf does. */
@@ -134,7 +134,7 @@ final class MessagePackWriter {
   }
 
   private MessagePackWriter rawOf(int size) {
-    return size <= FIX_RAW_MOST ? octet(FIX_RAW | size) : sized(0xda, size);
+    return size <= FIX_RAW_MAX ? octet(FIX_RAW | size) : sized(0xda, size);
   }
 
   /** Writes the format with a 16-bit size, or the next one, which has 32 bits. */

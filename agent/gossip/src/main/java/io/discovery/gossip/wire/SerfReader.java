@@ -90,22 +90,22 @@ final class SerfReader {
    */
   private static List<SerfState.Events> events(MessagePackReader places) throws MalformedMessage {
     List<SerfState.Events> all = new ArrayList<>();
-    int room = ValueLimits.EVENTS;
-    for (int more = places.list(ALL); more > 0 && room > 0; more--) {
+    int capacity = ValueLimits.EVENTS;
+    for (int more = places.list(ALL); more > 0 && capacity > 0; more--) {
       if (!places.nothing()) {
         Fields fields = places.fields();
-        List<SerfState.EventData> eventData = eventData(fields.get("Events"), room);
-        room -= eventData.size() + 1;
+        List<SerfState.EventData> eventData = eventData(fields.get("Events"), capacity);
+        capacity -= eventData.size() + 1;
         all.add(new SerfState.Events(time(fields, "LTime"), eventData));
       }
     }
     return all;
   }
 
-  private static List<SerfState.EventData> eventData(MessagePackReader events, int room)
+  private static List<SerfState.EventData> eventData(MessagePackReader events, int capacity)
       throws MalformedMessage {
     List<SerfState.EventData> eventData = new ArrayList<>();
-    for (int more = Math.min(events.list(ALL), room); more > 0; more--) {
+    for (int more = Math.min(events.list(ALL), capacity); more > 0; more--) {
       Fields event = events.fields();
       try {
         eventData.add(

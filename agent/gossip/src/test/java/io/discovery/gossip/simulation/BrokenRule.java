@@ -17,7 +17,7 @@ record BrokenRule(String name, SwimRules rules) {
               "accepts outdated claims",
               new SwimRules() {
                 @Override
-                protected boolean isNews(long known, long claimed) {
+                protected boolean isNewer(long known, long claimed) {
                   return true;
                 }
               }),

@@ -77,7 +77,7 @@ class HostilePoolTest {
           world.kill(victim);
           world.start(victim);
         }
-        world.tell(
+        world.collectMetrics(
             victim,
             world.random.nextInt(5) == 0
                 ? new Input.StreamRequest(0, attackerHost.endpoint, attacker.streamMessage())
@@ -87,7 +87,7 @@ class HostilePoolTest {
       // If each member has received false addresses of all others, only an operator can connect
       // them again.
       Input rejoin = new Input.Join(1, List.of(members.getFirst().endpoint), false);
-      members.subList(1, members.size()).forEach(each -> world.tell(each, rejoin));
+      members.subList(1, members.size()).forEach(each -> world.collectMetrics(each, rejoin));
       world.runUntil(world.now() + RECOVERY_NANOS);
       check();
     }
@@ -100,7 +100,7 @@ class HostilePoolTest {
           assertEquals(other.endpoint, seen(one, other).endpoint());
         }
       }
-      world.tell(members.getFirst(), new Input.Fire("deploy", new byte[0], false));
+      world.collectMetrics(members.getFirst(), new Input.Fire("deploy", new byte[0], false));
       world.runUntil(world.now() + BROADCAST_NANOS);
       assertEquals(members.size(), receivers.size(), "all members report an event");
 
@@ -142,7 +142,7 @@ class HostilePoolTest {
             answer.add(new Message.Ack(ping.sequence(), new byte[] {1}));
           }
         }
-        world.tell(from, new Input.Received(attackerHost.endpoint, answer));
+        world.collectMetrics(from, new Input.Received(attackerHost.endpoint, answer));
       }
     }
   }

@@ -140,24 +140,24 @@ final class PoolChecker implements World.Observer {
 
   /** Returns one member of each group that cannot learn of the other groups by gossip. */
   List<Machine> groups() {
-    List<Machine> living =
+    List<Machine> live =
         owners.values().stream().filter(each -> each.isRunning() && !each.leaving).toList();
     List<Machine> groups = new ArrayList<>();
     Set<Machine> found = new HashSet<>();
-    for (Machine member : living) {
+    for (Machine member : live) {
       if (!found.contains(member)) {
         groups.add(member);
-        find(member, living, found);
+        find(member, live, found);
       }
     }
     return groups;
   }
 
-  private void find(Machine from, List<Machine> living, Set<Machine> found) {
+  private void find(Machine from, List<Machine> live, Set<Machine> found) {
     if (found.add(from)) {
-      living.stream()
+      live.stream()
           .filter(other -> knows(from, other, true) || knows(other, from, true))
-          .forEach(other -> find(other, living, found));
+          .forEach(other -> find(other, live, found));
     }
   }
 

@@ -96,12 +96,12 @@ public final class ScriptedPool implements World.Observer {
 
   /** Joins one member to the pool of another. */
   public void join(String key, String other) {
-    tell(key, new Input.Join(7, List.of(machine(other).endpoint), false));
+    deliver(key, new Input.Join(7, List.of(machine(other).endpoint), false));
   }
 
   /** Passes an input to a member. */
-  public void tell(String key, Input input) {
-    world.tell(machine(key), input);
+  public void deliver(String key, Input input) {
+    world.collectMetrics(machine(key), input);
   }
 
   /** Advances the time. */

@@ -87,23 +87,23 @@ final class SimulationRun implements World.Observer {
    * After a member was removed and has returned, its next failure must be detected like any other.
    */
   private void removeAndReturn() {
-    List<Machine> living = pool.stream().filter(Machine::isRunning).toList();
-    if (living.size() < 2) {
+    List<Machine> live = pool.stream().filter(Machine::isRunning).toList();
+    if (live.size() < 2) {
       return;
     }
-    Machine victim = living.getFirst();
-    Machine operator = living.getLast();
+    Machine victim = live.getFirst();
+    Machine operator = live.getLast();
     kill(victim);
     world.runUntil(world.now() + DETECTION_NANOS);
     checker.note(operator.name() + " removes " + victim.name());
-    world.tell(operator, new Input.ForceLeave(victim.name(), true));
+    world.collectMetrics(operator, new Input.ForceLeave(victim.name(), true));
     world.runUntil(world.now() + RETURN_NANOS);
     world.start(victim);
     join(victim);
     world.runUntil(world.now() + RETURN_NANOS);
     kill(victim);
     world.runUntil(world.now() + DETECTION_NANOS);
-    checker.checkFailed(living.subList(1, living.size()), victim);
+    checker.checkFailed(live.subList(1, live.size()), victim);
   }
 
   @Override
@@ -168,7 +168,7 @@ final class SimulationRun implements World.Observer {
             .filter(each -> each != machine && each.isRunning())
             .map(each -> each.endpoint)
             .toList();
-    world.tell(machine, new Input.Join(0, others, false));
+    world.collectMetrics(machine, new Input.Join(0, others, false));
   }
 
   private void injectFault() {
@@ -203,11 +203,12 @@ final class SimulationRun implements World.Observer {
         Machine other = pool.get(random.nextInt(pool.size()));
         checker.note(victim.name() + " loses its connection to " + other.name());
         checker.probed(other);
-        world.tell(victim, new Input.ConnectionLost(other.name()));
+        world.collectMetrics(victim, new Input.ConnectionLost(other.name()));
       }
       case 10 -> rebuild(victim);
       case 11 ->
-          world.tell(victim, new Input.Retag(Map.of(Member.ID, id(victim), "x", "" + events++)));
+          world.collectMetrics(
+              victim, new Input.Retag(Map.of(Member.ID, id(victim), "x", "" + events++)));
       case 12 -> prune(victim);
       default -> throw new IllegalStateException("no such fault");
     }
@@ -243,12 +244,12 @@ final class SimulationRun implements World.Observer {
     if (machine.isRunning()) {
       checker.note("leave " + machine.name());
       machine.leaving = true;
-      world.tell(machine, new Input.Leave());
+      world.collectMetrics(machine, new Input.Leave());
     }
   }
 
   private void fire(Machine machine) {
-    world.tell(machine, new Input.Fire("event-" + events++, new byte[0], false));
+    world.collectMetrics(machine, new Input.Fire("event-" + events++, new byte[0], false));
   }
 
   /** An operator removes a stopped member. */
@@ -257,7 +258,7 @@ final class SimulationRun implements World.Observer {
     if (!machine.isRunning() && operator.isRunning() && isOwner(machine)) {
       checker.note(operator.name() + " removes " + machine.name());
       checker.removedByOperator(machine);
-      world.tell(operator, new Input.ForceLeave(machine.name(), true));
+      world.collectMetrics(operator, new Input.ForceLeave(machine.name(), true));
     }
   }
 
@@ -283,7 +284,7 @@ final class SimulationRun implements World.Observer {
     List<Machine> groups = checker.groups();
     if (groups.size() > 1) {
       List<Endpoint> others = groups.stream().skip(1).map(each -> each.endpoint).toList();
-      world.tell(groups.getFirst(), new Input.Join(1, others, false));
+      world.collectMetrics(groups.getFirst(), new Input.Join(1, others, false));
     }
   }
 }

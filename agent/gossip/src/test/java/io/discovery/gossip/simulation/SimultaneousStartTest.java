@@ -59,7 +59,7 @@ class SimultaneousStartTest {
             world.random.nextLong(WITHIN_NANOS),
             () -> {
               world.start(machine);
-              world.tell(machine, new Input.Join(7, List.of(first.endpoint), false));
+              world.collectMetrics(machine, new Input.Join(7, List.of(first.endpoint), false));
             });
       }
       world.runUntil(SIMULATED_NANOS);

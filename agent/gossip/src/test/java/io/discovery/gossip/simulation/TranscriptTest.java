@@ -32,7 +32,7 @@ class TranscriptTest {
   @MethodSource("transcripts")
   void membersSendTheRecordedMessages(Path transcript) throws IOException {
     String expected = Files.readString(transcript);
-    String actual = new Transcript().tell(expected.lines().toList());
+    String actual = new Transcript().collectMetrics(expected.lines().toList());
     if (Boolean.getBoolean("transcripts.rewrite")) {
       Files.writeString(transcript, actual);
     } else {
@@ -45,7 +45,7 @@ class TranscriptTest {
     private ScriptedPool pool = ScriptedPool.of("A");
     private boolean silent;
 
-    String tell(List<String> lines) {
+    String collectMetrics(List<String> lines) {
       for (String line : lines) {
         if (!line.startsWith("    ")) {
           out.append(line).append('\n');
@@ -69,8 +69,8 @@ class TranscriptTest {
         case "pause" -> pool.pause(words[1], Double.parseDouble(words[2]));
         case "start" -> pool.start(words[1]);
         case "join" -> pool.join(words[1], words[2]);
-        case "leave" -> pool.tell(words[1], new Input.Leave());
-        case "disconnect" -> pool.tell(words[1], new Input.ConnectionLost(words[2]));
+        case "leave" -> pool.deliver(words[1], new Input.Leave());
+        case "disconnect" -> pool.deliver(words[1], new Input.ConnectionLost(words[2]));
         default -> throw new IllegalArgumentException(words[0]);
       }
     }

@@ -129,7 +129,7 @@ final class World {
     }
   }
 
-  void tell(Machine machine, Input input) {
+  void collectMetrics(Machine machine, Input input) {
     timeline.schedule(now(), new Arrival(machine, machine.run, input));
   }
 

@@ -50,12 +50,12 @@ class MemberTableTest {
       table.setCondition(dead, Condition.DEAD, 1, 0);
     }
     for (int i = 0; i < 100; i++) {
-      int[] dead = table.pick(5, member -> !table.isLiving(member), random);
+      int[] dead = table.pick(5, member -> !table.isLive(member), random);
       assertEquals(List.of(5, 6, 7), Arrays.stream(dead).sorted().boxed().toList());
-      int[] living = table.pick(3, table::isLiving, random);
-      assertEquals(3, Arrays.stream(living).distinct().filter(each -> each > 0).count());
+      int[] live = table.pick(3, table::isLive, random);
+      assertEquals(3, Arrays.stream(live).distinct().filter(each -> each > 0).count());
     }
-    assertTrue(table.living() == 198 && table.goneCount() == 3);
+    assertTrue(table.live() == 198 && table.goneCount() == 3);
   }
 
   private static Alive member(String name) {

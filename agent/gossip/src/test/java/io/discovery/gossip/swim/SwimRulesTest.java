@@ -26,7 +26,7 @@ class SwimRulesTest {
     SwimRules rules = SwimRules.OF_SWIM;
     long accused = (OWN + ahead) & 0xffff_ffffL;
     long own = OWN;
-    for (int refutations = 0; !rules.isNews(accused, own); refutations++) {
+    for (int refutations = 0; !rules.isNewer(accused, own); refutations++) {
       assertTrue(refutations < MAX_REFUTATIONS, "too many refutations are needed");
       assertTrue(rules.counts(own, accused), "the accusation does not apply");
       own = rules.refutation(own, accused);

@@ -37,7 +37,7 @@ public final class ArchiveReader {
   private final State state;
   private final Map<ArchiveEntry, byte[]> files = new EnumMap<>(ArchiveEntry.class);
   private final Checksums sums = new Checksums();
-  private @Nullable ArchiveOrigin maker;
+  private @Nullable ArchiveOrigin origin;
   private long stateBytes;
 
   private ArchiveReader(InputStream in, State state) {
@@ -87,7 +87,7 @@ public final class ArchiveReader {
               .formatted(
                   ArchiveEntry.STATE.file(), stateBytes, ArchiveEntry.META.file(), meta.size()));
     }
-    return new Archive(meta, maker == null ? ArchiveOrigin.UNKNOWN : maker);
+    return new Archive(meta, origin == null ? ArchiveOrigin.UNKNOWN : origin);
   }
 
   private byte[] file(ArchiveEntry entry) {
@@ -117,7 +117,7 @@ public final class ArchiveReader {
     if (entry == ArchiveEntry.STATE) {
       stateBytes = size;
       byte[] begin = in.readNBytes((int) Math.min(size, ArchiveOrigin.HEADER.length));
-      maker = ArchiveOrigin.of(begin);
+      origin = ArchiveOrigin.of(begin);
       digest.update(begin);
       left -= begin.length;
     }
@@ -131,7 +131,7 @@ public final class ArchiveReader {
       left -= length;
       if (entry != ArchiveEntry.STATE) {
         content.write(piece, 0, length);
-      } else if (maker == ArchiveOrigin.DISCOVERY) {
+      } else if (origin == ArchiveOrigin.DISCOVERY) {
         state.piece(piece, length);
       }
     }

@@ -52,7 +52,7 @@ public interface AgentInfo {
     record Text(String value) implements Setting {}
 
     /** A number. */
-    record Whole(long value) implements Setting {}
+    record Int(long value) implements Setting {}
 
     /** A boolean. */
     record Flag(boolean value) implements Setting {}

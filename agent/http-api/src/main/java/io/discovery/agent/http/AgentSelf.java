@@ -60,7 +60,7 @@ final class AgentSelf {
   private static void setting(JsonText out, AgentInfo.Setting setting) throws IOException {
     switch (setting) {
       case AgentInfo.Setting.Text text -> out.text(text.value());
-      case AgentInfo.Setting.Whole whole -> out.number(whole.value());
+      case AgentInfo.Setting.Int whole -> out.number(whole.value());
       case AgentInfo.Setting.Flag flag -> out.flag(flag.value());
       case AgentInfo.Setting.Texts texts -> out.texts(texts.values());
     }
@@ -102,10 +102,10 @@ final class AgentSelf {
         .number("Status", member.status().code())
         .number("ProtocolMin", member.protocol().lowest())
         .number("ProtocolMax", member.protocol().highest())
-        .number("ProtocolCur", member.protocol().spoken())
+        .number("ProtocolCur", member.protocol().current())
         .number("DelegateMin", member.delegate().lowest())
         .number("DelegateMax", member.delegate().highest())
-        .number("DelegateCur", member.delegate().spoken())
+        .number("DelegateCur", member.delegate().current())
         .end();
   }
 

@@ -46,7 +46,7 @@ final class Autopilot {
 
   private AutopilotSettings current() {
     Versioned<AutopilotSettings> stored = stored();
-    return stored == null ? servers.care() : stored.value();
+    return stored == null ? servers.autopilotSettings() : stored.value();
   }
 
   void configuration(HttpExchange exchange) throws IOException {
@@ -110,7 +110,7 @@ final class Autopilot {
   }
 
   private static HttpProblem unreadable(List<Problem> problems) {
-    return HttpProblem.bad(UNREADABLE + BodyProblems.of(problems).sentence());
+    return HttpProblem.bad(UNREADABLE + BodyProblems.of(problems).responseText());
   }
 
   void health(HttpExchange exchange) {
@@ -138,7 +138,7 @@ final class Autopilot {
 
   private void server(JsonText out, ServerView.Health health) throws IOException {
     ServerView.Server server = health.server();
-    Duration silent = health.silent().isNegative() ? Duration.ZERO : health.silent();
+    Duration silent = health.lastContact().isNegative() ? Duration.ZERO : health.lastContact();
     out.object()
         .text("ID", server.id())
         .text("Name", server.node())

@@ -88,7 +88,7 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
    * Closes the connection at once, without writing the pending data: a stalled client would never
    * read it.
    */
-  void cut() {
+  void abort() {
     channel.unsafe().close(channel.voidPromise());
   }
 

@@ -72,7 +72,7 @@ final class Connections {
     }
     if (evicted != null) {
       closed.add(client, "%d connections are open; %s".formatted(limit.size(), REMEDY));
-      evicted.cut();
+      evicted.abort();
     }
     channel.pipeline().addFirst(guard);
     if (tls != null) {
@@ -119,7 +119,7 @@ final class Connections {
                 "http connection cut client=" + client(connection) + " why=\"" + why + "\"");
           }
         });
-    overdue.forEach(ConnectionGuard::cut);
+    overdue.forEach(ConnectionGuard::abort);
   }
 
   private static String client(HttpConnection connection) {

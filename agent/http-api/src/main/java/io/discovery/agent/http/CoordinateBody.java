@@ -37,7 +37,7 @@ final class CoordinateBody {
         throw BodyProblems.of(problems.all());
       }
       Command command =
-          new Command.Locate(
+          new Command.UpdateCoordinate(
               node,
               new NodeCoordinate(
                   vector(coordinate),

@@ -68,7 +68,7 @@ final class DirectExchange implements Request, Response {
   }
 
   @Override
-  public void cut() {
+  public void abort() {
     var _ = request.connection().close();
   }
 

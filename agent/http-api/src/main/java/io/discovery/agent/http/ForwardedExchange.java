@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * until the other agent requests them, and the producer of the response waits as well. Belongs to
  * the API's event loop, except {@link #next}.
  */
-final class ForwardedExchange implements Request, Response, ResponsePart.Rest {
+final class ForwardedExchange implements Request, Response, ResponsePart.Continuation {
   private static final String CANCELLED = "the requesting agent no longer waits for the response";
 
   /**
@@ -123,7 +123,7 @@ final class ForwardedExchange implements Request, Response, ResponsePart.Rest {
   }
 
   @Override
-  public void cut() {
+  public void abort() {
     if (!whole) {
       close();
       answer.completeExceptionally(new IllegalStateException("the response was aborted"));

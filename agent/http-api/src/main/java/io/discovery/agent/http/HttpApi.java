@@ -196,8 +196,8 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
   }
 
   @Override
-  public void tell(MetricValues metrics) {
-    counters.tell(metrics);
+  public void collect(MetricValues metrics) {
+    counters.collect(metrics);
   }
 
   /**

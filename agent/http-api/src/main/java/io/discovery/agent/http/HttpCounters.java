@@ -35,11 +35,11 @@ final class HttpCounters implements MetricValues.Source {
   }
 
   @Override
-  public void tell(MetricValues metrics) {
+  public void collect(MetricValues metrics) {
     for (int i = 0; i < CLASSES.size(); i++) {
-      metrics.say(Metric.HTTP_ANSWERS, answers.get(i).sum(), CLASSES.get(i));
+      metrics.add(Metric.HTTP_ANSWERS, answers.get(i).sum(), CLASSES.get(i));
     }
-    metrics.say(Metric.HTTP_CONNECTIONS, open.sum());
-    metrics.say(Metric.HTTP_REFUSED, refused.sum());
+    metrics.add(Metric.HTTP_CONNECTIONS, open.sum());
+    metrics.add(Metric.HTTP_REFUSED, refused.sum());
   }
 }

@@ -135,7 +135,7 @@ final class HttpExchange {
     try {
       step.run();
     } catch (HttpProblem problem) {
-      answer(ResponseContent.text(problem.status(), problem.sentence()));
+      answer(ResponseContent.text(problem.status(), problem.responseText()));
     } catch (IOException | RuntimeException | StackOverflowError bug) {
       LOG.log(
           System.Logger.Level.ERROR,

@@ -13,26 +13,26 @@ final class HttpProblem extends RuntimeException {
 
   private final int status;
 
-  HttpProblem(int status, String sentence) {
-    super(sentence, null, false, false);
+  HttpProblem(int status, String responseText) {
+    super(responseText, null, false, false);
     this.status = status;
   }
 
   /** A request that is invalid in any state of the agent. */
-  static HttpProblem bad(String sentence) {
-    return new HttpProblem(400, sentence);
+  static HttpProblem bad(String responseText) {
+    return new HttpProblem(400, responseText);
   }
 
   /**
    * A request that Consul refuses with a server error: clients recognize such refusals by the
    * status.
    */
-  static HttpProblem asConsul(String sentence) {
-    return new HttpProblem(500, sentence);
+  static HttpProblem asConsul(String responseText) {
+    return new HttpProblem(500, responseText);
   }
 
-  static HttpProblem notFound(String sentence) {
-    return new HttpProblem(404, sentence);
+  static HttpProblem notFound(String responseText) {
+    return new HttpProblem(404, responseText);
   }
 
   /**
@@ -56,14 +56,14 @@ final class HttpProblem extends RuntimeException {
             // RFC 4918, Insufficient Storage: clients of Consul do not retry after it.
             case STORAGE_FULL -> new HttpProblem(507, message);
             case TOO_LARGE -> new HttpProblem(413, message);
-            case NOT_YET -> new HttpProblem(503, message);
+            case UNSUPPORTED -> new HttpProblem(503, message);
             case REFUSED -> HttpProblem.bad(message);
             case INDETERMINATE ->
                 new HttpProblem(
                     500, "the write may or may not take effect, read before you retry: " + message);
           };
       case GossipFailure failed -> new HttpProblem(failed.busy() ? 429 : 500, message);
-      case LocalAgent.Unstored unstored ->
+      case LocalAgent.NotPersisted unstored ->
           new HttpProblem(unstored.getCause() instanceof StorageFull ? 507 : 500, message);
       case StorageFull _ -> new HttpProblem(507, message);
       case RejectedExecutionException _ -> new HttpProblem(503, message);
@@ -77,7 +77,7 @@ final class HttpProblem extends RuntimeException {
     return status;
   }
 
-  String sentence() {
+  String responseText() {
     String message = getMessage();
     return message == null ? "" : message;
   }

@@ -53,7 +53,7 @@ final class Interventions {
 
   private static Intervention requested(Intervention.Key key, Query query) {
     long now = System.currentTimeMillis();
-    long until = time(query).map(time -> now + time.toMillis()).orElse(Intervention.ENDLESS);
+    long until = time(query).map(time -> now + time.toMillis()).orElse(Intervention.NO_EXPIRY);
     return new Intervention(
         key,
         key.kind() == Intervention.Kind.WEIGHT ? weight(query) : 0,
@@ -108,7 +108,7 @@ final class Interventions {
           .text("Since", time(intervention.since()))
           .text(
               "Until",
-              intervention.until() == Intervention.ENDLESS ? "" : time(intervention.until()))
+              intervention.until() == Intervention.NO_EXPIRY ? "" : time(intervention.until()))
           .end();
     }
     exchange.answer(ResponseContent.json(out.endList()));

@@ -131,7 +131,7 @@ final class KeyringEndpoint {
     List<String> errors = new ArrayList<>();
     errors.add(datacenter + " (LAN) error: " + report.error());
     report.messages().forEach((node, message) -> errors.add(node + ": " + message));
-    report.silent().forEach(node -> errors.add(node + ": no answer"));
+    report.unresponsive().forEach(node -> errors.add(node + ": no answer"));
     StringBuilder text = new StringBuilder();
     text.append(errors.size()).append(errors.size() == 1 ? " error" : " errors");
     text.append(" occurred:\n");

@@ -33,7 +33,7 @@ public interface MemberView {
   }
 
   /** Lowest and highest supported version of a protocol, and the version in use. */
-  record Versions(int lowest, int highest, int spoken) {}
+  record Versions(int lowest, int highest, int current) {}
 
   /** Status of a member, with its number on the wire. */
   enum Status {

@@ -20,7 +20,7 @@ record NodeCoordinates(Gossip gossip, CatalogAccess catalog) {
         .thenApply(
             found -> {
               for (NodeEntry each : catalog.published().snapshot().registry().nodes().values()) {
-                NodeCoordinate stored = each.place();
+                NodeCoordinate stored = each.coordinate();
                 if (stored != null) {
                   found.putIfAbsent(each.node().value().name(), coordinate(stored));
                 }

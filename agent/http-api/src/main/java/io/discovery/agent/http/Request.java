@@ -54,7 +54,7 @@ interface Request {
   }
 
   /** Closes the connection, without an answer or in the middle of it. */
-  void cut();
+  void abort();
 
   Response response();
 }

@@ -68,13 +68,13 @@ final class RequestBodies {
     Request request = exchange.request();
     request.response().putHeader(HttpHeaders.CONNECTION, "close");
     exchange.answer(content);
-    long timer = exchange.later(HttpLimits.LINGER, request::cut);
+    long timer = exchange.later(HttpLimits.LINGER, request::abort);
     request.receive(
         ignored -> {},
         () -> {
           exchange.cancel(timer);
           exchange.arrived();
-          request.cut();
+          request.abort();
         });
   }
 

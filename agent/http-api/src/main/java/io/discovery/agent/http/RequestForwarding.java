@@ -114,7 +114,7 @@ final class RequestForwarding {
     }
     response.setStatusCode(forwarded.status());
     forwarded.headers().forEach(each -> response.putHeader(each.name(), each.value()));
-    if (forwarded.body().rest() != null) {
+    if (forwarded.body().continuation() != null) {
       response.begin();
     }
     send(exchange, forwarded.body());
@@ -123,7 +123,7 @@ final class RequestForwarding {
   /** Sends a part, and requests the next part once the client has received it. */
   private void send(HttpExchange exchange, ResponsePart piece) {
     Response response = exchange.response();
-    ResponsePart.Rest rest = piece.rest();
+    ResponsePart.Continuation rest = piece.continuation();
     int size = piece.content().length;
     bytesInFlight += size;
     Future<Void> sent =
@@ -141,7 +141,7 @@ final class RequestForwarding {
         });
   }
 
-  private void next(HttpExchange exchange, ResponsePart.Rest rest) {
+  private void next(HttpExchange exchange, ResponsePart.Continuation rest) {
     var _ =
         rest.next()
             .whenComplete(
@@ -152,7 +152,7 @@ final class RequestForwarding {
                             send(exchange, piece);
                           } else {
                             // The client must notice that the answer is incomplete.
-                            exchange.request().cut();
+                            exchange.request().abort();
                           }
                         }));
   }

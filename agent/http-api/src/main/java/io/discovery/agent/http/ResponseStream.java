@@ -93,6 +93,6 @@ final class ResponseStream extends OutputStream {
 
   /** Closes the connection: the client must notice that the answer is incomplete. */
   void abort() {
-    exchange.onLoop(exchange.request()::cut);
+    exchange.onLoop(exchange.request()::abort);
   }
 }

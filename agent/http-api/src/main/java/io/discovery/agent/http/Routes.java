@@ -51,7 +51,7 @@ final class Routes {
     routes.coordinates(new Coordinates(of.gossip(), of.catalog(), of.datacenter()));
     Snapshots snapshots = new Snapshots(of.catalog(), of.info(), of.servers());
     routes.snapshot(
-        snapshots, new KeptSnapshots(of.snapshots(), of.servers(), of.info(), snapshots));
+        snapshots, new StoredSnapshotEndpoints(of.snapshots(), of.servers(), of.info(), snapshots));
     routes.absent();
     return List.copyOf(routes.rows);
   }
@@ -306,7 +306,7 @@ final class Routes {
         "Coordinates of servers.");
   }
 
-  private void snapshot(Snapshots snapshots, KeptSnapshots kept) {
+  private void snapshot(Snapshots snapshots, StoredSnapshotEndpoints kept) {
     Route.Scope scope = Route.Scope.CLUSTER;
     Permission all = Permission.MANAGEMENT;
     call("GET", "/v1/snapshot", all, scope, snapshots::save, "Saves the state.");

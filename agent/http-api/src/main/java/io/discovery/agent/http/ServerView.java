@@ -25,7 +25,7 @@ public interface ServerView {
    *
    * @param address {@code ip:port}, as in {@link Server#address}
    */
-  CompletionStage<ForwardedResponse> ask(String address, ForwardedRequest asked, Duration patience);
+  CompletionStage<ForwardedResponse> ask(String address, ForwardedRequest asked, Duration timeout);
 
   /** Removes a server; fails with {@link io.discovery.agent.catalog.CommandFailure}. */
   CompletionStage<@Nullable Void> remove(String id);
@@ -45,16 +45,18 @@ public interface ServerView {
   CompletionStage<List<Health>> health();
 
   /** The settings of autopilot that apply until the cluster has stored others. */
-  AutopilotSettings care();
+  AutopilotSettings autopilotSettings();
 
   /**
    * The health of a server as the leader sees it.
    *
-   * @param silent time since the leader last received a message from it; negative if it never did
+   * @param lastContact time since the leader last received a message from it; negative if it never
+   *     did
    * @param lastIndex index of the last log entry that it has
    * @param since time for which {@code healthy} has not changed
    */
-  record Health(Server server, boolean healthy, Duration silent, long lastIndex, Duration since) {}
+  record Health(
+      Server server, boolean healthy, Duration lastContact, long lastIndex, Duration since) {}
 
   /**
    * A server.

@@ -67,7 +67,7 @@ final class SessionBody {
   }
 
   private static HttpProblem undecoded(List<Problem> problems) {
-    return HttpProblem.bad("Request decode failed: " + BodyProblems.of(problems).sentence());
+    return HttpProblem.bad("Request decode failed: " + BodyProblems.of(problems).responseText());
   }
 
   private Session session(Fields fields, Checks checks, String originNode) {
@@ -125,14 +125,11 @@ final class SessionBody {
                 () ->
                     HttpProblem.asConsul(
                         "Session TTL '" + text + "' invalid: write a duration such as 15s or 5m"));
-    if (!ttl.isZero()
-        && (ttl.compareTo(shortestTtl) < 0 || ttl.compareTo(Session.LONGEST_TTL) > 0)) {
+    if (!ttl.isZero() && (ttl.compareTo(shortestTtl) < 0 || ttl.compareTo(Session.MAX_TTL) > 0)) {
       throw HttpProblem.asConsul(
           "Invalid Session TTL '%d', must be between [%s=%s]"
               .formatted(
-                  ttl.toNanos(),
-                  Durations.format(shortestTtl),
-                  Durations.format(Session.LONGEST_TTL)));
+                  ttl.toNanos(), Durations.format(shortestTtl), Durations.format(Session.MAX_TTL)));
     }
     return ttl;
   }
@@ -203,9 +200,8 @@ final class SessionBody {
     }
 
     private static List<String> ids(Fields fields, String key, List<String> ids) {
-      if (ids.size() > Session.MOST_CHECKS) {
-        fields.refuse(
-            key, "names " + ids.size() + " checks", "name at most " + Session.MOST_CHECKS);
+      if (ids.size() > Session.MAX_CHECKS) {
+        fields.refuse(key, "names " + ids.size() + " checks", "name at most " + Session.MAX_CHECKS);
         return List.of();
       }
       ids.forEach(id -> BodyProblems.checkName(fields, key, id));

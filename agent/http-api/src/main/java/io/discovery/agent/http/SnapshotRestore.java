@@ -93,7 +93,7 @@ final class SnapshotRestore {
       try {
         return submit(new Command.RestoreEnd(id, parts, digest, /* endSessions= */ true));
       } catch (CommandFailure e) {
-        if (e.kind() != CommandFailure.Kind.NOT_YET) {
+        if (e.kind() != CommandFailure.Kind.UNSUPPORTED) {
           throw e;
         }
         // Some servers have an older version: restore the sessions, with their full TTL.

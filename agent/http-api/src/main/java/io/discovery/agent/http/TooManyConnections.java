@@ -18,16 +18,16 @@ final class TooManyConnections {
    */
   private static final int MAX_LINGERING = 64;
 
-  private static final String SENTENCE =
+  private static final String MESSAGE =
       "connection refused: too many connections from this address are in use; close some, or raise"
           + " limits.http_max_conns_per_client\n";
 
   private static final byte[] ANSWER =
       ("HTTP/1.1 429 Too Many Requests\r\nConnection: close\r\nContent-Type: text/plain\r\n"
               + "Content-Length: "
-              + SENTENCE.length()
+              + MESSAGE.length()
               + "\r\n\r\n"
-              + SENTENCE)
+              + MESSAGE)
           .getBytes(StandardCharsets.US_ASCII);
 
   private final Context loop;

@@ -32,11 +32,11 @@ final class TransactionBody {
       if (!(JsonDocument.read(BodyProblems.SOURCE, body) instanceof Value.Arr list)) {
         throw HttpProblem.bad("a transaction is a list: write its operations between [ and ]");
       }
-      if (list.items().size() > Command.Transaction.MOST_OPERATIONS) {
+      if (list.items().size() > Command.Transaction.MAX_OPERATIONS) {
         throw new HttpProblem(
             413,
             "Transaction contains too many operations (%d > %d)"
-                .formatted(list.items().size(), Command.Transaction.MOST_OPERATIONS));
+                .formatted(list.items().size(), Command.Transaction.MAX_OPERATIONS));
       }
       return new TransactionBody().operations(list);
     } catch (DocumentException e) {

@@ -73,7 +73,7 @@ final class Upload {
             HttpLimits.REQUEST_TIMEOUT,
             () -> {
               if (held - heldBefore < HttpLimits.MIN_PROGRESS) {
-                exchange.request().cut();
+                exchange.request().abort();
               } else {
                 heldBefore = held;
                 watch();

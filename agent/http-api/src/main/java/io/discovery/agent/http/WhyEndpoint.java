@@ -4,7 +4,7 @@ import io.discovery.agent.explanation.ServiceExplainer;
 import io.discovery.local.explanation.Explanation;
 import io.discovery.local.explanation.ExplanationRequest;
 import io.discovery.local.explanation.RemoteAgentReports;
-import io.discovery.local.explanation.RemoteAgentReports.Account;
+import io.discovery.local.explanation.RemoteAgentReports.Report;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -49,15 +49,15 @@ final class WhyEndpoint {
   /** Asks the agents of all nodes that the catalog alone cannot explain, in parallel. */
   private CompletableFuture<Explanation> withRemoteReports(Explanation known) {
     SortedSet<String> nodes = RemoteAgentReports.wanted(known);
-    Map<String, Account> accounts = new ConcurrentSkipListMap<>();
+    Map<String, Report> accounts = new ConcurrentSkipListMap<>();
     return CompletableFuture.allOf(
             nodes.stream()
                 .map(
                     node ->
                         remoteAgents
                             .ask(node, target(known.question(), node))
-                            .handle(WhyEndpoint::account)
-                            .thenAccept(account -> accounts.put(node, account)))
+                            .handle(WhyEndpoint::remoteReport)
+                            .thenAccept(remoteReport -> accounts.put(node, remoteReport)))
                 .toArray(CompletableFuture<?>[]::new))
         .thenApply(_ -> RemoteAgentReports.with(known, accounts));
   }
@@ -75,13 +75,13 @@ final class WhyEndpoint {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  private static Account account(byte @Nullable [] answer, @Nullable Throwable failure) {
+  private static Report remoteReport(byte @Nullable [] answer, @Nullable Throwable failure) {
     try {
       return answer == null
-          ? new Account.Silent(String.valueOf(failure == null ? "" : failure.getMessage()))
-          : new Account.Told(ExplanationJson.chains(answer));
+          ? new Report.Unavailable(String.valueOf(failure == null ? "" : failure.getMessage()))
+          : new Report.Explained(ExplanationJson.chains(answer));
     } catch (IllegalArgumentException e) {
-      return new Account.Silent("its agent has another version: " + e.getMessage());
+      return new Report.Unavailable("its agent has another version: " + e.getMessage());
     }
   }
 }

@@ -52,7 +52,7 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
   private final CatalogAccess catalog;
   private final Supplier<Cluster> cluster;
   private final LongSupplier clock;
-  private volatile String trouble = "";
+  private volatile String problem = "";
 
   /** The snapshots that the last run found, the newest first. */
   private volatile List<StoredSnapshot> lastSeen = List.of();
@@ -81,7 +81,7 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
    * @param stored the stored snapshots, the newest first
    * @param dueMillis when the next snapshot is due, ms since the epoch; 0: at once
    * @param overdue whether an operator should act
-   * @param trouble why no snapshot was taken when one was due, and the remedy; empty if nothing is
+   * @param problem why no snapshot was taken when one was due, and the remedy; empty if nothing is
    *     wrong
    */
   public record Status(
@@ -90,7 +90,7 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
       List<StoredSnapshot> stored,
       long dueMillis,
       boolean overdue,
-      String trouble) {
+      String problem) {
     public Status {
       stored = List.copyOf(stored);
     }
@@ -138,26 +138,26 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
 
   /** Takes and removes snapshots as needed; returns the delay until the next run, ms. */
   long run() {
-    String before = trouble;
+    String before = problem;
     long now = clock.getAsLong();
     runningSince = now;
     try {
       long due = policy.dueAt(now, readStored());
-      trouble = due <= now ? take(now) : "";
-      if (trouble.isEmpty()) {
+      problem = due <= now ? take(now) : "";
+      if (problem.isEmpty()) {
         directory.remove(policy.surplus(facts(now)));
         return Math.clamp(policy.dueAt(now, readStored()) - now, 0, MAX_PAUSE_MILLIS);
       }
     } catch (IOException e) {
-      trouble = directory.trouble(e);
+      problem = directory.problem(e);
     } catch (RuntimeException bug) {
       LOG.log(System.Logger.Level.ERROR, "snapshot not taken", bug);
-      trouble =
+      problem =
           "no snapshot was taken: " + bug + "; see the log of this server, and report this bug";
     } finally {
       runningSince = NEVER;
-      if (!trouble.isEmpty() && !trouble.equals(before)) {
-        LOG.log(System.Logger.Level.WARNING, trouble);
+      if (!problem.isEmpty() && !problem.equals(before)) {
+        LOG.log(System.Logger.Level.WARNING, problem);
       }
     }
     return Math.min(RETRY_MILLIS, every.toMillis());
@@ -198,11 +198,11 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
     long now = clock.getAsLong();
     try {
       List<StoredSnapshot> stored = directory.verified();
-      String why = trouble(now);
+      String why = problem(now);
       boolean overdue = !why.isEmpty() && policy.isOverdue(now, stored);
       return new Status(directory.path(), every, stored, policy.dueAt(now, stored), overdue, why);
     } catch (IOException e) {
-      return new Status(directory.path(), every, List.of(), 0, true, directory.trouble(e));
+      return new Status(directory.path(), every, List.of(), 0, true, directory.problem(e));
     }
   }
 
@@ -212,14 +212,14 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
    */
   public String whyOverdue() {
     long now = clock.getAsLong();
-    return policy.isOverdue(now, lastSeen) ? trouble(now) : "";
+    return policy.isOverdue(now, lastSeen) ? problem(now) : "";
   }
 
-  private String trouble(long now) {
+  private String problem(long now) {
     long since = runningSince;
     return since != NEVER && now - since >= SnapshotPolicy.GRACE_MILLIS
         ? directory.diskTimeout(Duration.ofMillis(now - since))
-        : trouble;
+        : problem;
   }
 
   /** The file of a snapshot, or null if this server has no snapshot with that name. */
@@ -228,16 +228,16 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
   }
 
   @Override
-  public void tell(MetricValues figures) {
+  public void collect(MetricValues metrics) {
     long now = clock.getAsLong();
-    figures.say(Metric.SNAPSHOT_OVERDUE, !whyOverdue().isEmpty());
+    metrics.add(Metric.SNAPSHOT_OVERDUE, !whyOverdue().isEmpty());
     lastSeen.stream()
         .filter(StoredSnapshot::verified)
         .findFirst()
         .ifPresent(
             last -> {
-              figures.say(Metric.SNAPSHOT_AGE, (now - last.timeMillis()) / MILLIS);
-              figures.say(Metric.SNAPSHOT_BYTES, last.bytes());
+              metrics.add(Metric.SNAPSHOT_AGE, (now - last.timeMillis()) / MILLIS);
+              metrics.add(Metric.SNAPSHOT_BYTES, last.bytes());
             });
   }
 

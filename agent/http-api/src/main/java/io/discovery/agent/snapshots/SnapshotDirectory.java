@@ -211,7 +211,7 @@ final class SnapshotDirectory {
   }
 
   /** Why no snapshot can be kept in this directory, and the remedy. */
-  String trouble(IOException failure) {
+  String problem(IOException failure) {
     String remedy =
         switch (failure) {
           case SnapshotTooLarge _ ->

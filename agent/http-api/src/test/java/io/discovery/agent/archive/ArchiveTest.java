@@ -83,7 +83,7 @@ class ArchiveTest {
         ArchiveReader.read(
             new ByteArrayInputStream(archive), (bytes, length) -> state.accept(bytes, 0, length));
     assertEquals(snapshot, state.finish());
-    assertEquals(ArchiveOrigin.DISCOVERY, read.maker());
+    assertEquals(ArchiveOrigin.DISCOVERY, read.origin());
     assertEquals(snapshot.index(), read.meta().index());
     assertEquals(TERM, read.meta().term());
     assertEquals("4-301-1700000000123", read.meta().id());
@@ -292,7 +292,7 @@ class ArchiveTest {
             + state.length
             + "}";
     Archive read = read(UnpackedArchive.summed(meta, state));
-    assertEquals(ArchiveOrigin.CONSUL, read.maker());
+    assertEquals(ArchiveOrigin.CONSUL, read.origin());
     assertEquals(11, read.meta().index());
     String why = assertThrows(ArchiveCorruption.class, read::requireRestorable).getMessage();
     assertTrue(String.valueOf(why).contains("was made by Consul"), why);
@@ -304,7 +304,7 @@ class ArchiveTest {
     String meta =
         "{\"Version\":1,\"ID\":\"x\",\"Index\":1,\"Term\":1,\"Size\":" + state.length + "}";
     Archive read = read(UnpackedArchive.summed(meta, state));
-    assertEquals(ArchiveOrigin.UNKNOWN, read.maker());
+    assertEquals(ArchiveOrigin.UNKNOWN, read.origin());
     String why = assertThrows(ArchiveCorruption.class, read::requireRestorable).getMessage();
     assertTrue(String.valueOf(why).contains("or a newer one"), why);
   }

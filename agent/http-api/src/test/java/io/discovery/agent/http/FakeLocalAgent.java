@@ -47,7 +47,7 @@ final class FakeLocalAgent implements LocalAgent {
   }
 
   @Override
-  public CompletionStage<ServiceReport> testify(String serviceName) {
+  public CompletionStage<ServiceReport> serviceReport(String serviceName) {
     return CompletableFuture.completedStage(new ServiceReport(List.of(), List.of()));
   }
 
@@ -175,7 +175,7 @@ final class FakeLocalAgent implements LocalAgent {
     views.publish(view());
     if (diskFull) {
       return CompletableFuture.failedStage(
-          new Unstored("in force, but not stored", new StorageFull("no room on disk")));
+          new NotPersisted("in force, but not stored", new StorageFull("no room on disk")));
     }
     return CompletableFuture.runAsync(() -> {});
   }

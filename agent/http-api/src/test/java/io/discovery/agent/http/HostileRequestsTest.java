@@ -150,7 +150,7 @@ class HostileRequestsTest {
       }
       assertEquals(200, api.get("/v1/status/leader").statusCode());
       for (Map.Entry<String, Socket> each : halfSent.entrySet()) {
-        assertTrue(isCut(each.getValue()), each.getKey());
+        assertTrue(isAborted(each.getValue()), each.getKey());
       }
     } finally {
       for (Socket each : halfSent.values()) {
@@ -163,7 +163,7 @@ class HostileRequestsTest {
    * Whether the server closes the connection. Reads all data, and advances the clock while none
    * arrives.
    */
-  private boolean isCut(Socket socket) throws IOException {
+  private boolean isAborted(Socket socket) throws IOException {
     socket.setSoTimeout(READ_TIMEOUT_MILLIS);
     for (int i = 0; i < ATTEMPTS; i++) {
       try {

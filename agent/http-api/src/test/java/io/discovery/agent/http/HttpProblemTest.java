@@ -16,15 +16,16 @@ class HttpProblemTest {
     HttpProblem problem =
         assertInstanceOf(HttpProblem.class, HttpProblem.of(new CompletionException(failure)));
     assertEquals(status, problem.status());
-    assertEquals(failure.getMessage(), problem.sentence());
+    assertEquals(failure.getMessage(), problem.responseText());
   }
 
   @Test
   void aKnownCauseIsAnsweredWithItsStatus() {
     assertAnswered(503, new RejectedExecutionException("the agent is stopping"));
     assertAnswered(507, new StorageFull("no room on disk"));
-    assertAnswered(507, new LocalAgent.Unstored("not stored", new StorageFull("no room on disk")));
-    assertAnswered(500, new LocalAgent.Unstored("not stored", new IOException("read-only")));
+    assertAnswered(
+        507, new LocalAgent.NotPersisted("not stored", new StorageFull("no room on disk")));
+    assertAnswered(500, new LocalAgent.NotPersisted("not stored", new IOException("read-only")));
   }
 
   @Test

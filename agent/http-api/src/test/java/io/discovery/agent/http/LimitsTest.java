@@ -58,7 +58,7 @@ class LimitsTest {
    * Advances the clock by that time until the server closes the connection: more than once if the
    * server had not noticed the connection before.
    */
-  private void assertCutAfter(Duration time, Socket socket) throws IOException {
+  private void assertAbortedAfter(Duration time, Socket socket) throws IOException {
     socket.setSoTimeout(RETRY_MILLIS);
     for (int i = 0; i < ATTEMPTS; i++) {
       advance(time.plusSeconds(1));
@@ -101,7 +101,7 @@ class LimitsTest {
   void anIncompleteHeadEndsTheConnection() throws IOException {
     try (Socket socket = api.connect()) {
       write(socket, "GET /v1/status/leader HTTP/1.1\r\nHost:");
-      assertCutAfter(HttpLimits.REQUEST_TIMEOUT, socket);
+      assertAbortedAfter(HttpLimits.REQUEST_TIMEOUT, socket);
     }
   }
 
@@ -109,7 +109,7 @@ class LimitsTest {
   void anIncompleteBodyEndsTheConnection() throws IOException {
     try (Socket socket = api.connect()) {
       write(socket, "PUT /v1/kv/a HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\nhalf");
-      assertCutAfter(HttpLimits.REQUEST_TIMEOUT, socket);
+      assertAbortedAfter(HttpLimits.REQUEST_TIMEOUT, socket);
     }
     assertEquals(404, api.get("/v1/kv/a").statusCode());
   }
@@ -122,7 +122,7 @@ class LimitsTest {
       readLeader(idle);
       write(halfSent, "GET ");
       // the sweep that closes this connection keeps the idle one
-      assertCutAfter(HttpLimits.REQUEST_TIMEOUT, halfSent);
+      assertAbortedAfter(HttpLimits.REQUEST_TIMEOUT, halfSent);
       write(idle, "GET /v1/status/leader HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
       String rest = new String(idle.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
       assertTrue(rest.startsWith("HTTP/1.1 200 "), rest);
@@ -130,7 +130,7 @@ class LimitsTest {
     try (Socket idle = api.connect()) {
       write(idle, "GET /v1/status/leader HTTP/1.1\r\nHost: x\r\n\r\n");
       readLeader(idle);
-      assertCutAfter(HttpLimits.IDLE, idle);
+      assertAbortedAfter(HttpLimits.IDLE, idle);
     }
   }
 
@@ -141,7 +141,7 @@ class LimitsTest {
       write(blocked, "GET /v1/kv/a?index=1&wait=60s HTTP/1.1\r\nHost: x\r\n\r\n");
       assertTrue(api.catalog.watched.tryAcquire(50, TimeUnit.SECONDS));
       write(halfSent, "GET ");
-      assertCutAfter(HttpLimits.IDLE.multipliedBy(2), halfSent);
+      assertAbortedAfter(HttpLimits.IDLE.multipliedBy(2), halfSent);
       byte[] value = {'1'};
       api.catalog.submit(new Command.KvPut("a", value, 0, OptionalLong.empty()));
       assertEquals('H', blocked.getInputStream().read());
@@ -222,7 +222,7 @@ class LimitsTest {
   private void awaitSweep() throws IOException {
     try (Socket socket = api.connect()) {
       write(socket, "GET ");
-      assertCutAfter(HttpLimits.REQUEST_TIMEOUT, socket);
+      assertAbortedAfter(HttpLimits.REQUEST_TIMEOUT, socket);
     }
   }
 

@@ -76,7 +76,7 @@ final class RunningApi implements AutoCloseable {
   final ThreeServers servers = new ThreeServers();
 
   /** Why this server takes no snapshots. */
-  volatile String serversTrouble = "";
+  volatile String serverProblem = "";
 
   /** The result of reading the definition files. */
   volatile AgentInfo.Definitions definitions = new AgentInfo.Definitions(0, new TreeMap<>());
@@ -174,17 +174,17 @@ final class RunningApi implements AutoCloseable {
         new SelfInfo(),
         lifecycle,
         new ServiceExplainer(
-            new ExplanationInput.Here(NODE, "127.0.0.1", "home", false),
+            new ExplanationInput.LocalNode(NODE, "127.0.0.1", "home", false),
             List.of("consul."),
             catalog,
             local,
             TreeMap::new,
-            new ServiceExplainer.ServersTrouble("consul", () -> serversTrouble)),
+            new ServiceExplainer.ServerProblem("consul", () -> serverProblem)),
         new OneMember(),
         servers,
         gossip,
         sessions,
-        Session.SHORTEST_TTL,
+        Session.MIN_TTL,
         false,
         forwarder,
         request -> remoteAgents.ask(request),
@@ -308,7 +308,7 @@ final class RunningApi implements AutoCloseable {
     public SortedMap<String, Setting> settings() {
       SortedMap<String, Setting> settings = new TreeMap<>();
       settings.put("ClientAddrs", new Setting.Texts(List.of("127.0.0.1")));
-      settings.put("DNSPort", new Setting.Whole(8600));
+      settings.put("DNSPort", new Setting.Int(8600));
       settings.put("EnableDebug", new Setting.Flag(false));
       settings.put("NodeName", new Setting.Text(NODE));
       return settings;

@@ -58,7 +58,7 @@ final class ThreeServers implements ServerView {
   }
 
   @Override
-  public AutopilotSettings care() {
+  public AutopilotSettings autopilotSettings() {
     return AutopilotSettings.DEFAULT;
   }
 

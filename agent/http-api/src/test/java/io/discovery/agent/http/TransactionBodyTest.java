@@ -32,6 +32,6 @@ class TransactionBodyTest {
         assertThrows(
             HttpProblem.class, () -> TransactionBody.read(body.getBytes(StandardCharsets.UTF_8)));
     assertEquals(400, refused.status());
-    assertTrue(refused.sentence().contains(why), refused.sentence());
+    assertTrue(refused.responseText().contains(why), refused.responseText());
   }
 }

@@ -137,11 +137,11 @@ class AutomaticSnapshotsTest {
     now.addAndGet(HOUR);
     server.run();
     assertTrue(server.status().overdue());
-    assertTrue(server.status().trouble().contains("knows no leader"), server.status().trouble());
+    assertTrue(server.status().problem().contains("knows no leader"), server.status().problem());
     assertEquals(1, overdue(server));
     catalog.leader = "127.0.0.1:8300";
     server.run();
-    assertEquals("", server.status().trouble());
+    assertEquals("", server.status().problem());
     assertEquals(0, overdue(server));
     assertEquals(2, names(server).size());
   }
@@ -151,9 +151,9 @@ class AutomaticSnapshotsTest {
   }
 
   private static double value(AutomaticSnapshots server, Metric metric) {
-    MetricValues figures = new MetricValues();
-    server.tell(figures);
-    return figures.of(metric).getFirst().value();
+    MetricValues metrics = new MetricValues();
+    server.collect(metrics);
+    return metrics.of(metric).getFirst().value();
   }
 
   @Test
@@ -174,9 +174,9 @@ class AutomaticSnapshotsTest {
     AutomaticSnapshots server = in(file.resolve("kept"));
     catalog.write("k");
     server.run();
-    String trouble = server.status().trouble();
-    assertTrue(trouble.contains("no snapshot can be kept in " + file.resolve("kept")), trouble);
-    assertTrue(trouble.contains("set snapshots.directory to another directory"), trouble);
+    String problem = server.status().problem();
+    assertTrue(problem.contains("no snapshot can be kept in " + file.resolve("kept")), problem);
+    assertTrue(problem.contains("set snapshots.directory to another directory"), problem);
     assertTrue(server.status().overdue());
     assertEquals(1, overdue(server));
   }
@@ -243,7 +243,7 @@ class AutomaticSnapshotsTest {
             SnapshotTooLarge.class,
             () -> directory.write(now.get(), 1, 10, out -> out.write(new byte[11], 0, 11)));
     assertEquals(List.of(), files());
-    String why = directory.trouble(refused);
+    String why = directory.problem(refused);
     assertTrue(why.contains(kept + ": the snapshot is larger than"), why);
     assertTrue(
         why.contains(

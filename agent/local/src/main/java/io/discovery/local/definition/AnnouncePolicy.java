@@ -39,7 +39,7 @@ public enum AnnouncePolicy {
     return word;
   }
 
-  static Optional<AnnouncePolicy> ofWord(String word) {
+  static Optional<AnnouncePolicy> parse(String word) {
     for (AnnouncePolicy one : values()) {
       if (one.word.equals(word)) {
         return Optional.of(one);

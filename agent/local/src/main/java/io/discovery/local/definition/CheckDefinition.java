@@ -33,7 +33,8 @@ public record CheckDefinition(
       CheckKind kind,
       Duration interval,
       Duration timeout) {
-    this(id, name, notes, serviceId, initialStatus, kind, interval, timeout, ResultHandling.USUAL);
+    this(
+        id, name, notes, serviceId, initialStatus, kind, interval, timeout, ResultHandling.DEFAULT);
   }
 
   /**

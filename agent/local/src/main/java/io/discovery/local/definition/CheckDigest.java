@@ -27,7 +27,7 @@ final class CheckDigest {
       case CheckKind.Http http -> digest.addHttp(http);
       case CheckKind.Tcp tcp -> {
         digest.add(tcp.host()).add(tcp.port());
-        digest.addUnusual(tcp.useTls(), "tls").addUnusual(tcp.tls());
+        digest.addNonDefault(tcp.useTls(), "tls").addNonDefault(tcp.tls());
       }
       case CheckKind.Ttl ttl -> digest.add(ttl.ttl());
       case CheckKind.Puppet puppet -> digest.add(puppet.maxAge()).add(puppet.stateDirectory());
@@ -36,7 +36,7 @@ final class CheckDigest {
       case CheckKind.Docker docker -> digest.add(docker.container()).add(docker.args());
       case CheckKind.Grpc grpc -> {
         digest.add(grpc.host()).add(grpc.port()).add(grpc.service());
-        digest.addUnusual(grpc.useTls(), "tls").addUnusual(grpc.tls());
+        digest.addNonDefault(grpc.useTls(), "tls").addNonDefault(grpc.tls());
       }
       case CheckKind.OsService service -> digest.add(service.unit());
       case CheckKind.Udp udp -> digest.add(udp.host()).add(udp.port()).add(udp.send());
@@ -48,32 +48,32 @@ final class CheckDigest {
     add(http.url()).add(http.method()).add(http.body());
     add(http.tls().skipVerify() ? 1 : 0).add(http.header().size());
     http.header().forEach((name, values) -> add(name).add(values));
-    addUnusual(!http.followRedirects(), "redirects");
+    addNonDefault(!http.followRedirects(), "redirects");
     for (int status : http.expectStatus()) {
-      addUnusual(true, "status").add(status);
+      addNonDefault(true, "status").add(status);
     }
-    addUnusual("body", http.expectBody());
+    addNonDefault("body", http.expectBody());
     CheckKind.Tls tls = http.tls();
-    addUnusual(new CheckKind.Tls(false, tls.serverName(), tls.warnBefore()));
+    addNonDefault(new CheckKind.Tls(false, tls.serverName(), tls.warnBefore()));
   }
 
   /**
    * Fields that later versions added are included only if they are set, so older digests stay
    * valid.
    */
-  private CheckDigest addUnusual(boolean unusual, String what) {
+  private CheckDigest addNonDefault(boolean unusual, String what) {
     return unusual ? add(what) : this;
   }
 
-  private void addUnusual(String what, String text) {
+  private void addNonDefault(String what, String text) {
     if (!text.isEmpty()) {
       add(what).add(text);
     }
   }
 
-  private void addUnusual(CheckKind.Tls tls) {
-    addUnusual(tls.skipVerify(), "any");
-    addUnusual("name", tls.serverName());
+  private void addNonDefault(CheckKind.Tls tls) {
+    addNonDefault(tls.skipVerify(), "any");
+    addNonDefault("name", tls.serverName());
     if (!tls.warnBefore().isZero()) {
       add("warn").add(tls.warnBefore());
     }

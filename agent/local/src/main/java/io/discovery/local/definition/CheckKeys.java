@@ -32,7 +32,7 @@ final class CheckKeys {
   static final DefinitionKey STATUS =
       DefinitionKey.of(
           "status",
-          new ValueForm.Word(List.of("passing", "warning", "critical"), "is not a status"),
+          new ValueForm.OneOf(List.of("passing", "warning", "critical"), "is not a status"),
           "critical",
           "The status until the first result.");
 

@@ -155,7 +155,7 @@ public sealed interface CheckKind {
   record Tcp(String host, int port, boolean useTls, Tls tls) implements CheckKind {
     /** Without TLS. */
     public Tcp(String host, int port) {
-      this(host, port, false, Tls.USUAL);
+      this(host, port, false, Tls.DEFAULT);
     }
 
     @Override
@@ -213,6 +213,6 @@ public sealed interface CheckKind {
    *     never
    */
   record Tls(boolean skipVerify, String serverName, Duration warnBefore) {
-    public static final Tls USUAL = new Tls(false, "", Duration.ZERO);
+    public static final Tls DEFAULT = new Tls(false, "", Duration.ZERO);
   }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class CheckKindReader {
   /** Keys of the kinds in Consul that this version cannot run. */
   private static final List<DefinitionKey> UNAVAILABLE =
-      List.of(DefinitionKey.text("h2ping", ""), DefinitionKey.truth("h2ping_use_tls", ""));
+      List.of(DefinitionKey.text("h2ping", ""), DefinitionKey.bool("h2ping_use_tls", ""));
 
   /** Consul's old key for a command line. */
   private static final DefinitionKey SCRIPT = DefinitionKey.text("script", "");
@@ -37,7 +37,9 @@ final class CheckKindReader {
       known(fields);
       if (!unavailable) {
         fields.refuse(
-            "", "the check does not say what to check", "write one of " + CheckKinds.asked());
+            "",
+            "the check does not say what to check",
+            "write one of " + CheckKinds.selectorKeyNames());
       }
       return null;
     }
@@ -59,7 +61,7 @@ final class CheckKindReader {
   }
 
   private static String givenBy(CheckKindSchema kind, Fields fields) {
-    for (DefinitionKey key : kind.asks()) {
+    for (DefinitionKey key : kind.selectorKeys()) {
       if (key.given(fields)) {
         return key.name();
       }
@@ -69,7 +71,7 @@ final class CheckKindReader {
 
   private static void known(Fields fields) {
     for (CheckKindSchema kind : CheckKinds.ALL) {
-      kind.asks().forEach(key -> fields.known(List.of(key.name())));
+      kind.selectorKeys().forEach(key -> fields.known(List.of(key.name())));
       kind.more().forEach(key -> fields.known(List.of(key.name())));
     }
   }
@@ -79,7 +81,7 @@ final class CheckKindReader {
     List<DefinitionKey> others = new ArrayList<>();
     for (CheckKindSchema kind : CheckKinds.ALL) {
       for (DefinitionKey key : kind.more()) {
-        boolean own = row.more().contains(key) || row.asks().contains(key);
+        boolean own = row.more().contains(key) || row.selectorKeys().contains(key);
         if (!own && !others.contains(key) && key.given(fields)) {
           others.add(key);
           fields.notice(
@@ -102,7 +104,7 @@ final class CheckKindReader {
         key.refuse(
             fields,
             "this kind of check is not available in this version",
-            "use one of " + CheckKinds.asked());
+            "use one of " + CheckKinds.selectorKeyNames());
       }
     }
     return any;

@@ -8,14 +8,14 @@ import java.util.stream.Stream;
  * The keys of one kind of check: one row of {@link CheckKinds}.
  *
  * @param name the kind's name in the catalog
- * @param asks the keys that select the kind; one of them is enough
+ * @param selectorKeys the keys that select the kind; one of them is enough
  * @param more the other keys of the kind
  * @param runs whether the check runs at intervals
  * @param reading creates the kind from the keys
  */
 record CheckKindSchema(
     String name,
-    List<DefinitionKey> asks,
+    List<DefinitionKey> selectorKeys,
     List<DefinitionKey> more,
     boolean runs,
     Reading reading) {
@@ -30,11 +30,11 @@ record CheckKindSchema(
   }
 
   boolean given(Fields fields) {
-    return asks.stream().anyMatch(key -> key.given(fields));
+    return selectorKeys.stream().anyMatch(key -> key.given(fields));
   }
 
   /** All keys of the kind; those that select it come first. */
   List<DefinitionKey> all() {
-    return Stream.concat(asks.stream(), more.stream()).toList();
+    return Stream.concat(selectorKeys.stream(), more.stream()).toList();
   }
 }

@@ -20,11 +20,11 @@ final class CheckKinds {
   private CheckKinds() {}
 
   /** The keys that select a kind, as text: {@code a, b or c}. */
-  static String asked() {
+  static String selectorKeyNames() {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < ALL.size(); i++) {
       text.append(i == 0 ? "" : i == ALL.size() - 1 ? " or " : ", ");
-      text.append(ALL.get(i).asks().getFirst().name());
+      text.append(ALL.get(i).selectorKeys().getFirst().name());
     }
     return text.toString();
   }

@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Reads one check definition. */
 final class CheckReader {
   /** Shorter intervals are raised to this one, as in Consul. */
-  private static final Duration SHORTEST_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
@@ -22,7 +22,8 @@ final class CheckReader {
   private CheckReader() {}
 
   /** Reads a check that is declared outside of a service. */
-  static CheckDefinition alone(Fields fields, DeclaredIds ids, DefinitionPermissions trust) {
+  static CheckDefinition readStandalone(
+      Fields fields, DeclaredIds ids, DefinitionPermissions trust) {
     fields.alias(CheckKeys.ID.name(), CheckKeys.ID.others().toArray(String[]::new));
     String name = fields.text("name", "");
     String given = fields.text("id", "");
@@ -40,7 +41,7 @@ final class CheckReader {
    *
    * @param ordinal the position among the service's checks, from 1; 0 if it is the only one
    */
-  static CheckDefinition inside(
+  static CheckDefinition readEmbedded(
       Fields fields, Service service, int ordinal, DeclaredIds ids, DefinitionPermissions trust) {
     fields.alias(CheckKeys.ID.name(), CheckKeys.ID.others().toArray(String[]::new));
     String name = fields.text("name", "Service '" + service.name() + "' check");
@@ -117,7 +118,7 @@ final class CheckReader {
     Duration interval = given.orElse(Duration.ZERO);
     if (!kind.runs()) {
       if (!interval.isZero()) {
-        String remedy = "remove interval, or " + kind.asks().getFirst().name();
+        String remedy = "remove interval, or " + kind.selectorKeys().getFirst().name();
         String article = kind.name().startsWith("a") ? "an " : "a ";
         key.refuse(fields, article + kind.name() + " check does not run at intervals", remedy);
       }
@@ -128,9 +129,9 @@ final class CheckReader {
           fields, "a " + kind.name() + " check needs an interval", "write \"interval\": \"10s\"");
     } else if (given.isPresent() && interval.isZero()) {
       key.refuse(fields, "must be greater than zero", "write \"interval\": \"10s\"");
-    } else if (!interval.isZero() && interval.compareTo(SHORTEST_INTERVAL) < 0) {
+    } else if (!interval.isZero() && interval.compareTo(MIN_INTERVAL) < 0) {
       fields.notice(key.name(), "is less than the minimum and is raised to 1s", "write 1s or more");
-      return SHORTEST_INTERVAL;
+      return MIN_INTERVAL;
     }
     return interval;
   }
@@ -158,7 +159,7 @@ final class CheckReader {
       case Value.Num number -> number.plain().equals("0");
       case Value.Text text ->
           text.text().isEmpty() || text.text().equals("0") || text.text().equals("0s");
-      case Value.Bool bool -> !bool.truth();
+      case Value.Bool bool -> !bool.value();
       case Value.Arr list -> list.items().isEmpty();
       case Value.Obj object -> object.members().isEmpty();
       case Value.Null _ -> true;

@@ -6,15 +6,15 @@ import java.util.Map;
 /**
  * What a file declares, with the position of each definition.
  *
- * @param places the position of each declared id
+ * @param locations the position of each declared id
  */
-public record Declared(Declaration declaration, Map<DeclaredId, Place> places) {
+public record Declared(Declaration declaration, Map<DeclaredId, Location> locations) {
   public static final Declared NOTHING = new Declared(Declaration.NONE, Map.of());
 
   public Declared {
-    places = Map.copyOf(places);
+    locations = Map.copyOf(locations);
   }
 
   /** Where the definition begins, and its path in the document, such as {@code services[2]}. */
-  public record Place(Position at, String path) {}
+  public record Location(Position at, String path) {}
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 /** The ids that a document has declared so far. A second declaration of an id is refused. */
 final class DeclaredIds {
   private final Problems problems;
-  private final Map<DeclaredId, Declared.Place> places = new HashMap<>();
+  private final Map<DeclaredId, Declared.Location> places = new HashMap<>();
 
   DeclaredIds(Problems problems) {
     this.problems = problems;
@@ -18,7 +18,8 @@ final class DeclaredIds {
     if (id.id().isEmpty()) {
       return;
     }
-    Declared.Place first = places.putIfAbsent(id, new Declared.Place(fields.at(), fields.path()));
+    Declared.Location first =
+        places.putIfAbsent(id, new Declared.Location(fields.at(), fields.path()));
     if (first != null) {
       String what = id.kind().word();
       problems.add(
@@ -30,7 +31,7 @@ final class DeclaredIds {
     }
   }
 
-  Map<DeclaredId, Declared.Place> places() {
+  Map<DeclaredId, Declared.Location> places() {
     return places;
   }
 }

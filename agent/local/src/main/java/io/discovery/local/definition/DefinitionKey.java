@@ -10,41 +10,43 @@ import java.util.List;
  * match the parser.
  *
  * @param name the usual spelling; case and underscores are ignored
- * @param usual the default, for the manual; empty if it needs no mention
- * @param means one sentence for the schema and the manual
+ * @param defaultValue the default, for the manual; empty if it needs no mention
+ * @param description one sentence for the schema and the manual
  * @param others aliases of the key
  */
-record DefinitionKey(String name, ValueForm form, String usual, String means, List<String> others) {
+record DefinitionKey(
+    String name, ValueForm form, String defaultValue, String description, List<String> others) {
   /** Maximum length of a text without a lower limit, in characters. */
   private static final int LONGEST = 4096;
 
   static DefinitionKey of(
-      String name, ValueForm form, String usual, String means, String... others) {
-    return new DefinitionKey(name, form, usual, means, List.of(others));
+      String name, ValueForm form, String defaultValue, String description, String... others) {
+    return new DefinitionKey(name, form, defaultValue, description, List.of(others));
   }
 
-  static DefinitionKey text(String name, String means) {
-    return text(name, LONGEST, means);
+  static DefinitionKey text(String name, String description) {
+    return text(name, LONGEST, description);
   }
 
-  static DefinitionKey text(String name, int longest, String means) {
-    return of(name, new ValueForm.Text(longest, ValueForm.Shape.ANY), "", means);
+  static DefinitionKey text(String name, int longest, String description) {
+    return of(name, new ValueForm.Text(longest, ValueForm.Shape.ANY), "", description);
   }
 
-  static DefinitionKey text(String name, ValueForm.Shape shape, String means) {
-    return of(name, new ValueForm.Text(LONGEST, shape), "", means);
+  static DefinitionKey text(String name, ValueForm.Shape shape, String description) {
+    return of(name, new ValueForm.Text(LONGEST, shape), "", description);
   }
 
-  static DefinitionKey truth(String name, String means) {
-    return of(name, new ValueForm.Truth(), "false", means);
+  static DefinitionKey bool(String name, String description) {
+    return of(name, new ValueForm.Bool(), "false", description);
   }
 
-  static DefinitionKey time(String name, String usual, String means) {
-    return of(name, new ValueForm.Time(false), usual, means);
+  static DefinitionKey time(String name, String defaultValue, String description) {
+    return of(name, new ValueForm.Time(false), defaultValue, description);
   }
 
-  static DefinitionKey whole(String name, long least, long most, String usual, String means) {
-    return of(name, new ValueForm.Whole(least, most), usual, means);
+  static DefinitionKey whole(
+      String name, long least, long most, String defaultValue, String description) {
+    return of(name, new ValueForm.Int(least, most), defaultValue, description);
   }
 
   /**
@@ -56,7 +58,7 @@ record DefinitionKey(String name, ValueForm form, String usual, String means, Li
       case null -> false;
       case Value.Text text -> !text.text().isEmpty();
       case Value.Arr list -> !list.items().isEmpty();
-      case Value.Bool bool -> bool.truth();
+      case Value.Bool bool -> bool.value();
       case Value other -> true;
     };
   }
@@ -79,7 +81,7 @@ record DefinitionKey(String name, ValueForm form, String usual, String means, Li
   }
 
   /** Whether the key is set to true. */
-  boolean truth(Fields fields) {
+  boolean bool(Fields fields) {
     return fields.bool(name, false);
   }
 
@@ -90,8 +92,8 @@ record DefinitionKey(String name, ValueForm form, String usual, String means, Li
 
   /** The number, or the fallback. */
   int whole(Fields fields, int fallback) {
-    ValueForm.Whole whole = (ValueForm.Whole) form;
-    return (int) fields.integer(name, fallback, whole.least(), whole.most());
+    ValueForm.Int whole = (ValueForm.Int) form;
+    return (int) fields.integer(name, fallback, whole.min(), whole.max());
   }
 
   void refuse(Fields fields, String reason, String remedy) {

@@ -64,7 +64,7 @@ public final class DefinitionParser {
     }
     List<CheckDefinition> checks = new ArrayList<>();
     for (Fields check : oneAndMany(fields, "check", "checks")) {
-      checks.add(CheckReader.alone(check, ids, trust));
+      checks.add(CheckReader.readStandalone(check, ids, trust));
     }
     fields.known(configKeys).finish();
     Declared declared = new Declared(new Declaration(services, checks), ids.places());
@@ -106,7 +106,7 @@ public final class DefinitionParser {
       Problems problems = new Problems(source);
       Fields fields = Fields.of(JsonDocument.readObject(source, body), problems);
       CheckDefinition check =
-          CheckReader.alone(
+          CheckReader.readStandalone(
               fields, new DeclaredIds(problems), DefinitionPermissions.overApi(scriptChecks));
       fields.finishLeniently();
       return result(problems, check);

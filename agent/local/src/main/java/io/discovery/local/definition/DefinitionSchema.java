@@ -29,7 +29,7 @@ public final class DefinitionSchema {
       "(([0-9]+(\\.[0-9]*)?|\\.[0-9]+)" + UNITS + ")+|[0-9]+(\\.[0-9]+)?";
 
   /** Ten years, s; see {@code Durations}. */
-  private static final int LONGEST_TIME = 315_360_000;
+  private static final int MAX_TIME = 315_360_000;
 
   private final JsonGenerator json;
 
@@ -89,7 +89,7 @@ public final class DefinitionSchema {
               "$defs",
               () -> {
                 object("service", this::service);
-                object("alone", this::alone);
+                object("alone", this::standaloneCheck);
                 object("check", this::check);
               });
         });
@@ -101,7 +101,7 @@ public final class DefinitionSchema {
 
   private void many(String definition) throws IOException {
     json.writeStringField("type", "array");
-    json.writeNumberField("maxItems", Fields.MOST_ENTRIES);
+    json.writeNumberField("maxItems", Fields.MAX_ENTRIES);
     object("items", () -> reference(definition));
   }
 
@@ -132,7 +132,7 @@ public final class DefinitionSchema {
    * A check outside of a service needs a name or an id, because it cannot be named after the
    * service.
    */
-  private void alone() throws IOException {
+  private void standaloneCheck() throws IOException {
     reference("check");
     anyOf(List.of(CheckKeys.NAME, CheckKeys.ID));
   }
@@ -162,12 +162,12 @@ public final class DefinitionSchema {
     list(
         "allOf",
         () -> {
-          object(() -> anyOf(kind.asks()));
+          object(() -> anyOf(kind.selectorKeys()));
           if (kind.equals(DockerKeys.KIND)) {
             object(() -> anyOf(List.of(ScriptKeys.ARGS)));
           }
           if (kind.equals(ScriptKeys.KIND)) {
-            object(() -> object("not", () -> anyOf(DockerKeys.KIND.asks())));
+            object(() -> object("not", () -> anyOf(DockerKeys.KIND.selectorKeys())));
           }
           List<DefinitionKey> interval = List.of(CheckKeys.INTERVAL);
           if (kind.runs()) {
@@ -215,7 +215,7 @@ public final class DefinitionSchema {
   }
 
   private void key(DefinitionKey key) throws IOException {
-    json.writeStringField("description", key.means());
+    json.writeStringField("description", key.description());
     form(key.form());
   }
 
@@ -228,7 +228,7 @@ public final class DefinitionSchema {
           json.writeStringField("pattern", text.shape().pattern().pattern() + "|^$");
         }
       }
-      case ValueForm.Word word ->
+      case ValueForm.OneOf word ->
           list(
               "enum",
               () -> {
@@ -237,28 +237,28 @@ public final class DefinitionSchema {
                   json.writeString(each);
                 }
               });
-      case ValueForm.Whole whole -> {
+      case ValueForm.Int whole -> {
         types("integer", "string");
-        range(whole.least(), whole.most());
+        range(whole.min(), whole.max());
         json.writeStringField("pattern", "^[0-9]{1,18}(\\.0*)?$");
       }
-      case ValueForm.Wholes wholes -> {
+      case ValueForm.IntList integers -> {
         json.writeStringField("type", "array");
         object(
             "items",
             () -> {
               json.writeStringField("type", "integer");
-              range(wholes.least(), wholes.most());
+              range(integers.min(), integers.max());
             });
       }
       case ValueForm.Time time -> {
         types("number", "string");
         json.writeNumberField(time.positive() ? "exclusiveMinimum" : "minimum", 0);
-        json.writeNumberField("maximum", LONGEST_TIME);
+        json.writeNumberField("maximum", MAX_TIME);
         String some = time.positive() ? "(?=.*[1-9])" : "";
         json.writeStringField("pattern", "^" + some + "(" + DURATION + ")$");
       }
-      case ValueForm.Truth _ -> truth();
+      case ValueForm.Bool _ -> bool();
       case ValueForm.Checks checks -> {
         if (checks.many()) {
           many("check");
@@ -277,13 +277,13 @@ public final class DefinitionSchema {
   }
 
   /** A boolean, or its spelling as a string. */
-  private void truth() throws IOException {
+  private void bool() throws IOException {
     list(
         "enum",
         () -> {
-          for (boolean truth : new boolean[] {false, true}) {
-            json.writeBoolean(truth);
-            json.writeString(String.valueOf(truth));
+          for (boolean bool : new boolean[] {false, true}) {
+            json.writeBoolean(bool);
+            json.writeString(String.valueOf(bool));
           }
         });
   }
@@ -293,7 +293,7 @@ public final class DefinitionSchema {
       case ValueForm.Texts texts -> texts(texts);
       case ValueForm.Pairs pairs -> {
         json.writeStringField("type", "object");
-        json.writeNumberField("maxProperties", pairs.most());
+        json.writeNumberField("maxProperties", pairs.max());
         String name = "^(?!consul-)" + pairs.name() + "$";
         object("propertyNames", () -> json.writeStringField("pattern", name));
         object("additionalProperties", () -> text(pairs.longest()));
@@ -302,7 +302,7 @@ public final class DefinitionSchema {
         json.writeStringField("type", "object");
         object(
             "additionalProperties",
-            () -> texts(new ValueForm.Texts(Fields.MOST_ENTRIES, JsonDocument.MOST_BYTES)));
+            () -> texts(new ValueForm.Texts(Fields.MAX_ENTRIES, JsonDocument.MAX_BYTES)));
       }
       case ValueForm.Part part -> keys(part.keys());
       case ValueForm.Named named -> {
@@ -318,7 +318,7 @@ public final class DefinitionSchema {
 
   private void texts(ValueForm.Texts texts) throws IOException {
     json.writeStringField("type", "array");
-    json.writeNumberField("maxItems", texts.most());
+    json.writeNumberField("maxItems", texts.max());
     object("items", () -> text(texts.longest()));
   }
 

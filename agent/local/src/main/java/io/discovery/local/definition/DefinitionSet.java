@@ -59,7 +59,7 @@ public final class DefinitionSet {
   /** An input of {@link #step}. */
   public sealed interface Input {
     /** The current content of these paths; all other paths are unchanged. */
-    record Seen(SortedMap<String, Sight> byPath) implements Input {}
+    record Seen(SortedMap<String, PathState> byPath) implements Input {}
 
     /**
      * Whether a Puppet run is in progress. The caller passes this before {@link Seen}, and as long
@@ -68,22 +68,22 @@ public final class DefinitionSet {
     record PuppetRun(boolean live) implements Input {}
 
     /** All files have been read: problems are reported without waiting. */
-    record Judge() implements Input {}
+    record ScanComplete() implements Input {}
 
     /** Only time has passed. */
     record TimePassed() implements Input {}
   }
 
   /** The content of a path. */
-  public sealed interface Sight {
+  public sealed interface PathState {
     /**
      * A file with these bytes; the array must not be modified.
      *
      * @param trust what the file may make the agent do
-     * @param beside problems in the part of the file that is not a definition
+     * @param otherProblems problems in the part of the file that is not a definition
      */
-    record Contents(byte[] bytes, DefinitionPermissions trust, List<Problem> beside)
-        implements Sight {
+    record Contents(byte[] bytes, DefinitionPermissions trust, List<Problem> otherProblems)
+        implements PathState {
       /** A file without other problems. */
       public Contents(byte[] bytes, DefinitionPermissions trust) {
         this(bytes, trust, List.of());
@@ -95,16 +95,16 @@ public final class DefinitionSet {
       }
 
       /** The same file with these problems outside of its definitions. */
-      public Contents beside(List<Problem> problems) {
+      public Contents otherProblems(List<Problem> problems) {
         return new Contents(bytes, trust, List.copyOf(problems));
       }
     }
 
     /** The path could not be read as a file. */
-    record Unreadable(Problem problem) implements Sight {}
+    record Unreadable(Problem problem) implements PathState {}
 
     /** The path does not exist. */
-    record Gone() implements Sight {}
+    record Gone() implements PathState {}
   }
 
   /** What stays in force of a refused file. */
@@ -168,13 +168,13 @@ public final class DefinitionSet {
      * Whether {@code good} is the valid part of a refused version, because there is no good
      * version.
      */
-    boolean remains = true;
+    boolean partial = true;
 
     /** Why the newest version is refused; empty if it is accepted. */
     List<Problem> bad = List.of();
 
     /** Problems of the newest version outside of its definitions. */
-    List<Problem> beside = List.of();
+    List<Problem> otherProblems = List.of();
 
     /** Whether the newest version could not be read. */
     boolean unreadable;
@@ -184,9 +184,9 @@ public final class DefinitionSet {
     /**
      * All current problems, including ids that other files hold, and since when they are the same.
      */
-    List<Problem> wrong = List.of();
+    List<Problem> currentProblems = List.of();
 
-    long wrongSince;
+    long problemsSince;
 
     /** The problems in the last report. */
     List<Problem> reported = List.of();
@@ -198,7 +198,7 @@ public final class DefinitionSet {
   private final Collection<String> configKeys;
   private final IdClaims claims;
   private final SortedMap<String, FileState> files = new TreeMap<>();
-  private final List<Report> news = new ArrayList<>();
+  private final List<Report> pendingReports = new ArrayList<>();
   private SortedMap<String, Declaration> inForce = Collections.emptySortedMap();
 
   public DefinitionSet(Settings settings) {
@@ -213,14 +213,15 @@ public final class DefinitionSet {
    */
   public Output step(long now, Input input) {
     switch (input) {
-      case Input.Seen seen -> seen.byPath().forEach((path, sight) -> see(now, path, sight));
+      case Input.Seen seen ->
+          seen.byPath().forEach((path, pathState) -> observe(now, path, pathState));
       case Input.PuppetRun run -> claims.run(now, run.live());
-      case Input.Judge _, Input.TimePassed _ -> {}
+      case Input.ScanComplete _, Input.TimePassed _ -> {}
     }
     claims.resolve(now);
-    List<Report> reports = new ArrayList<>(news);
-    news.clear();
-    long wakeAt = judge(now, input instanceof Input.Judge, reports);
+    List<Report> reports = new ArrayList<>(pendingReports);
+    pendingReports.clear();
+    long wakeAt = reportProblems(now, input instanceof Input.ScanComplete, reports);
     boolean changed = false;
     if (claims.takeChanged()) {
       SortedMap<String, Declaration> next = claims.inForce();
@@ -236,29 +237,30 @@ public final class DefinitionSet {
         Math.min(wakeAt, claims.wakeAt()));
   }
 
-  private void see(long now, String path, Sight sight) {
+  private void observe(long now, String path, PathState pathState) {
     FileState file = files.computeIfAbsent(path, added -> new FileState());
-    file.gone = sight instanceof Sight.Gone;
-    file.unreadable = sight instanceof Sight.Unreadable;
+    file.gone = pathState instanceof PathState.Gone;
+    file.unreadable = pathState instanceof PathState.Unreadable;
     file.notices = List.of();
-    file.beside = sight instanceof Sight.Contents contents ? contents.beside() : List.of();
-    switch (sight) {
-      case Sight.Gone gone -> {
-        file.remains = true;
+    file.otherProblems =
+        pathState instanceof PathState.Contents contents ? contents.otherProblems() : List.of();
+    switch (pathState) {
+      case PathState.Gone gone -> {
+        file.partial = true;
         file.bad = List.of();
         hold(now, path, file, Declared.NOTHING);
       }
-      case Sight.Unreadable unreadable -> file.bad = List.of(unreadable.problem());
-      case Sight.Contents contents -> {
+      case PathState.Unreadable unreadable -> file.bad = List.of(unreadable.problem());
+      case PathState.Contents contents -> {
         switch (DefinitionParser.file(path, contents.bytes(), configKeys, contents.trust())) {
           case ParseResult.Refused<Declared> refused -> {
             file.bad = refused.problems();
-            if (file.remains) {
-              refused.remains().ifPresent(rest -> hold(now, path, file, rest));
+            if (file.partial) {
+              refused.validPart().ifPresent(rest -> hold(now, path, file, rest));
             }
           }
           case ParseResult.Accepted<Declared> accepted -> {
-            file.remains = false;
+            file.partial = false;
             file.bad = List.of();
             file.notices = accepted.notices();
             hold(now, path, file, accepted.value());
@@ -272,7 +274,7 @@ public final class DefinitionSet {
     file.good = declared;
     List<DeclaredId> kept = claims.declare(now, path, declared.declaration());
     if (!kept.isEmpty()) {
-      news.add(new Report.Kept(path, kept));
+      pendingReports.add(new Report.Kept(path, kept));
     }
   }
 
@@ -280,7 +282,7 @@ public final class DefinitionSet {
    * Collects the problems of each file and reports those that have lasted long enough. Returns when
    * to call again.
    */
-  private long judge(long now, boolean atOnce, List<Report> reports) {
+  private long reportProblems(long now, boolean atOnce, List<Report> reports) {
     Map<String, List<Problem>> conflicts = conflicts();
     long wakeAt = Long.MAX_VALUE;
     var each = files.entrySet().iterator();
@@ -288,12 +290,12 @@ public final class DefinitionSet {
       var entry = each.next();
       String path = entry.getKey();
       FileState file = entry.getValue();
-      List<Problem> wrong = new ArrayList<>(file.bad);
-      wrong.addAll(file.beside);
-      wrong.addAll(conflicts.getOrDefault(path, List.of()));
-      if (!wrong.equals(file.wrong)) {
-        file.wrong = List.copyOf(wrong);
-        file.wrongSince = now;
+      List<Problem> currentProblems = new ArrayList<>(file.bad);
+      currentProblems.addAll(file.otherProblems);
+      currentProblems.addAll(conflicts.getOrDefault(path, List.of()));
+      if (!currentProblems.equals(file.currentProblems)) {
+        file.currentProblems = List.copyOf(currentProblems);
+        file.problemsSince = now;
       }
       wakeAt = Math.min(wakeAt, report(now, atOnce, path, file, reports));
       if (file.gone) {
@@ -308,23 +310,24 @@ public final class DefinitionSet {
       reports.add(new Report.Noticed(path, file.notices));
       file.notices = List.of();
     }
-    if (file.wrong.equals(file.reported)) {
+    if (file.currentProblems.equals(file.reported)) {
       return Long.MAX_VALUE;
     }
-    if (file.wrong.isEmpty()) {
+    if (file.currentProblems.isEmpty()) {
       file.reported = List.of();
       reports.add(new Report.Repaired(path));
       return Long.MAX_VALUE;
     }
     Duration settle = file.unreadable ? SETTLE_UNREADABLE : SETTLE_BAD;
-    if (atOnce || now - file.wrongSince >= settle.toNanos()) {
-      file.reported = file.wrong;
-      InForce kept = file.remains ? InForce.REST : InForce.LAST_GOOD;
+    if (atOnce || now - file.problemsSince >= settle.toNanos()) {
+      file.reported = file.currentProblems;
+      InForce kept = file.partial ? InForce.REST : InForce.LAST_GOOD;
       reports.add(
-          new Report.Refused(path, file.wrong, claims.holdsAny(path) ? kept : InForce.NONE));
+          new Report.Refused(
+              path, file.currentProblems, claims.holdsAny(path) ? kept : InForce.NONE));
       return Long.MAX_VALUE;
     }
-    return file.wrongSince + settle.toNanos();
+    return file.problemsSince + settle.toNanos();
   }
 
   private Map<String, List<Problem>> conflicts() {
@@ -338,7 +341,7 @@ public final class DefinitionSet {
 
   private Problem problem(String path, IdClaims.Conflict conflict) {
     FileState file = files.get(path);
-    Declared.Place place = file == null ? null : file.good.places().get(conflict.taken());
+    Declared.Location place = file == null ? null : file.good.locations().get(conflict.taken());
     String word = conflict.taken().kind().word();
     return new Problem(
         path,

@@ -15,7 +15,7 @@ final class GrpcKeys {
           "`host:port`, or `host:port/service` for one service of the server.");
 
   private static final DefinitionKey USE_TLS =
-      DefinitionKey.truth("grpc_use_tls", "Whether the connection uses TLS.");
+      DefinitionKey.bool("grpc_use_tls", "Whether the connection uses TLS.");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema("grpc", List.of(GRPC), TlsKeys.with(USE_TLS), true, GrpcKeys::read);
@@ -28,6 +28,6 @@ final class GrpcKeys {
     Target target = Target.of(slash < 0 ? text : text.substring(0, slash));
     String service = slash < 0 ? "" : text.substring(slash + 1);
     return new CheckKind.Grpc(
-        target.host(), target.port(), service, USE_TLS.truth(fields), TlsKeys.read(fields));
+        target.host(), target.port(), service, USE_TLS.bool(fields), TlsKeys.read(fields));
   }
 }

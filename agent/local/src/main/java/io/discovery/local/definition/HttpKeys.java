@@ -44,13 +44,13 @@ final class HttpKeys {
       DefinitionKey.text("body", 1 << 20, "The request body.");
 
   private static final DefinitionKey DISABLE_REDIRECTS =
-      DefinitionKey.truth(
+      DefinitionKey.bool(
           "disable_redirects", "Whether the check evaluates a redirect instead of following it.");
 
   private static final DefinitionKey EXPECT_STATUS =
       DefinitionKey.of(
           "expect_status",
-          new ValueForm.Wholes(100, 599),
+          new ValueForm.IntList(100, 599),
           "200 to 299",
           "The HTTP statuses that pass; every other status is critical, including 429.");
 
@@ -79,8 +79,8 @@ final class HttpKeys {
         method.isEmpty() ? "GET" : method.toUpperCase(Locale.ROOT),
         header(fields),
         BODY.text(fields),
-        !DISABLE_REDIRECTS.truth(fields),
-        fields.wholes(EXPECT_STATUS.name(), 100, 599),
+        !DISABLE_REDIRECTS.bool(fields),
+        fields.integers(EXPECT_STATUS.name(), 100, 599),
         EXPECT_BODY.text(fields),
         TlsKeys.read(fields));
   }

@@ -16,7 +16,7 @@ final class IdClaim {
   final DeclaredId id;
 
   /** Order in which claims were made; the lowest number is the earliest. */
-  final long seniority;
+  final long sequence;
 
   /** The current definition in the file. */
   Item wanted;
@@ -33,10 +33,10 @@ final class IdClaim {
   /** Until when a Puppet run in progress keeps it in force. */
   long keptUntil;
 
-  IdClaim(String path, DeclaredId id, long seniority, Item wanted) {
+  IdClaim(String path, DeclaredId id, long sequence, Item wanted) {
     this.path = path;
     this.id = id;
-    this.seniority = seniority;
+    this.sequence = sequence;
     this.wanted = wanted;
   }
 

@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class IdClaims {
   /** Maximum time for which a Puppet run keeps removed definitions in force: 5 min in ns. */
-  static final long LONGEST_KEPT = 300_000_000_000L;
+  static final long MAX_KEPT = 300_000_000_000L;
 
   private final long settleRemoved;
 
-  private final SortedMap<Long, IdClaim> bySeniority = new TreeMap<>();
+  private final SortedMap<Long, IdClaim> bySequence = new TreeMap<>();
   private final Map<String, Map<DeclaredId, IdClaim>> byPath = new HashMap<>();
 
   private final Map<DeclaredId, IdClaim> holders = new HashMap<>();
-  private long nextSeniority;
+  private long nextSequence;
   private boolean changed;
   private boolean runLive;
 
@@ -55,9 +55,9 @@ final class IdClaims {
       declared.add(item.id());
       IdClaim claim = own.get(item.id());
       if (claim == null) {
-        claim = new IdClaim(path, item.id(), nextSeniority++, item);
+        claim = new IdClaim(path, item.id(), nextSequence++, item);
         own.put(item.id(), claim);
-        bySeniority.put(claim.seniority, claim);
+        bySequence.put(claim.sequence, claim);
       }
       claim.wanted = item;
       claim.lingering = false;
@@ -65,7 +65,7 @@ final class IdClaims {
     List<DeclaredId> kept = new ArrayList<>();
     for (IdClaim claim : List.copyOf(own.values())) {
       if (!declared.contains(claim.id) && !claim.lingering) {
-        letGo(now, claim);
+        relinquish(now, claim);
         if (claim.lingering && runLive) {
           kept.add(claim.id);
         }
@@ -77,13 +77,13 @@ final class IdClaims {
     return kept;
   }
 
-  private void letGo(long now, IdClaim claim) {
+  private void relinquish(long now, IdClaim claim) {
     if (claim.inForce == null || (settleRemoved == 0 && !runLive)) {
       remove(claim);
     } else {
       claim.lingering = true;
       claim.lingersUntil = now + settleRemoved;
-      claim.keptUntil = runLive ? now + LONGEST_KEPT : now;
+      claim.keptUntil = runLive ? now + MAX_KEPT : now;
     }
   }
 
@@ -93,7 +93,7 @@ final class IdClaims {
    */
   void run(long now, boolean live) {
     runLive = live;
-    for (IdClaim claim : bySeniority.values()) {
+    for (IdClaim claim : bySequence.values()) {
       if (!live && claim.lingering) {
         claim.keptUntil = now;
       }
@@ -102,7 +102,7 @@ final class IdClaims {
 
   /** Whether a removed definition is in force only because a Puppet run is in progress. */
   boolean keepsForRun(long now) {
-    for (IdClaim claim : bySeniority.values()) {
+    for (IdClaim claim : bySequence.values()) {
       if (claim.lingering && now - claim.keptUntil < 0) {
         return true;
       }
@@ -115,7 +115,7 @@ final class IdClaims {
    * free.
    */
   void resolve(long now) {
-    for (IdClaim claim : List.copyOf(bySeniority.values())) {
+    for (IdClaim claim : List.copyOf(bySequence.values())) {
       if (claim.lingering && now - claim.lingersUntil >= 0 && now - claim.keptUntil >= 0) {
         remove(claim);
       }
@@ -124,7 +124,7 @@ final class IdClaims {
     boolean progress = true;
     while (progress) {
       progress = false;
-      for (IdClaim claim : List.copyOf(bySeniority.values())) {
+      for (IdClaim claim : List.copyOf(bySequence.values())) {
         if (!claim.lingering && !claim.satisfied() && conflict(claim) == null) {
           putInForce(claim);
           progress = true;
@@ -171,7 +171,7 @@ final class IdClaims {
   private void remove(IdClaim claim) {
     release(claim);
     claim.inForce = null;
-    bySeniority.remove(claim.seniority);
+    bySequence.remove(claim.sequence);
     Map<DeclaredId, IdClaim> own = byPath.get(claim.path);
     if (own != null) {
       own.remove(claim.id);
@@ -193,7 +193,7 @@ final class IdClaims {
   /** All claims that wait for an id, the earliest first. */
   List<Conflict> conflicts() {
     List<Conflict> conflicts = new ArrayList<>();
-    for (IdClaim claim : bySeniority.values()) {
+    for (IdClaim claim : bySequence.values()) {
       Conflict conflict = claim.lingering || claim.satisfied() ? null : conflict(claim);
       if (conflict != null) {
         conflicts.add(conflict);
@@ -223,7 +223,7 @@ final class IdClaims {
   SortedMap<String, Declaration> inForce() {
     SortedMap<String, List<ServiceDefinition>> services = new TreeMap<>();
     SortedMap<String, List<CheckDefinition>> checks = new TreeMap<>();
-    for (IdClaim claim : bySeniority.values()) {
+    for (IdClaim claim : bySequence.values()) {
       switch (claim.inForce) {
         case null -> {}
         case IdClaim.ServiceItem item ->
@@ -243,7 +243,7 @@ final class IdClaims {
   /** When the next lingering claim expires; {@link Long#MAX_VALUE} for never. */
   long wakeAt() {
     long earliest = Long.MAX_VALUE;
-    for (IdClaim claim : bySeniority.values()) {
+    for (IdClaim claim : bySequence.values()) {
       if (claim.lingering) {
         earliest = Math.min(earliest, Math.max(claim.lingersUntil, claim.keptUntil));
       }

@@ -10,7 +10,7 @@ final class NameRules {
   static final int LONGEST = 255;
 
   /** Longest DNS label, RFC 1035 section 2.3.4. */
-  private static final int LONGEST_LABEL = 63;
+  private static final int MAX_LABEL = 63;
 
   private NameRules() {}
 
@@ -67,7 +67,7 @@ final class NameRules {
    */
   static String dnsForm(String name) {
     StringBuilder label = new StringBuilder(name.length());
-    for (int i = 0; i < name.length() && label.length() < LONGEST_LABEL; i++) {
+    for (int i = 0; i < name.length() && label.length() < MAX_LABEL; i++) {
       char c = name.charAt(i);
       boolean plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
       if (plain) {

@@ -22,10 +22,10 @@ public sealed interface ParseResult<T> {
    * The document is refused.
    *
    * @param problems at least one, in the order of the document as far as it was read
-   * @param remains the declaration to use if there is no earlier valid version: the invalid checks
-   *     are critical; empty unless only checks of services are invalid
+   * @param validPart the declaration to use if there is no earlier valid version: the invalid
+   *     checks are critical; empty unless only checks of services are invalid
    */
-  record Refused<T>(List<Problem> problems, Optional<T> remains) implements ParseResult<T> {
+  record Refused<T>(List<Problem> problems, Optional<T> validPart) implements ParseResult<T> {
     public Refused {
       problems = List.copyOf(problems);
     }

@@ -28,7 +28,7 @@ final class PartialDefinitions {
   private final Declared declared;
 
   /** The first problem of each check, by its id. */
-  private final Map<String, Problem> wrong = new HashMap<>();
+  private final Map<String, Problem> problemByCheck = new HashMap<>();
 
   private PartialDefinitions(Declared declared) {
     this.declared = declared;
@@ -47,14 +47,14 @@ final class PartialDefinitions {
       if (check == null) {
         return Optional.empty();
       }
-      remains.wrong.putIfAbsent(check, problem);
+      remains.problemByCheck.putIfAbsent(check, problem);
     }
     // When the list is full, further problems may have been dropped.
-    return problems.size() < Problems.MOST_KEPT ? remains.declared() : Optional.empty();
+    return problems.size() < Problems.MAX_KEPT ? remains.declared() : Optional.empty();
   }
 
   private @Nullable String checkWith(String key) {
-    for (Map.Entry<DeclaredId, Declared.Place> each : declared.places().entrySet()) {
+    for (Map.Entry<DeclaredId, Declared.Location> each : declared.locations().entrySet()) {
       String path = each.getValue().path();
       if (each.getKey().kind() == DeclaredId.Kind.CHECK
           && (key + ".").startsWith(path + ".")
@@ -76,7 +76,7 @@ final class PartialDefinitions {
         checks.stream().anyMatch(each -> isRefused(each) && each.serviceId().isEmpty());
     return ofNode
         ? Optional.empty()
-        : Optional.of(new Declared(new Declaration(services, checks), declared.places()));
+        : Optional.of(new Declared(new Declaration(services, checks), declared.locations()));
   }
 
   private static boolean isRefused(CheckDefinition check) {
@@ -88,7 +88,7 @@ final class PartialDefinitions {
   }
 
   private CheckDefinition critical(CheckDefinition check) {
-    Problem why = wrong.get(check.id());
+    Problem why = problemByCheck.get(check.id());
     return why == null
         ? check
         : new CheckDefinition(

@@ -7,7 +7,7 @@ import java.util.List;
 /** The keys of a check of the last Puppet run: {@code "puppet": {"max_age": "1h"}}. */
 final class PuppetKeys {
   /** Twice the default interval of Puppet runs, which is half an hour. */
-  private static final Duration USUAL_AGE = Duration.ofHours(1);
+  private static final Duration DEFAULT_MAX_AGE = Duration.ofHours(1);
 
   private static final DefinitionKey MAX_AGE =
       DefinitionKey.of(
@@ -38,9 +38,9 @@ final class PuppetKeys {
   private static CheckKind read(Fields check, DefinitionPermissions trust) {
     Fields fields = check.child(PUPPET.name());
     if (fields == null) {
-      return new CheckKind.Puppet(USUAL_AGE, "");
+      return new CheckKind.Puppet(DEFAULT_MAX_AGE, "");
     }
-    Duration maxAge = fields.duration(MAX_AGE.name(), USUAL_AGE);
+    Duration maxAge = fields.duration(MAX_AGE.name(), DEFAULT_MAX_AGE);
     if (maxAge.isZero()) {
       MAX_AGE.refuse(fields, "must be greater than zero", "write \"max_age\": \"1h\"");
     }

@@ -26,11 +26,11 @@ public record ResultHandling(
     int outputMaxSize,
     Flaps flaps) {
   /** Maximum size of a stored output, in bytes of UTF-8. */
-  public static final int MOST_OUTPUT = 4096;
+  public static final int MAX_OUTPUT = 4096;
 
   /** Every result takes effect at once. */
-  public static final ResultHandling USUAL =
-      new ResultHandling(0, 0, 0, Duration.ZERO, Duration.ZERO, MOST_OUTPUT);
+  public static final ResultHandling DEFAULT =
+      new ResultHandling(0, 0, 0, Duration.ZERO, Duration.ZERO, MAX_OUTPUT);
 
   /** With the default {@link Flaps}. */
   public ResultHandling(
@@ -47,7 +47,7 @@ public record ResultHandling(
         retryInterval,
         deregisterAfter,
         outputMaxSize,
-        Flaps.USUAL);
+        Flaps.DEFAULT);
   }
 
   /**
@@ -59,6 +59,6 @@ public record ResultHandling(
    */
   public record Flaps(int low, int high, boolean hold) {
     /** The default thresholds of Nagios; every result changes the status. */
-    public static final Flaps USUAL = new Flaps(20, 30, false);
+    public static final Flaps DEFAULT = new Flaps(20, 30, false);
   }
 }

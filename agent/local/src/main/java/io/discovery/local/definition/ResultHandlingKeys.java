@@ -10,19 +10,19 @@ final class ResultHandlingKeys {
    * Maximum number of consecutive results that can be required: more than a day at one result per
    * minute.
    */
-  private static final int MOST_RESULTS = 10_000;
+  private static final int MAX_RESULTS = 10_000;
 
   /**
    * Minimum time before a service is deregistered, as in Consul. A shorter time would deregister
    * services that are only restarting.
    */
-  private static final Duration SOONEST_END = Duration.ofMinutes(1);
+  private static final Duration MIN_DEREGISTER_AFTER = Duration.ofMinutes(1);
 
   private static final DefinitionKey SUCCESSES =
       DefinitionKey.whole(
           "success_before_passing",
           0,
-          MOST_RESULTS,
+          MAX_RESULTS,
           "0",
           "How many consecutive results must not be critical before a critical check recovers.");
 
@@ -30,7 +30,7 @@ final class ResultHandlingKeys {
       DefinitionKey.whole(
           "failures_before_warning",
           0,
-          MOST_RESULTS,
+          MAX_RESULTS,
           "`failures_before_critical`",
           "How many consecutive critical results set the check to warning.");
 
@@ -38,7 +38,7 @@ final class ResultHandlingKeys {
       DefinitionKey.whole(
           "failures_before_critical",
           0,
-          MOST_RESULTS,
+          MAX_RESULTS,
           "0",
           "How many consecutive critical results set the check to critical.");
 
@@ -79,7 +79,7 @@ final class ResultHandlingKeys {
           "The percent state change at which the check starts flapping.");
 
   private static final DefinitionKey HOLD =
-      DefinitionKey.truth(
+      DefinitionKey.bool(
           "hold_while_flapping", "Whether the check keeps its worst status while it is flapping.");
 
   static final List<DefinitionKey> ALL =
@@ -97,7 +97,7 @@ final class ResultHandlingKeys {
           "write at most " + critical);
     }
     int output = OUTPUT.whole(fields, 0);
-    if (output > ResultHandling.MOST_OUTPUT) {
+    if (output > ResultHandling.MAX_OUTPUT) {
       fields.notice(
           OUTPUT.name(), "is more than the maximum, so 4096 bytes are kept", "it may stay");
     }
@@ -107,7 +107,7 @@ final class ResultHandlingKeys {
         critical,
         RETRY.time(fields),
         end(fields, serviceId),
-        output == 0 ? ResultHandling.MOST_OUTPUT : Math.min(output, ResultHandling.MOST_OUTPUT),
+        output == 0 ? ResultHandling.MAX_OUTPUT : Math.min(output, ResultHandling.MAX_OUTPUT),
         flaps(fields));
   }
 
@@ -115,13 +115,13 @@ final class ResultHandlingKeys {
   private static ResultHandling.Flaps flaps(Fields fields) {
     int low = LOW_FLAPS.whole(fields, 0);
     int high = HIGH_FLAPS.whole(fields, 0);
-    high = high == 0 ? ResultHandling.Flaps.USUAL.high() : high;
+    high = high == 0 ? ResultHandling.Flaps.DEFAULT.high() : high;
     if (low > high) {
       LOW_FLAPS.refuse(
           fields, "is more than high_flap_threshold, which is " + high, "write at most " + high);
     }
-    low = low == 0 ? Math.min(high, ResultHandling.Flaps.USUAL.low()) : low;
-    return new ResultHandling.Flaps(low, high, HOLD.truth(fields));
+    low = low == 0 ? Math.min(high, ResultHandling.Flaps.DEFAULT.low()) : low;
+    return new ResultHandling.Flaps(low, high, HOLD.bool(fields));
   }
 
   /**
@@ -136,7 +136,7 @@ final class ResultHandlingKeys {
         fields.notice(key.name(), reason, "it may stay");
       }
     }
-    if (kind.equals(AliasKeys.KIND.name()) && HOLD.truth(fields)) {
+    if (kind.equals(AliasKeys.KIND.name()) && HOLD.bool(fields)) {
       String reason = "has no effect on an alias check, which follows other checks";
       fields.notice(HOLD.name(), reason, "set it on those checks");
     }
@@ -151,10 +151,10 @@ final class ResultHandlingKeys {
       fields.notice(DEREGISTER.name(), "has no effect on a check without a service", "it may stay");
       return Duration.ZERO;
     }
-    if (end.compareTo(SOONEST_END) < 0) {
+    if (end.compareTo(MIN_DEREGISTER_AFTER) < 0) {
       fields.notice(
           DEREGISTER.name(), "is less than the minimum and is raised to 1m", "write 1m or more");
-      return SOONEST_END;
+      return MIN_DEREGISTER_AFTER;
     }
     return end;
   }

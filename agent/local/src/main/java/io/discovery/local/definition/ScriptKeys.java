@@ -9,7 +9,7 @@ final class ScriptKeys {
   static final DefinitionKey ARGS =
       DefinitionKey.of(
           "args",
-          new ValueForm.Texts(Fields.MOST_ENTRIES, JsonDocument.MOST_BYTES),
+          new ValueForm.Texts(Fields.MAX_ENTRIES, JsonDocument.MAX_BYTES),
           "",
           "The program and its arguments, each as a separate string; they are not passed to a"
               + " shell.",

@@ -6,25 +6,25 @@ import java.util.List;
 /** The keys of a service. */
 final class ServiceKeys {
   /** Maximum number of tags of a service. */
-  static final int MOST_TAGS = 256;
+  static final int MAX_TAGS = 256;
 
   /**
    * Maximum length of a tag, in characters. Some load balancers read whole routing rules from one
    * tag.
    */
-  static final int LONGEST_TAG = 1024;
+  static final int MAX_TAG = 1024;
 
   /** Limits of the metadata, as in Consul. */
-  static final int MOST_META = 64;
+  static final int MAX_META = 64;
 
-  static final int LONGEST_META_KEY = 128;
-  static final int LONGEST_META_VALUE = 512;
+  static final int MAX_META_KEY = 128;
+  static final int MAX_META_VALUE = 512;
 
   /** Maximum length of an address, in characters: that of a DNS name. */
-  static final int LONGEST_ADDRESS = 253;
+  static final int MAX_ADDRESS = 253;
 
   /** Weights are 16-bit numbers in SRV records, RFC 2782. */
-  private static final int HEAVIEST = 65_535;
+  private static final int MAX_WEIGHT = 65_535;
 
   private static final int HIGHEST_PORT = 65_535;
 
@@ -42,14 +42,14 @@ final class ServiceKeys {
   static final DefinitionKey TAGS =
       DefinitionKey.of(
           "tags",
-          new ValueForm.Texts(MOST_TAGS, LONGEST_TAG),
+          new ValueForm.Texts(MAX_TAGS, MAX_TAG),
           "",
           "Tags; clients can also look up the service by each of them.");
 
   static final DefinitionKey ADDRESS =
       DefinitionKey.of(
           "address",
-          new ValueForm.Text(LONGEST_ADDRESS, ValueForm.Shape.ANY),
+          new ValueForm.Text(MAX_ADDRESS, ValueForm.Shape.ANY),
           "that of the node",
           "The address of the service: an IP address or a host name.");
 
@@ -66,16 +66,15 @@ final class ServiceKeys {
   static final DefinitionKey META =
       DefinitionKey.of(
           "meta",
-          new ValueForm.Pairs(
-              MOST_META, "[A-Za-z0-9_-]{1," + LONGEST_META_KEY + "}", LONGEST_META_VALUE),
+          new ValueForm.Pairs(MAX_META, "[A-Za-z0-9_-]{1," + MAX_META_KEY + "}", MAX_META_VALUE),
           "",
           "Metadata of the service: values by name.");
 
   static final DefinitionKey PASSING =
-      DefinitionKey.whole("passing", 1, HEAVIEST, "1", "The weight while all checks pass.");
+      DefinitionKey.whole("passing", 1, MAX_WEIGHT, "1", "The weight while all checks pass.");
 
   static final DefinitionKey WARNING =
-      DefinitionKey.whole("warning", 0, HEAVIEST, "1", "The weight while a check is warning.");
+      DefinitionKey.whole("warning", 0, MAX_WEIGHT, "1", "The weight while a check is warning.");
 
   static final DefinitionKey WEIGHTS =
       DefinitionKey.of(
@@ -85,7 +84,7 @@ final class ServiceKeys {
           "The weights of the instance in SRV records: `passing` and `warning`.");
 
   static final DefinitionKey ENABLE_TAG_OVERRIDE =
-      DefinitionKey.truth(
+      DefinitionKey.bool(
           "enable_tag_override", "Whether clients may change the tags through the catalog.");
 
   static final int PERCENT = 100;
@@ -102,7 +101,7 @@ final class ServiceKeys {
   static final DefinitionKey ANNOUNCE =
       DefinitionKey.of(
           "announce",
-          new ValueForm.Word(List.of("at_once", "after_run"), "is not a known value"),
+          new ValueForm.OneOf(List.of("at_once", "after_run"), "is not a known value"),
           "at_once",
           "When a new service is first answered: `at_once`, or `after_run`, that is, after the"
               + " Puppet run.");
@@ -141,12 +140,12 @@ final class ServiceKeys {
           TOKEN,
           DefinitionKey.of(
               "kind",
-              new ValueForm.Word(List.of(), ""),
+              new ValueForm.OneOf(List.of(), ""),
               "",
               "Not supported; only an empty value is accepted."),
           DefinitionKey.of(
               "namespace",
-              new ValueForm.Word(List.of("default"), ""),
+              new ValueForm.OneOf(List.of("default"), ""),
               "",
               "Only the `default` namespace exists."),
           MESH.get(0),

@@ -52,7 +52,7 @@ final class ServiceReader {
             taggedAddresses(fields),
             meta(fields),
             weights(fields),
-            ServiceKeys.ENABLE_TAG_OVERRIDE.truth(fields));
+            ServiceKeys.ENABLE_TAG_OVERRIDE.bool(fields));
     AnnouncePolicy announce = announce(fields, overApi);
     return new ServiceDefinition(service, checks(fields, service, ids, trust, overApi), announce);
   }
@@ -60,7 +60,7 @@ final class ServiceReader {
   private static AnnouncePolicy announce(Fields fields, boolean overApi) {
     String given = fields.text(ServiceKeys.ANNOUNCE.name(), "");
     AnnouncePolicy announce =
-        given.isEmpty() ? AnnouncePolicy.AT_ONCE : AnnouncePolicy.ofWord(given).orElse(null);
+        given.isEmpty() ? AnnouncePolicy.AT_ONCE : AnnouncePolicy.parse(given).orElse(null);
     if (announce == null) {
       fields.refuse(
           ServiceKeys.ANNOUNCE.name(), "is not a known value", "write at_once or after_run");
@@ -97,10 +97,10 @@ final class ServiceReader {
   private static List<String> tags(Fields fields) {
     Set<String> tags = new LinkedHashSet<>();
     for (String tag : fields.textList(ServiceKeys.TAGS.name())) {
-      if (tag.length() > ServiceKeys.LONGEST_TAG) {
+      if (tag.length() > ServiceKeys.MAX_TAG) {
         fields.refuse(
             ServiceKeys.TAGS.name(),
-            "has a tag longer than " + ServiceKeys.LONGEST_TAG + " characters",
+            "has a tag longer than " + ServiceKeys.MAX_TAG + " characters",
             "shorten it");
       } else if (tag.isBlank()) {
         fields.notice(
@@ -109,11 +109,11 @@ final class ServiceReader {
         tags.add(tag);
       }
     }
-    if (tags.size() > ServiceKeys.MOST_TAGS) {
+    if (tags.size() > ServiceKeys.MAX_TAGS) {
       fields.refuse(
           ServiceKeys.TAGS.name(),
           "has " + tags.size() + " tags",
-          "write at most " + ServiceKeys.MOST_TAGS);
+          "write at most " + ServiceKeys.MAX_TAGS);
     }
     return List.copyOf(tags);
   }
@@ -132,10 +132,10 @@ final class ServiceReader {
   }
 
   private static void validateAddress(Fields fields, String address) {
-    if (address.length() > ServiceKeys.LONGEST_ADDRESS) {
+    if (address.length() > ServiceKeys.MAX_ADDRESS) {
       fields.refuse(
           ServiceKeys.ADDRESS.name(),
-          "is longer than " + ServiceKeys.LONGEST_ADDRESS + " characters",
+          "is longer than " + ServiceKeys.MAX_ADDRESS + " characters",
           "write an IP address or a host name");
       return;
     }
@@ -179,11 +179,11 @@ final class ServiceReader {
           threshold.name(),
           Long.toString(fields.integer(threshold.name(), 0, 0, ServiceKeys.PERCENT)));
     }
-    if (meta.size() > ServiceKeys.MOST_META) {
+    if (meta.size() > ServiceKeys.MAX_META) {
       fields.refuse(
           ServiceKeys.META.name(),
           "has " + meta.size() + " pairs",
-          "write at most " + ServiceKeys.MOST_META);
+          "write at most " + ServiceKeys.MAX_META);
     }
     meta.forEach((key, value) -> validateMeta(fields, key, value));
     return meta;
@@ -193,17 +193,17 @@ final class ServiceReader {
     if (!isMetaKey(key)) {
       fields.refuse(
           ServiceKeys.META.name(),
-          "has a key that is not 1 to " + ServiceKeys.LONGEST_META_KEY + " letters, digits, - or _",
+          "has a key that is not 1 to " + ServiceKeys.MAX_META_KEY + " letters, digits, - or _",
           "rename it");
     } else if (key.startsWith(RESERVED_META)) {
       fields.refuse(
           ServiceKeys.META.name(),
           "has a key beginning with " + RESERVED_META + ", which is reserved",
           "rename it");
-    } else if (value.length() > ServiceKeys.LONGEST_META_VALUE) {
+    } else if (value.length() > ServiceKeys.MAX_META_VALUE) {
       fields.refuse(
           ServiceKeys.META.name(),
-          "has a value longer than " + ServiceKeys.LONGEST_META_VALUE + " characters under " + key,
+          "has a value longer than " + ServiceKeys.MAX_META_VALUE + " characters under " + key,
           "shorten it");
     } else if (key.equals(InstanceSelection.THRESHOLD)) {
       validateThreshold(fields, value);
@@ -228,7 +228,7 @@ final class ServiceReader {
         return false;
       }
     }
-    return !key.isEmpty() && key.length() <= ServiceKeys.LONGEST_META_KEY;
+    return !key.isEmpty() && key.length() <= ServiceKeys.MAX_META_KEY;
   }
 
   private static Weights weights(Fields fields) {
@@ -255,7 +255,7 @@ final class ServiceReader {
     List<CheckDefinition> checks = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
       int ordinal = all.size() == 1 ? 0 : i + 1;
-      checks.add(CheckReader.inside(all.get(i), service, ordinal, ids, trust));
+      checks.add(CheckReader.readEmbedded(all.get(i), service, ordinal, ids, trust));
     }
     return checks;
   }

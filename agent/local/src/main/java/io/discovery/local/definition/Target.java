@@ -13,13 +13,13 @@ record Target(String host, int port) {
       ValueForm.Shape.of(PATTERN, "is not host:port", "write localhost:8140 or [::1]:8140");
 
   /** Placeholder for the target of a check that is refused. */
-  private static final Target NOWHERE = new Target("", 0);
+  private static final Target NONE = new Target("", 0);
 
   /** Reads a text that matches {@link #SHAPE}, or an empty text. */
   static Target of(String text) {
     int colon = text.lastIndexOf(':');
     if (colon < 0) {
-      return NOWHERE;
+      return NONE;
     }
     String host = text.substring(0, colon);
     if (host.startsWith("[")) {

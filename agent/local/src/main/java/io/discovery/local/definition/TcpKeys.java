@@ -9,7 +9,7 @@ final class TcpKeys {
       DefinitionKey.text("tcp", Target.SHAPE, "`host:port`; an IPv6 address needs brackets.");
 
   private static final DefinitionKey USE_TLS =
-      DefinitionKey.truth("tcp_use_tls", "Whether the TLS handshake must succeed, too.");
+      DefinitionKey.bool("tcp_use_tls", "Whether the TLS handshake must succeed, too.");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema("tcp", List.of(TCP), TlsKeys.with(USE_TLS), true, TcpKeys::read);
@@ -19,6 +19,6 @@ final class TcpKeys {
   private static CheckKind read(Fields fields, DefinitionPermissions trust) {
     Target target = Target.of(TCP.text(fields));
     return new CheckKind.Tcp(
-        target.host(), target.port(), USE_TLS.truth(fields), TlsKeys.read(fields));
+        target.host(), target.port(), USE_TLS.bool(fields), TlsKeys.read(fields));
   }
 }

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** The keys of all checks that use TLS. */
 final class TlsKeys {
   private static final DefinitionKey SKIP_VERIFY =
-      DefinitionKey.truth("tls_skip_verify", "Whether any certificate is accepted.");
+      DefinitionKey.bool("tls_skip_verify", "Whether any certificate is accepted.");
 
   private static final DefinitionKey SERVER_NAME =
       DefinitionKey.of(
@@ -31,7 +31,7 @@ final class TlsKeys {
 
   static CheckKind.Tls read(Fields fields) {
     return new CheckKind.Tls(
-        SKIP_VERIFY.truth(fields), SERVER_NAME.text(fields), EXPIRY_WARNING.time(fields));
+        SKIP_VERIFY.bool(fields), SERVER_NAME.text(fields), EXPIRY_WARNING.time(fields));
   }
 
   /** The keys of a kind and those of TLS. */

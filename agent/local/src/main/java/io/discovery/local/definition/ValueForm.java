@@ -39,13 +39,13 @@ sealed interface ValueForm {
    *
    * @param reason why any other word is refused
    */
-  record Word(List<String> words, String reason) implements ValueForm {}
+  record OneOf(List<String> words, String reason) implements ValueForm {}
 
   /** A whole number between two others, as a number or in a string. */
-  record Whole(long least, long most) implements ValueForm {}
+  record Int(long min, long max) implements ValueForm {}
 
   /** Whole numbers between two others. */
-  record Wholes(long least, long most) implements ValueForm {}
+  record IntList(long min, long max) implements ValueForm {}
 
   /**
    * A length of time.
@@ -55,24 +55,24 @@ sealed interface ValueForm {
   record Time(boolean positive) implements ValueForm {}
 
   /** {@code true} or {@code false}. */
-  record Truth() implements ValueForm {}
+  record Bool() implements ValueForm {}
 
   /**
    * A list of strings.
    *
-   * @param most of them
+   * @param max of them
    * @param longest characters of each
    */
-  record Texts(int most, int longest) implements ValueForm {}
+  record Texts(int max, int longest) implements ValueForm {}
 
   /**
    * Strings by name.
    *
-   * @param most of them
+   * @param max of them
    * @param name what a name must match as a whole
    * @param longest characters of each
    */
-  record Pairs(int most, String name, int longest) implements ValueForm {}
+  record Pairs(int max, String name, int longest) implements ValueForm {}
 
   /** Lists of strings by name. */
   record Lists() implements ValueForm {}

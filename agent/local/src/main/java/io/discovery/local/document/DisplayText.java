@@ -22,7 +22,7 @@ final class DisplayText {
     return switch (value) {
       case Value.Text text -> '"' + printable(text.text()) + '"';
       case Value.Num number -> printable(number.digits());
-      case Value.Bool bool -> bool.truth() ? "true" : "false";
+      case Value.Bool bool -> bool.value() ? "true" : "false";
       case Value.Null none -> "null";
       case Value.Obj object -> object.members().isEmpty() ? "{}" : "{…}";
       case Value.Arr list -> list.items().isEmpty() ? "[]" : "[…]";

@@ -14,7 +14,7 @@ public final class Documents {
       Pattern.compile("\\.(json|ya?ml)\\z", Pattern.CASE_INSENSITIVE);
 
   /** Whether the name has the extension of a JSON or YAML file, in any case. */
-  public static boolean isNamedSo(String name) {
+  public static boolean hasKnownExtension(String name) {
     return NAMED.matcher(name).find();
   }
 

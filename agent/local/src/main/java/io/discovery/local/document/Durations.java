@@ -13,7 +13,7 @@ public final class Durations {
   public static final Duration LONGEST = Duration.ofDays(3650);
 
   /** Maximum length of a text, in characters: {@code 2562047h47m16.854775807s} has 24. */
-  private static final int LONGEST_TEXT = 40;
+  private static final int MAX_TEXT = 40;
 
   private static final String[] UNITS = {"ns", "us", "µs", "μs", "ms", "s", "m", "h"};
   private static final long[] NANOS = {
@@ -29,7 +29,7 @@ public final class Durations {
    */
   public static Optional<Duration> parse(String text) {
     int length = text.length();
-    if (length == 0 || length > LONGEST_TEXT) {
+    if (length == 0 || length > MAX_TEXT) {
       return Optional.empty();
     }
     BigDecimal total = BigDecimal.ZERO;

@@ -21,11 +21,11 @@ public final class Fields {
   /**
    * Maximum number of entries in a list or map. It limits the memory that one small file can use.
    */
-  public static final int MOST_ENTRIES = 1024;
+  public static final int MAX_ENTRIES = 1024;
 
   private static final int HIGHEST_PORT = 65_535;
 
-  private static final String DURATION_MEND =
+  private static final String DURATION_REMEDY =
       "write 10s, 1m30s, 500ms or a bare number of seconds, at most ten years";
 
   private final Value.Obj object;
@@ -175,13 +175,13 @@ public final class Fields {
     }
     String text = digits(value);
     if (text == null) {
-      mistyped(key, value, "a duration", DURATION_MEND);
+      mistyped(key, value, "a duration", DURATION_REMEDY);
       return Optional.empty();
     }
     Optional<Duration> duration = Durations.parse(text);
     if (duration.isEmpty()) {
       boolean negative = text.startsWith("-");
-      refuse(key, negative ? "is negative" : "is not a duration", DURATION_MEND);
+      refuse(key, negative ? "is negative" : "is not a duration", DURATION_REMEDY);
     }
     return duration;
   }
@@ -190,7 +190,7 @@ public final class Fields {
   public boolean bool(String key, boolean fallback) {
     return switch (raw(key)) {
       case null -> fallback;
-      case Value.Bool bool -> bool.truth();
+      case Value.Bool bool -> bool.value();
       case Value.Text text when text.text().equalsIgnoreCase("true") -> true;
       case Value.Text text when text.text().equalsIgnoreCase("false") -> false;
       case Value other -> {
@@ -215,7 +215,7 @@ public final class Fields {
   }
 
   /** A list of whole numbers between the bounds; empty if absent. */
-  public List<Integer> wholes(String key, int least, int most) {
+  public List<Integer> integers(String key, int least, int most) {
     List<Integer> numbers = new ArrayList<>();
     for (Value item : items(key)) {
       String digits = digits(item);
@@ -351,9 +351,9 @@ public final class Fields {
   private List<Value> items(String key) {
     return switch (raw(key)) {
       case null -> List.of();
-      case Value.Arr list when list.items().size() <= MOST_ENTRIES -> list.items();
+      case Value.Arr list when list.items().size() <= MAX_ENTRIES -> list.items();
       case Value.Arr list -> {
-        refuse(key, "has " + list.items().size() + " entries", "write at most " + MOST_ENTRIES);
+        refuse(key, "has " + list.items().size() + " entries", "write at most " + MAX_ENTRIES);
         yield List.of();
       }
       case Value other -> {
@@ -366,9 +366,9 @@ public final class Fields {
   private Value.@Nullable Obj objectAt(String key) {
     return switch (raw(key)) {
       case null -> null;
-      case Value.Obj child when child.members().size() <= MOST_ENTRIES -> child;
+      case Value.Obj child when child.members().size() <= MAX_ENTRIES -> child;
       case Value.Obj child -> {
-        refuse(key, "has " + child.members().size() + " entries", "write at most " + MOST_ENTRIES);
+        refuse(key, "has " + child.members().size() + " entries", "write at most " + MAX_ENTRIES);
         yield null;
       }
       case Value other -> {

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** Parses strict JSON (RFC 8259) in UTF-8 into {@link Value}s. Thread-safe. */
 public final class JsonDocument {
   /** Maximum size of a document in bytes: a thousand times a typical definition file. */
-  public static final int MOST_BYTES = 1 << 20;
+  public static final int MAX_BYTES = 1 << 20;
 
   /** Maximum nesting depth; definitions need at most six levels. */
-  public static final int DEEPEST = 32;
+  public static final int MAX_DEPTH = 32;
 
   private static final JsonFactory FACTORY =
       JsonFactory.builder().disable(JsonFactory.Feature.INTERN_FIELD_NAMES).build();
@@ -34,7 +34,7 @@ public final class JsonDocument {
   }
 
   /**
-   * Reads one document of at most {@link #MOST_BYTES}.
+   * Reads one document of at most {@link #MAX_BYTES}.
    *
    * @param source name of the file or request for messages
    * @throws DocumentException if the text is not one JSON document in UTF-8, is too large or nested
@@ -141,12 +141,12 @@ public final class JsonDocument {
   }
 
   private int deeper(Position at, int depth) throws DocumentException {
-    if (depth == DEEPEST) {
+    if (depth == MAX_DEPTH) {
       throw refuse(
           source,
           at,
           "",
-          "nested deeper than " + DEEPEST + " levels",
+          "nested deeper than " + MAX_DEPTH + " levels",
           "no key needs that; check for brackets that are never closed");
     }
     return depth + 1;

@@ -12,7 +12,7 @@ public final class Keys {
    * Maximum length of a key that is compared with the known ones, in characters; no known key is
    * half as long.
    */
-  private static final int LONGEST_COMPARED = 64;
+  private static final int MAX_COMPARED = 64;
 
   private Keys() {}
 
@@ -34,7 +34,7 @@ public final class Keys {
    * The most similar known key, or null if more than a third of the letters differ in all of them.
    */
   public static @Nullable String nearest(String key, Collection<String> known) {
-    if (key.length() > LONGEST_COMPARED) {
+    if (key.length() > MAX_COMPARED) {
       return null;
     }
     String folded = Keys.fold(key);

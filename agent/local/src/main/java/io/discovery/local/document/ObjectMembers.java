@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** The members of one object by folded key, and the keys that were read. Used by one thread. */
 final class ObjectMembers {
   /** Maximum number of valid keys listed in a message: one or two lines. */
-  private static final int MOST_KEYS_NAMED = 12;
+  private static final int MAX_KEYS_NAMED = 12;
 
   private final Value.Obj object;
   private final String path;
@@ -117,7 +117,7 @@ final class ObjectMembers {
     StringBuilder text = new StringBuilder();
     int named = 0;
     for (String key : keys) {
-      if (named == MOST_KEYS_NAMED) {
+      if (named == MAX_KEYS_NAMED) {
         return text.append(" …").toString();
       }
       text.append(named++ == 0 ? "" : ", ").append(key);

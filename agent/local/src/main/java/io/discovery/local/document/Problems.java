@@ -9,7 +9,7 @@ public final class Problems {
    * Maximum number of problems kept for each document. More do not help the reader, and an invalid
    * document must not fill the log.
    */
-  public static final int MOST_KEPT = 20;
+  public static final int MAX_KEPT = 20;
 
   private final String source;
   private final List<Problem> problems = new ArrayList<>();
@@ -28,14 +28,14 @@ public final class Problems {
 
   /** Adds a problem, which refuses the document. */
   public void add(Position at, String key, String value, String reason, String remedy) {
-    if (problems.size() < MOST_KEPT) {
+    if (problems.size() < MAX_KEPT) {
       problems.add(new Problem(source, at, key, value, reason, remedy));
     }
   }
 
   /** Adds a notice, which does not refuse the document. */
   public void notice(Position at, String key, String value, String reason, String remedy) {
-    if (notices.size() < MOST_KEPT) {
+    if (notices.size() < MAX_KEPT) {
       notices.add(new Problem(source, at, key, value, reason, remedy));
     }
   }

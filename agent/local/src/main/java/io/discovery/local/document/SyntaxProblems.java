@@ -81,42 +81,44 @@ final class SyntaxProblems {
     }
     char found = offset < text.length ? text[offset] : ' ';
     String quoted = "'" + DisplayText.printable(String.valueOf(found)) + "'";
-    Words words = words(text, offset, found, context, message);
-    String shown = words.found() == null ? quoted : words.found();
-    return JsonDocument.refuse(source, at, shown, words.reason(), words.remedy());
+    MessageParts messageParts = messageParts(text, offset, found, context, message);
+    String shown = messageParts.found() == null ? quoted : messageParts.found();
+    return JsonDocument.refuse(source, at, shown, messageParts.reason(), messageParts.remedy());
   }
 
-  private static Words words(
+  private static MessageParts messageParts(
       char[] text, int offset, char found, JsonStreamContext context, String message) {
     if (message.startsWith("Non-standard token")) {
       return noValue(text, offset);
     }
     if (found == '/' || found == '#') {
-      return new Words("JSON has no comments", "remove it; write remarks under `notes`", null);
+      return new MessageParts(
+          "JSON has no comments", "remove it; write remarks under `notes`", null);
     }
     if (found == '\'') {
-      return new Words("a string in single quotes", "use double quotes", null);
+      return new MessageParts("a string in single quotes", "use double quotes", null);
     }
     if ((found == '}' || found == ']') && previous(text, offset) == ',') {
-      return new Words("a comma before the closing bracket", "remove that comma", null);
+      return new MessageParts("a comma before the closing bracket", "remove that comma", null);
     }
     if (found == '}' || found == ']') {
       String open = context.inArray() ? "a list" : context.inObject() ? "an object" : "nothing";
-      return new Words(
+      return new MessageParts(
           "this bracket does not match: " + open + " is open here", "check the brackets", null);
     }
     if (message.contains("comma to separate")) {
-      return new Words("a comma is missing before this", "write , between two entries", null);
+      return new MessageParts(
+          "a comma is missing before this", "write , between two entries", null);
     }
     if (message.contains("colon to separate")) {
-      return new Words("a colon is missing after the key", "write \"key\": value", null);
+      return new MessageParts("a colon is missing after the key", "write \"key\": value", null);
     }
     if (context.inObject() && message.contains("double-quote to start")) {
-      return new Words(
+      return new MessageParts(
           "a key must be in double quotes", "write \"key\": value", word(text, offset));
     }
     if (context.inRoot()) {
-      return new Words(
+      return new MessageParts(
           "this is not JSON",
           "begin with {; name a YAML file *.yaml; HCL is not supported",
           word(text, offset));
@@ -124,8 +126,8 @@ final class SyntaxProblems {
     return noValue(text, offset);
   }
 
-  private static Words noValue(char[] text, int offset) {
-    return new Words("not a JSON value", "put text in double quotes", word(text, offset));
+  private static MessageParts noValue(char[] text, int offset) {
+    return new MessageParts("not a JSON value", "put text in double quotes", word(text, offset));
   }
 
   private static char previous(char[] text, int offset) {
@@ -176,5 +178,5 @@ final class SyntaxProblems {
    *
    * @param found the word to show instead of the character, or null
    */
-  private record Words(String reason, String remedy, @Nullable String found) {}
+  private record MessageParts(String reason, String remedy, @Nullable String found) {}
 }

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * Decodes bytes and refuses everything that is not UTF-8 text of at most {@link
- * JsonDocument#MOST_BYTES}.
+ * JsonDocument#MAX_BYTES}.
  */
 final class Utf8 {
   private static final String SAVE_AS = "save it as UTF-8 without a byte order mark";
@@ -17,12 +17,12 @@ final class Utf8 {
   private Utf8() {}
 
   static char[] decode(String source, byte[] bytes) throws DocumentException {
-    if (bytes.length > JsonDocument.MOST_BYTES) {
+    if (bytes.length > JsonDocument.MAX_BYTES) {
       throw JsonDocument.refuse(
           source,
           Position.START,
           bytes.length + " bytes",
-          "larger than " + JsonDocument.MOST_BYTES + " bytes",
+          "larger than " + JsonDocument.MAX_BYTES + " bytes",
           "split the file, or move data that is not a definition out of it");
     }
     refuseMarks(source, bytes);

@@ -32,7 +32,7 @@ public sealed interface Value {
   }
 
   /** {@code true} or {@code false}. */
-  record Bool(Position at, boolean truth) implements Value {}
+  record Bool(Position at, boolean value) implements Value {}
 
   /** {@code null}. */
   record Null(Position at) implements Value {}

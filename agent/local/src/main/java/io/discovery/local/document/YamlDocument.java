@@ -34,7 +34,7 @@ final class YamlDocument {
    * Maximum number of values in a document, including those that aliases repeat. Otherwise a few
    * lines with aliases of aliases could expand to billions of values.
    */
-  private static final int MOST_VALUES = 100_000;
+  private static final int MAX_VALUES = 100_000;
 
   private static final Pattern NUMBER =
       Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][-+]?[0-9]+)?");
@@ -57,7 +57,7 @@ final class YamlDocument {
   static Value read(String source, byte[] bytes) throws DocumentException {
     String text = new String(Utf8.decode(source, bytes));
     LoaderOptions options = new LoaderOptions();
-    options.setCodePointLimit(JsonDocument.MOST_BYTES);
+    options.setCodePointLimit(JsonDocument.MAX_BYTES);
     options.setProcessComments(false);
     try {
       return new YamlDocument(source, new ParserImpl(new StreamReader(text), options)).document();
@@ -150,11 +150,11 @@ final class YamlDocument {
 
   private void count(Event event, int more) throws DocumentException {
     values += more;
-    if (values > MOST_VALUES) {
+    if (values > MAX_VALUES) {
       throw refuse(
           event,
           "",
-          "contains more than " + MOST_VALUES + " values, including those that aliases repeat",
+          "contains more than " + MAX_VALUES + " values, including those that aliases repeat",
           "split the file, or use fewer aliases");
     }
   }
@@ -173,11 +173,11 @@ final class YamlDocument {
   }
 
   private int deeper(CollectionStartEvent start, int depth) throws DocumentException {
-    if (depth == JsonDocument.DEEPEST) {
+    if (depth == JsonDocument.MAX_DEPTH) {
       throw refuse(
           start,
           "",
-          "nested deeper than " + JsonDocument.DEEPEST + " levels",
+          "nested deeper than " + JsonDocument.MAX_DEPTH + " levels",
           "no key needs that; check the indentation");
     }
     refuseTag(start, start.getTag(), start instanceof MappingStartEvent ? "map" : "seq");

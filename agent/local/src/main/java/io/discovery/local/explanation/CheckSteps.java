@@ -119,14 +119,15 @@ final class CheckSteps {
 
   private static String statusText(Measured measured) {
     Check check = measured.check();
-    boolean hasResult = measured.heard() != ServiceReport.UNKNOWN;
+    boolean hasResult = measured.sinceResult() != ServiceReport.UNKNOWN;
     if (measured.kind() != null && !hasResult && check.output().isEmpty()) {
       return "has no result yet, and counts as " + check.status().wireName();
     }
     String since =
         (hasResult ? " for " + AgeText.text(measured.unchanged()) : "")
             + (measured.flapping() ? ", and flapping" : "");
-    String last = hasResult ? " (last result " + AgeText.text(measured.heard()) + " ago)" : "";
+    String last =
+        hasResult ? " (last result " + AgeText.text(measured.sinceResult()) + " ago)" : "";
     String output = line(check.output());
     return "is "
         + check.status().wireName()
@@ -153,7 +154,7 @@ final class CheckSteps {
     if (measured.kind() == null) {
       return "read its output; the agent on " + node + " has the details";
     }
-    if (measured.heard() == ServiceReport.UNKNOWN && check.output().isEmpty()) {
+    if (measured.sinceResult() == ServiceReport.UNKNOWN && check.output().isEmpty()) {
       return measured.kind() instanceof CheckKind.Ttl
           ? report(check)
           : "wait for its first result, and ask again";

@@ -30,7 +30,7 @@ final class DefinitionLocations {
     for (ExplanationInput.File file : files) {
       if (isFrom(declared, file)) {
         String id = declared.service().id();
-        Declared.Place place = file.places().get(new DeclaredId(DeclaredId.Kind.SERVICE, id));
+        Declared.Location place = file.places().get(new DeclaredId(DeclaredId.Kind.SERVICE, id));
         return place == null ? file.path() : file.path() + ":" + place.at().line();
       }
     }

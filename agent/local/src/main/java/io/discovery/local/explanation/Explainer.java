@@ -65,12 +65,12 @@ public final class Explainer {
 
   private void cluster() {
     ExplanationInput.Catalog catalog = evidence.catalog();
-    if (!catalog.trouble().isEmpty()) {
+    if (!catalog.problem().isEmpty()) {
       steps.add(
           ExplanationStep.note(
               ExplanationStep.Link.CLUSTER,
               "the servers cannot be reached ("
-                  + catalog.trouble()
+                  + catalog.problem()
                   + "), so the following may be out of date",
               "check which servers are running: discovery members"));
     } else if (!catalog.leader()) {
@@ -82,20 +82,20 @@ public final class Explainer {
     }
   }
 
-  private boolean isAskedAbout(String node) {
+  private boolean isRequested(String node) {
     return question.node().isEmpty()
         || FoldedNames.fold(question.node()).equals(FoldedNames.fold(node));
   }
 
-  private boolean isHere(String node) {
+  private boolean isLocalNode(String node) {
     return FoldedNames.fold(node).equals(FoldedNames.fold(evidence.here().node()));
   }
 
   private void registered() {
     for (Instance instance : evidence.catalog().instances()) {
       String node = instance.node().value().name();
-      if (isAskedAbout(node)) {
-        boolean here = isHere(node);
+      if (isRequested(node)) {
+        boolean here = isLocalNode(node);
         Optional<ServiceReport.Declared> own =
             here ? declared(instance.service().value().id()) : Optional.empty();
         chains.add(instances.registered(instance, here, own));
@@ -110,12 +110,12 @@ public final class Explainer {
   }
 
   private void declaredOnly() {
-    if (!isAskedAbout(evidence.here().node())) {
+    if (!isRequested(evidence.here().node())) {
       return;
     }
     Set<String> known = new HashSet<>();
     for (Instance instance : evidence.catalog().instances()) {
-      if (isHere(instance.node().value().name())) {
+      if (isLocalNode(instance.node().value().name())) {
         known.add(instance.service().value().id());
       }
     }
@@ -128,7 +128,7 @@ public final class Explainer {
 
   /** Adds refused files that contain the service's name and of which nothing is in force. */
   private void refused() {
-    if (!isAskedAbout(evidence.here().node())) {
+    if (!isRequested(evidence.here().node())) {
       return;
     }
     for (ExplanationInput.File file : evidence.files()) {
@@ -145,12 +145,12 @@ public final class Explainer {
   }
 
   private InstanceExplanation here(String id, ExplanationStep step) {
-    ExplanationInput.Here here = evidence.here();
+    ExplanationInput.LocalNode here = evidence.here();
     return new InstanceExplanation(here.node(), here.address(), id, "", true, List.of(step));
   }
 
   private void gone() {
-    if (isAskedAbout(evidence.here().node())) {
+    if (isRequested(evidence.here().node())) {
       for (ServiceReport.Gone each : evidence.local().gone()) {
         chains.add(here(each.service().id(), DefinitionLocations.departure(each)));
       }
@@ -162,7 +162,7 @@ public final class Explainer {
     String service = question.service();
     ExplanationInput.Catalog catalog = evidence.catalog();
     boolean noData = catalog.services().isEmpty() && catalog.nodes().isEmpty();
-    if (noData && !catalog.trouble().isEmpty() && !isHere(question.node())) {
+    if (noData && !catalog.problem().isEmpty() && !isLocalNode(question.node())) {
       steps.add(
           ExplanationStep.stops(
               ExplanationStep.Link.QUESTION,
@@ -189,7 +189,7 @@ public final class Explainer {
 
   private void onRequestedNode() {
     String node = question.node();
-    if (isHere(node)) {
+    if (isLocalNode(node)) {
       chains.add(
           here(
               "",

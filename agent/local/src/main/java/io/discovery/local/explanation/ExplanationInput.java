@@ -19,7 +19,8 @@ import java.util.SortedSet;
  * @param files the definition files on its node that are in force, in part or as a whole, and those
  *     that are refused
  */
-public record ExplanationInput(Here here, Catalog catalog, ServiceReport local, List<File> files) {
+public record ExplanationInput(
+    LocalNode here, Catalog catalog, ServiceReport local, List<File> files) {
   public ExplanationInput {
     files = List.copyOf(files);
   }
@@ -30,12 +31,12 @@ public record ExplanationInput(Here here, Catalog catalog, ServiceReport local, 
    * @param address the address of its node
    * @param onlyPassing whether its DNS excludes instances with warnings
    */
-  public record Here(String node, String address, String datacenter, boolean onlyPassing) {}
+  public record LocalNode(String node, String address, String datacenter, boolean onlyPassing) {}
 
   /**
    * The state of the cluster.
    *
-   * @param trouble why the servers cannot be reached, in which case the rest may be out of date;
+   * @param problem why the servers cannot be reached, in which case the rest may be out of date;
    *     else empty
    * @param leader whether the cluster has a leader
    * @param instances all instances of the service
@@ -43,7 +44,7 @@ public record ExplanationInput(Here here, Catalog catalog, ServiceReport local, 
    * @param nodes the nodes with their addresses if the request names another node; else unspecified
    */
   public record Catalog(
-      String trouble,
+      String problem,
       boolean leader,
       List<Instance> instances,
       SortedSet<String> services,
@@ -61,7 +62,10 @@ public record ExplanationInput(Here here, Catalog catalog, ServiceReport local, 
    * @param named whether the file contains the service's name
    */
   public record File(
-      String path, Map<DeclaredId, Declared.Place> places, List<Problem> problems, boolean named) {
+      String path,
+      Map<DeclaredId, Declared.Location> places,
+      List<Problem> problems,
+      boolean named) {
     public File {
       places = Map.copyOf(places);
       problems = List.copyOf(problems);

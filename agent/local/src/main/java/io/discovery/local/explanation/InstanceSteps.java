@@ -76,7 +76,7 @@ final class InstanceSteps {
 
   /** Explains an instance that is declared on this node, but not in the catalog. */
   InstanceExplanation unregistered(ServiceReport.Declared declared) {
-    ExplanationInput.Here here = evidence.here();
+    ExplanationInput.LocalNode here = evidence.here();
     List<ExplanationStep> steps = new ArrayList<>();
     steps.add(DefinitionLocations.definition(declared, evidence.files()));
     steps.add(registration(declared));
@@ -96,8 +96,8 @@ final class InstanceSteps {
   }
 
   private ExplanationStep registration(ServiceReport.Declared declared) {
-    return switch (declared.standing()) {
-      case REGISTERED, UNDER_WAY ->
+    return switch (declared.syncStatus()) {
+      case REGISTERED, IN_PROGRESS ->
           evidence.catalog().leader()
               ? ExplanationStep.stops(
                   ExplanationStep.Link.REGISTRATION,
@@ -110,13 +110,13 @@ final class InstanceSteps {
               "it is new, and the agent waits briefly for a check in another file (settle_new)",
               "wait a moment, then ask again");
       case KEPT ->
-          evidence.catalog().leader() && evidence.catalog().trouble().isEmpty()
+          evidence.catalog().leader() && evidence.catalog().problem().isEmpty()
               ? ExplanationStep.stops(
                   ExplanationStep.Link.REGISTRATION,
-                  "it is not in the catalog: " + declared.trouble(),
+                  "it is not in the catalog: " + declared.problem(),
                   "see the agent's log; if another writer changes the entry, look for a second"
                       + " agent with the name of this node")
-              : leaderless(declared.trouble());
+              : leaderless(declared.problem());
     };
   }
 

@@ -12,32 +12,32 @@ final class NearNames {
   private static final int MOST = 3;
 
   /** One typing error is accepted for each three letters; with more, it is a different name. */
-  private static final int LETTERS_PER_SLIP = 3;
+  private static final int LETTERS_PER_EDIT = 3;
 
   private NearNames() {}
 
-  private record Near(String name, int slips) {}
+  private record Near(String name, int edits) {}
 
   /** The most similar names, best first; empty if none is similar. */
   static List<String> of(String wrong, Collection<String> names) {
     List<Near> near = new ArrayList<>();
     String folded = FoldedNames.fold(wrong);
-    int most = Math.max(1, folded.length() / LETTERS_PER_SLIP);
+    int most = Math.max(1, folded.length() / LETTERS_PER_EDIT);
     for (String name : names) {
       String other = FoldedNames.fold(name);
       int longer = Math.abs(other.length() - folded.length());
-      if (folded.length() >= LETTERS_PER_SLIP && other.contains(folded)) {
+      if (folded.length() >= LETTERS_PER_EDIT && other.contains(folded)) {
         near.add(new Near(name, longer));
-      } else if (longer <= most && slips(folded, other) <= most) {
-        near.add(new Near(name, slips(folded, other)));
+      } else if (longer <= most && edits(folded, other) <= most) {
+        near.add(new Near(name, edits(folded, other)));
       }
     }
-    near.sort(Comparator.comparingInt(Near::slips).thenComparing(Near::name));
+    near.sort(Comparator.comparingInt(Near::edits).thenComparing(Near::name));
     return near.stream().limit(MOST).map(Near::name).toList();
   }
 
   /** Number of letters to insert, delete, replace or swap (Damerau-Levenshtein distance). */
-  static int slips(String one, String other) {
+  static int edits(String one, String other) {
     int[] beforeLast = new int[other.length() + 1];
     int[] last = new int[other.length() + 1];
     for (int j = 0; j < last.length; j++) {

@@ -18,13 +18,13 @@ public final class RemoteAgentReports {
    * Maximum number of agents that are asked for one explanation. With more failed instances, their
    * number matters more than the line in each definition file.
    */
-  public static final int MOST_ASKED = 16;
+  public static final int MAX_AGENTS = 16;
 
   /** The result of asking an agent. */
-  public sealed interface Account {
+  public sealed interface Report {
     /** The agent explained the instances on its node. */
-    record Told(List<InstanceExplanation> chains) implements Account {
-      public Told {
+    record Explained(List<InstanceExplanation> chains) implements Report {
+      public Explained {
         chains = List.copyOf(chains);
       }
     }
@@ -34,19 +34,19 @@ public final class RemoteAgentReports {
      *
      * @param why the reason, as a sentence without a full stop
      */
-    record Silent(String why) implements Account {}
+    record Unavailable(String why) implements Report {}
   }
 
   private RemoteAgentReports() {}
 
   /**
    * Nodes whose agents may be able to explain why an instance is not answered; at most {@link
-   * #MOST_ASKED}.
+   * #MAX_AGENTS}.
    */
   public static SortedSet<String> wanted(Explanation known) {
     SortedSet<String> nodes = new TreeSet<>();
     for (InstanceExplanation chain : known.chains()) {
-      if (nodes.size() < MOST_ASKED && needsOwnAgent(chain)) {
+      if (nodes.size() < MAX_AGENTS && needsOwnAgent(chain)) {
         nodes.add(chain.node());
       }
     }
@@ -72,12 +72,12 @@ public final class RemoteAgentReports {
    *
    * @param accounts the results by node, for the agents that were asked
    */
-  public static Explanation with(Explanation known, Map<String, Account> accounts) {
+  public static Explanation with(Explanation known, Map<String, Report> accounts) {
     List<InstanceExplanation> chains = new ArrayList<>();
     Set<String> explained = new HashSet<>();
     accounts.forEach(
         (node, account) -> {
-          if (account instanceof Account.Told it && !it.chains().isEmpty()) {
+          if (account instanceof Report.Explained it && !it.chains().isEmpty()) {
             chains.addAll(it.chains());
             explained.add(node);
           }
@@ -93,10 +93,10 @@ public final class RemoteAgentReports {
 
   /** Adds a note why the node's own agent did not explain the instance. */
   private static InstanceExplanation withNote(
-      Explanation known, InstanceExplanation chain, @Nullable Account account) {
+      Explanation known, InstanceExplanation chain, @Nullable Report account) {
     String service = known.question().service();
     String why =
-        account instanceof Account.Silent silent
+        account instanceof Report.Unavailable silent
             ? silent.why()
                 + "; only that agent has its definition files and the times of its checks"
             : "its agent was not asked, because too many nodes are affected;"

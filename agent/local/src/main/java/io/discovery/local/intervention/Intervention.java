@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param reason free text for other operators, or empty
  * @param author name of the operator, or empty
  * @param since start, in milliseconds since 1970
- * @param until end, in milliseconds since 1970; {@link #ENDLESS} if it lasts until an operator ends
- *     it
+ * @param until end, in milliseconds since 1970; {@link #NO_EXPIRY} if it lasts until an operator
+ *     ends it
  */
 public record Intervention(
     Key key, int weight, String reason, String author, long since, long until) {
   /** The intervention has no end time. */
-  public static final long ENDLESS = Long.MAX_VALUE;
+  public static final long NO_EXPIRY = Long.MAX_VALUE;
 
   private static final long MILLIS_PER_SECOND = 1000;
 
@@ -70,9 +70,9 @@ public record Intervention(
   }
 
   /** Author and end: {@code by alice until 2026-12-17T14:30:00Z}. */
-  public String terms() {
+  public String authorAndExpiry() {
     String by = author.isEmpty() ? "" : "by " + author + " ";
-    return by + (until == ENDLESS ? "until it is ended" : "until " + time(until));
+    return by + (until == NO_EXPIRY ? "until it is ended" : "until " + time(until));
   }
 
   /** The time as text, to the second. */

@@ -24,10 +24,10 @@ public final class PerformanceData {
    *
    * @param unit as the plugin prints it, such as {@code s}, {@code %} or {@code MB}; often empty
    */
-  public record Figure(String label, double value, String unit) {}
+  public record Measurement(String label, double value, String unit) {}
 
   private final String text;
-  private final SequencedMap<String, Figure> found = new LinkedHashMap<>();
+  private final SequencedMap<String, Measurement> found = new LinkedHashMap<>();
   private int at;
 
   private PerformanceData(String text) {
@@ -38,7 +38,7 @@ public final class PerformanceData {
    * All figures in an output, in their order: those on the first line and those after the long
    * text.
    */
-  public static List<Figure> in(String output) {
+  public static List<Measurement> in(String output) {
     int bar = output.indexOf('|');
     if (bar < 0) {
       return List.of();
@@ -59,7 +59,7 @@ public final class PerformanceData {
     return new PerformanceData(data.toString()).read();
   }
 
-  private List<Figure> read() {
+  private List<Measurement> read() {
     while (found.size() < MOST && skipSpace()) {
       String label = label();
       int begin = at;
@@ -107,14 +107,14 @@ public final class PerformanceData {
   /** Adds a figure of the form {@code value[unit];warn;crit;min;max}; the limits are ignored. */
   private void add(String label, String word) {
     int end = word.indexOf(';');
-    String figure = end < 0 ? word : word.substring(0, end);
-    Matcher number = NUMBER.matcher(figure);
+    String measurement = end < 0 ? word : word.substring(0, end);
+    Matcher number = NUMBER.matcher(measurement);
     int unit = number.lookingAt() ? number.end() : 0;
     try {
-      double value = Double.parseDouble(figure.substring(0, unit));
+      double value = Double.parseDouble(measurement.substring(0, unit));
       if (Double.isFinite(value)) {
         // Metric collectors accept only one figure for each label.
-        found.putIfAbsent(label, new Figure(label, value, figure.substring(unit)));
+        found.putIfAbsent(label, new Measurement(label, value, measurement.substring(unit)));
       }
     } catch (NumberFormatException e) {
       // Not a number: "U" means unknown, and a comma is ambiguous.

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class Aliases {
   private final String ownNode;
   private final SortedMap<String, CheckKind.Alias> declared = new TreeMap<>();
-  private final Map<String, NodeEntry> neighbours = new HashMap<>();
+  private final Map<String, NodeEntry> aliasedNodes = new HashMap<>();
 
   /** The checks of services on this agent. */
   interface ServiceChecks {
@@ -58,7 +58,7 @@ final class Aliases {
 
   /** The other nodes whose health an alias mirrors. */
   Set<String> nodes() {
-    if (declared.isEmpty() && neighbours.isEmpty()) {
+    if (declared.isEmpty() && aliasedNodes.isEmpty()) {
       return Set.of();
     }
     Set<String> nodes = new TreeSet<>();
@@ -67,7 +67,7 @@ final class Aliases {
         nodes.add(alias.node());
       }
     }
-    neighbours.keySet().retainAll(nodes);
+    aliasedNodes.keySet().retainAll(nodes);
     return nodes;
   }
 
@@ -78,9 +78,9 @@ final class Aliases {
   /** Sets the catalog entry of another node; null if the catalog has no such node. */
   void update(String node, @Nullable NodeEntry entry) {
     if (entry == null) {
-      neighbours.remove(node);
+      aliasedNodes.remove(node);
     } else {
-      neighbours.put(node, entry);
+      aliasedNodes.put(node, entry);
     }
   }
 
@@ -130,7 +130,7 @@ final class Aliases {
   }
 
   private String remoteChecks(CheckKind.Alias alias, List<Check> into) {
-    NodeEntry entry = neighbours.get(alias.node());
+    NodeEntry entry = aliasedNodes.get(alias.node());
     if (entry == null) {
       return "node \"" + alias.node() + "\" is not in the catalog";
     }

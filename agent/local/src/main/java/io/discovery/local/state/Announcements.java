@@ -43,7 +43,7 @@ final class Announcements {
   static final long REMEMBERED = 3_600_000_000_000L;
 
   /** Maximum number of removed services that are remembered: far more than one machine declares. */
-  static final int MOST_REMEMBERED = 4096;
+  static final int MAX_REMEMBERED = 4096;
 
   private static final String NAME = "Announcement";
 
@@ -131,7 +131,7 @@ final class Announcements {
     removed.put(id, now);
     Iterator<Long> earliest = removed.values().iterator();
     while (earliest.hasNext()
-        && (now - earliest.next() >= REMEMBERED || removed.size() > MOST_REMEMBERED)) {
+        && (now - earliest.next() >= REMEMBERED || removed.size() > MAX_REMEMBERED)) {
       earliest.remove();
     }
   }

@@ -54,7 +54,7 @@ final class AntiEntropy {
    * @param units number of items that could be sent in separate commands
    * @param appliedAt log index at which the command was applied, or -1 while unknown
    */
-  private record Flight(Set<SyncItem> subjects, int units, long appliedAt) {}
+  private record InFlightCommand(Set<SyncItem> subjects, int units, long appliedAt) {}
 
   private final Node node;
   private final DesiredState desired;
@@ -62,7 +62,7 @@ final class AntiEntropy {
   private final long seed;
   private final CatalogState catalog = new CatalogState();
   private final LinkedHashSet<SyncItem> dirty = new LinkedHashSet<>();
-  private final Map<Long, Flight> flights = new HashMap<>();
+  private final Map<Long, InFlightCommand> inFlightCommands = new HashMap<>();
   private final Set<SyncItem> itemsInFlight = new HashSet<>();
 
   /** Items that must be sent in a command of their own, because a shared command was refused. */
@@ -129,7 +129,7 @@ final class AntiEntropy {
   }
 
   /** Why the item cannot be written to the catalog now, or null. */
-  @Nullable String trouble(SyncItem subject) {
+  @Nullable String problem(SyncItem subject) {
     return waiting() ? lastFailure : backoff.why(subject);
   }
 
@@ -142,7 +142,7 @@ final class AntiEntropy {
     conflicts.clean(now);
     notices.compared();
     undeclared.compared(catalog.index());
-    dirty.addAll(undeclared.endDoubts(now));
+    dirty.addAll(undeclared.expireIndeterminate(now));
     dirty.add(new SyncItem.OfNode());
     dirty.addAll(desired.all());
     catalog.each(dirty::add);
@@ -156,7 +156,7 @@ final class AntiEntropy {
       // Entries that were created with the node were not written later by another client.
       undeclared.compared(catalog.createdAt());
     }
-    for (Map.Entry<Long, Flight> flight : List.copyOf(flights.entrySet())) {
+    for (Map.Entry<Long, InFlightCommand> flight : List.copyOf(inFlightCommands.entrySet())) {
       long appliedAt = flight.getValue().appliedAt();
       if (appliedAt >= 0 && appliedAt <= catalog.index()) {
         complete(flight.getKey());
@@ -177,7 +177,7 @@ final class AntiEntropy {
   }
 
   void settled(long command, CommandOutcome outcome, StepContext step) {
-    Flight flight = flights.get(command);
+    InFlightCommand flight = inFlightCommands.get(command);
     if (flight == null || flight.appliedAt() >= 0) {
       return;
     }
@@ -189,7 +189,8 @@ final class AntiEntropy {
         if (done.index() <= catalog.index()) {
           complete(command);
         } else {
-          flights.put(command, new Flight(flight.subjects(), flight.units(), done.index()));
+          inFlightCommands.put(
+              command, new InFlightCommand(flight.subjects(), flight.units(), done.index()));
         }
       }
       case CommandOutcome.Refused no -> {
@@ -205,7 +206,7 @@ final class AntiEntropy {
     failed(command, "no answer", step);
   }
 
-  private void refused(long command, Flight flight, String why, StepContext step) {
+  private void refused(long command, InFlightCommand flight, String why, StepContext step) {
     complete(command);
     if (flight.units() > 1) {
       separate.addAll(flight.subjects());
@@ -238,7 +239,7 @@ final class AntiEntropy {
   }
 
   private void failed(long command, String why, StepContext step) {
-    Flight flight = flights.get(command);
+    InFlightCommand flight = inFlightCommands.get(command);
     if (flight != null) {
       undeclared.unknown(flight.subjects(), step.now);
     }
@@ -262,7 +263,7 @@ final class AntiEntropy {
   }
 
   private void complete(long command) {
-    Flight flight = flights.remove(command);
+    InFlightCommand flight = inFlightCommands.remove(command);
     timers.cancel(new Due.Unanswered(command));
     if (flight != null) {
       itemsInFlight.removeAll(flight.subjects());
@@ -275,7 +276,7 @@ final class AntiEntropy {
     if (!waiting() && !dirty.isEmpty() && !isFull()) {
       submit(step);
     }
-    if (dirty.isEmpty() && flights.isEmpty()) {
+    if (dirty.isEmpty() && inFlightCommands.isEmpty()) {
       notices.idle(step);
     }
   }
@@ -296,7 +297,7 @@ final class AntiEntropy {
   }
 
   boolean isFull() {
-    return flights.size() >= MAX_IN_FLIGHT;
+    return inFlightCommands.size() >= MAX_IN_FLIGHT;
   }
 
   boolean isInFlight(SyncItem subject) {
@@ -339,8 +340,8 @@ final class AntiEntropy {
     }
     if (command != null) {
       dirty.remove(subject);
-    } else if (agrees(subject)) {
-      agreed(subject, step);
+    } else if (isSynced(subject)) {
+      onSynced(subject, step);
     } else if (!undeclared.isDue(subject)) {
       dirty.remove(subject);
       if (undeclared.leave(subject)) {
@@ -353,20 +354,20 @@ final class AntiEntropy {
    * Whether the item is in the catalog as desired. Every process registers the node once, even if
    * it is already there. So entries that are written later are not those of an earlier process.
    */
-  boolean agrees(SyncItem subject) {
+  boolean isSynced(SyncItem subject) {
     boolean known = undeclared.begun() || !(subject instanceof SyncItem.OfNode);
-    return known && catalog.agrees(subject, node, desired);
+    return known && catalog.isSynced(subject, node, desired);
   }
 
   /** Handles an item that is in the catalog as desired and has no command in flight. */
-  void agreed(SyncItem subject, StepContext step) {
+  void onSynced(SyncItem subject, StepContext step) {
     dirty.remove(subject);
     separate.remove(subject);
     catalog.settled(subject);
     if (desired.has(subject)) {
       undeclared.declared(subject, source.apply(subject));
     }
-    notices.agreed(subject, step);
+    notices.onSynced(subject, step);
     if (!desired.has(subject)) {
       undeclared.gone(subject);
     }
@@ -384,7 +385,7 @@ final class AntiEntropy {
 
   private void submit(Command command, Set<SyncItem> subjects, int units, StepContext step) {
     long number = ++commands;
-    flights.put(number, new Flight(Set.copyOf(subjects), units, -1));
+    inFlightCommands.put(number, new InFlightCommand(Set.copyOf(subjects), units, -1));
     itemsInFlight.addAll(subjects);
     subjects.forEach(notices::submitted);
     conflicts.sent(subjects);

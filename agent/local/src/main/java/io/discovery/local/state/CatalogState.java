@@ -109,17 +109,17 @@ final class CatalogState {
   }
 
   /** Whether the item is in the catalog as desired. */
-  boolean agrees(SyncItem subject, Node node, DesiredState desired) {
+  boolean isSynced(SyncItem subject, Node node, DesiredState desired) {
     return switch (subject) {
       case SyncItem.OfNode _ -> node.equals(node());
       case SyncItem.OfService s -> {
         Service expected = desired.service(s.id());
-        yield expected == null ? service(s.id()) == null : agrees(expected);
+        yield expected == null ? service(s.id()) == null : isSynced(expected);
       }
       case SyncItem.OfCheck c -> {
         Check expected = desired.check(c.id());
         boolean absent = check(c.id()) == null || c.id().equals(Check.SERF_HEALTH);
-        yield expected == null ? absent : agrees(expected);
+        yield expected == null ? absent : isSynced(expected);
       }
     };
   }
@@ -134,7 +134,7 @@ final class CatalogState {
    * Whether the check is in the catalog as desired. Service name and tags follow the service and
    * are not compared.
    */
-  boolean agrees(Check expected) {
+  boolean isSynced(Check expected) {
     Check found = check(expected.id());
     return found != null
         && found.status() == expected.status()
@@ -147,7 +147,7 @@ final class CatalogState {
   }
 
   /** Whether the service is in the catalog as desired. */
-  boolean agrees(Service expected) {
+  boolean isSynced(Service expected) {
     Service found = service(expected.id());
     return found != null && found.equals(withCatalogTags(expected));
   }

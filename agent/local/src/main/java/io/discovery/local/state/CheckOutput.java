@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 /** Limits the size of check outputs. */
 public final class CheckOutput {
   /** Maximum size in UTF-8 bytes: the same as in Consul, and small enough for replication. */
-  public static final int MAX_BYTES = ResultHandling.MOST_OUTPUT;
+  public static final int MAX_BYTES = ResultHandling.MAX_OUTPUT;
 
   private CheckOutput() {}
 

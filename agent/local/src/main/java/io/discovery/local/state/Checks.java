@@ -86,7 +86,7 @@ final class Checks {
       flapping = flapping.minus(id);
       schedule.end(state, step);
       timers.cancel(new Due.OutputShown(id));
-      timers.cancel(new Due.GivenUp(id));
+      timers.cancel(new Due.DeregisterCritical(id));
       changed.accept(id);
     }
   }
@@ -127,7 +127,7 @@ final class Checks {
       if (soft) {
         retryLater(state, status, step);
       } else {
-        timers.cancel(new Due.Again(state.definition.id()));
+        timers.cancel(new Due.Recheck(state.definition.id()));
       }
       countChange(state, next, step);
       found(state, status, CheckOutput.head(output), step);
@@ -176,7 +176,7 @@ final class Checks {
     long pause = state.definition.handling().retryInterval().toNanos();
     step.notice("check result not confirmed yet id=" + id + " found=" + found.wireName());
     if (pause > 0) {
-      timers.set(new Due.Again(id), step.now + pause);
+      timers.set(new Due.Recheck(id), step.now + pause);
     }
   }
 
@@ -287,7 +287,7 @@ final class Checks {
    * result.
    */
   private void limit(CheckState state, long now) {
-    Due.GivenUp end = new Due.GivenUp(state.definition.id());
+    Due.DeregisterCritical end = new Due.DeregisterCritical(state.definition.id());
     long after = state.definition.handling().deregisterAfter().toNanos();
     if (after == 0 || !state.measured || state.status != CheckStatus.CRITICAL) {
       timers.cancel(end);
@@ -300,7 +300,7 @@ final class Checks {
    * Returns the id of the service that must be deregistered because this check was critical for too
    * long.
    */
-  String givenUp(String id, StepContext step) {
+  String serviceToDeregister(String id, StepContext step) {
     CheckState state = Objects.requireNonNull(states.get(id), "an active check gives up");
     String serviceId = state.definition.serviceId();
     step.warn(

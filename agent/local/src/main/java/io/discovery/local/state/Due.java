@@ -8,7 +8,7 @@ sealed interface Due {
   record Run(String checkId) implements Due {}
 
   /** An additional run of a check whose result is not confirmed. */
-  record Again(String checkId) implements Due {}
+  record Recheck(String checkId) implements Due {}
 
   /** The time after which a run counts as long. */
   record Slow(long run) implements Due {}
@@ -20,7 +20,7 @@ sealed interface Due {
   record Expiry(String checkId) implements Due {}
 
   /** The deregistration of a service whose check was critical for too long. */
-  record GivenUp(String checkId) implements Due {}
+  record DeregisterCritical(String checkId) implements Due {}
 
   /** The update of an output that was delayed. */
   record OutputShown(String checkId) implements Due {}
@@ -35,7 +35,7 @@ sealed interface Due {
   record Ended(Intervention.Key key) implements Due {}
 
   /** The removal of the interventions of a removed service. */
-  record Forgotten(String serviceId) implements Due {}
+  record DropInterventions(String serviceId) implements Due {}
 
   /** The timeout of a command. */
   record Unanswered(long command) implements Due {}
@@ -50,5 +50,5 @@ sealed interface Due {
   record Comparison() implements Due {}
 
   /** The end of a caller's maximum waiting time. */
-  record Waited(long ticket) implements Due {}
+  record CallerTimeout(long ticket) implements Due {}
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Flapping {
   /** Maximum number of changes in 21 results. */
-  private static final int MOST_CHANGES = 20;
+  private static final int MAX_CHANGES = 20;
 
   private static final double LATEST = 1.25;
   private static final double EARLIEST = 0.75;
@@ -42,7 +42,7 @@ final class Flapping {
   boolean count(CheckStatus status, ResultHandling.Flaps thresholds) {
     boolean changed = last != null && last != status;
     last = status;
-    changes = (changes << 1 | (changed ? 1 : 0)) & ((1 << MOST_CHANGES) - 1);
+    changes = (changes << 1 | (changed ? 1 : 0)) & ((1 << MAX_CHANGES) - 1);
     boolean before = flaps;
     double percent = percent();
     flaps = percent >= thresholds.high() || (flaps && percent > thresholds.low());
@@ -56,11 +56,11 @@ final class Flapping {
   /** The percent state change. */
   double percent() {
     double sum = 0;
-    for (int age = 0; age < MOST_CHANGES; age++) {
+    for (int age = 0; age < MAX_CHANGES; age++) {
       if ((changes >>> age & 1) == 1) {
-        sum += LATEST - age * (LATEST - EARLIEST) / (MOST_CHANGES - 1);
+        sum += LATEST - age * (LATEST - EARLIEST) / (MAX_CHANGES - 1);
       }
     }
-    return 100 * sum / MOST_CHANGES;
+    return 100 * sum / MAX_CHANGES;
   }
 }

@@ -86,10 +86,10 @@ public sealed interface Input {
    *
    * @param index log index of this view of the catalog
    */
-  record CatalogHolds(long index, Optional<NodeEntry> node) implements Input {}
+  record CatalogEntry(long index, Optional<NodeEntry> node) implements Input {}
 
-  /** The catalog entry of another node that {@link Output#neighbours} requested. */
-  record NeighbourHolds(String name, Optional<NodeEntry> node) implements Input {}
+  /** The catalog entry of another node that {@link Output#aliasedNodes} requested. */
+  record AliasedNodeEntry(String name, Optional<NodeEntry> node) implements Input {}
 
   /**
    * The number of cluster members, agents and servers. The caller passes it whenever it changes.

@@ -50,7 +50,8 @@ final class Interventions {
   void begin(Intervention given, StepContext step) {
     put(given, given.since(), step);
     step.store(new Output.Storing.PutIntervention(given));
-    step.notice("intervention begun check=" + given.key().checkId() + " terms=" + given.terms());
+    step.notice(
+        "intervention begun check=" + given.key().checkId() + " terms=" + given.authorAndExpiry());
   }
 
   /**
@@ -68,7 +69,7 @@ final class Interventions {
   private void put(Intervention given, long wallClock, StepContext step) {
     inForce.put(given.key(), given);
     Due end = new Due.Ended(given.key());
-    if (given.until() == Intervention.ENDLESS) {
+    if (given.until() == Intervention.NO_EXPIRY) {
       timers.cancel(end);
     } else {
       long left = Math.clamp(given.until() - wallClock, 0, FAR_MILLIS);
@@ -98,7 +99,7 @@ final class Interventions {
   /** Handles a service that is no longer declared. */
   void serviceGone(String serviceId, long now) {
     if (!serviceId.isEmpty() && !checksOf(serviceId).isEmpty()) {
-      timers.set(new Due.Forgotten(serviceId), now + KEPT);
+      timers.set(new Due.DropInterventions(serviceId), now + KEPT);
     }
   }
 
@@ -150,7 +151,7 @@ final class Interventions {
               service,
               key.serviceId().isEmpty() ? "Node Maintenance Mode" : "Service Maintenance Mode",
               CheckStatus.CRITICAL,
-              "under maintenance " + one.terms(),
+              "under maintenance " + one.authorAndExpiry(),
               Check.MAINTENANCE);
       case WEIGHT ->
           check(
@@ -158,7 +159,8 @@ final class Interventions {
               service,
               "Service Weight",
               CheckStatus.PASSING,
-              (one.weight() == 0 ? "drained " : "weight " + one.weight() + " ") + one.terms(),
+              (one.weight() == 0 ? "drained " : "weight " + one.weight() + " ")
+                  + one.authorAndExpiry(),
               Check.WEIGHT);
     };
   }

@@ -88,8 +88,8 @@ public final class LocalState {
   }
 
   /** Reports the state of all services with this name. Does not change the state. */
-  public ServiceReport testify(long now, String serviceName) {
-    return reporter.about(serviceName, checkView, now);
+  public ServiceReport serviceReport(long now, String serviceName) {
+    return reporter.reportOn(serviceName, checkView, now);
   }
 
   /** Before the first view of the catalog it is unknown which services are new. */
@@ -100,22 +100,23 @@ public final class LocalState {
   private void handle(Due due, StepContext step) {
     switch (due) {
       case Due.Run run -> checks.runDue(run.checkId(), step.now);
-      case Due.Again again -> checks.retry(again.checkId());
+      case Due.Recheck again -> checks.retry(again.checkId());
       case Due.Slow slow -> checks.markSlow(slow.run(), step.now);
-      case Due.GivenUp end -> ownership.giveUp(checks.givenUp(end.checkId(), step), step);
+      case Due.DeregisterCritical end ->
+          ownership.deregisterCritical(checks.serviceToDeregister(end.checkId(), step), step);
       case Due.Overdue overdue -> checks.overdue(overdue.run(), step);
       case Due.Expiry expiry -> checks.expired(expiry.checkId(), step);
       case Due.OutputShown shown -> checks.outputShown(shown.checkId(), step.now);
       case Due.Settled settled -> settle(settled.serviceId());
       case Due.Announced announced -> announcements.due(announced.serviceId(), step);
       case Due.Ended ended -> interventions.end(ended.key(), "its time has expired", step);
-      case Due.Forgotten gone ->
+      case Due.DropInterventions gone ->
           interventions.forgotten(gone.serviceId(), services.has(gone.serviceId()), step);
       case Due.Unanswered command -> antiEntropy.unanswered(command.command(), step);
       case Due.Retry _ -> {}
       case Due.RetryOf retry -> antiEntropy.retry(retry.subject());
       case Due.Comparison _ -> antiEntropy.compareAll(step.now);
-      case Due.Waited waited -> pendingCallers.waited(waited.ticket(), step);
+      case Due.CallerTimeout waited -> pendingCallers.waited(waited.ticket(), step);
     }
   }
 
@@ -169,8 +170,8 @@ public final class LocalState {
       case Input.Reloaded _ -> ownership.reloaded(step);
       case Input.PuppetRun run -> announcements.puppetRun(run.live(), step);
       case Input.Finished f -> checks.finished(f.run(), f.status(), f.output(), step);
-      case Input.CatalogHolds view -> update(view, step);
-      case Input.NeighbourHolds n -> aliases.update(n.name(), n.node().orElse(null));
+      case Input.CatalogEntry view -> update(view, step);
+      case Input.AliasedNodeEntry n -> aliases.update(n.name(), n.node().orElse(null));
       case Input.Members members -> antiEntropy.members(members.count());
       case Input.Settled s -> antiEntropy.settled(s.command(), s.outcome(), step);
       case Input.TimePassed _ -> {}
@@ -216,7 +217,7 @@ public final class LocalState {
     pendingCallers.open(ticket, subjects, step.now);
   }
 
-  private void update(Input.CatalogHolds view, StepContext step) {
+  private void update(Input.CatalogEntry view, StepContext step) {
     boolean first = !antiEntropy.catalog().seen();
     antiEntropy.update(view.index(), view.node().orElse(null));
     if (first) {

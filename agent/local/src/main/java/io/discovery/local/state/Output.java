@@ -23,8 +23,8 @@ import java.util.Set;
  * @param view the state after the step
  * @param watchRun whether the caller must report with {@link Input.PuppetRun}, now and then about
  *     twice a second, if a run of the Puppet agent is in progress
- * @param neighbours names of the other nodes whose catalog entries the caller must pass with {@link
- *     Input.NeighbourHolds}, now and whenever they change
+ * @param aliasedNodes names of the other nodes whose catalog entries the caller must pass with
+ *     {@link Input.AliasedNodeEntry}, now and whenever they change
  * @param wakeAt when to call again at the latest, in ns on the clock of {@code now}; {@link
  *     Long#MAX_VALUE} for never
  */
@@ -39,7 +39,7 @@ public record Output(
     List<Finding> findings,
     LocalView view,
     boolean watchRun,
-    Set<String> neighbours,
+    Set<String> aliasedNodes,
     long wakeAt) {
 
   /** A run of a check, identified by a number that is never used again. */

@@ -252,7 +252,7 @@ final class Ownership {
   }
 
   /** Removes a service whose check was critical for too long. Services of the agent itself stay. */
-  void giveUp(String id, StepContext step) {
+  void deregisterCritical(String id, StepContext step) {
     if (service(id) != null && !ownServices.containsKey(id)) {
       deregisterService(id, step);
     }

@@ -24,7 +24,7 @@ final class PendingCallers {
 
   void open(long ticket, Set<SyncItem> subjects, long now) {
     waiting.put(ticket, Set.copyOf(subjects));
-    timers.set(new Due.Waited(ticket), now + MAX_WAIT);
+    timers.set(new Due.CallerTimeout(ticket), now + MAX_WAIT);
   }
 
   void waited(long ticket, StepContext step) {
@@ -46,7 +46,7 @@ final class PendingCallers {
           }
         });
     for (long ticket : done) {
-      timers.cancel(new Due.Waited(ticket));
+      timers.cancel(new Due.CallerTimeout(ticket));
       waited(ticket, step);
     }
   }

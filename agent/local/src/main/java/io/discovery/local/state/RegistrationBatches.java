@@ -44,8 +44,8 @@ final class RegistrationBatches {
   }
 
   private void add(SyncItem subject) {
-    if (sync.agrees(subject)) {
-      sync.agreed(subject, step);
+    if (sync.isSynced(subject)) {
+      sync.onSynced(subject, step);
       return;
     }
     if (sync.pauseOnConflict(subject, step.now)) {
@@ -78,9 +78,9 @@ final class RegistrationBatches {
       SyncItem.OfCheck with = new SyncItem.OfCheck(id);
       Check check = desired.check(id);
       boolean free = isNew || !sync.busy(with);
-      if (check != null && free && !catalog.agrees(check) && !subjects.contains(with)) {
+      if (check != null && free && !catalog.isSynced(check) && !subjects.contains(with)) {
         sync.endPause(with);
-        takeWith(with);
+        include(with);
         checks.add(check);
       }
     }
@@ -120,10 +120,10 @@ final class RegistrationBatches {
 
   private void take(SyncItem subject) {
     units++;
-    takeWith(subject);
+    include(subject);
   }
 
-  private void takeWith(SyncItem subject) {
+  private void include(SyncItem subject) {
     subjects.add(subject);
     sync.unmark(subject);
   }

@@ -21,13 +21,13 @@ final class Schedule {
   static final int MAX_SCRIPTS = 32;
 
   /** Maximum number of programs including those that hang; each one is a process and a pipe. */
-  static final int MOST_SCRIPTS = 256;
+  static final int SCRIPTS_HARD_LIMIT = 256;
 
   /** Maximum number of recently started network checks; each one needs one or two sockets. */
   static final int MAX_PROBES = 256;
 
   /** Maximum number of network checks including those that hang. */
-  static final int MOST_PROBES = 2048;
+  static final int PROBES_HARD_LIMIT = 2048;
 
   /** A run that takes longer than this mostly waits and uses little CPU: 1 s in ns. */
   static final long SLOW_AFTER = 1_000_000_000L;
@@ -41,7 +41,7 @@ final class Schedule {
    * Time between the first runs of existing checks after a restart, 20 ms in ns, because a machine
    * that has just booted also starts all other programs.
    */
-  static final long PACE = 20_000_000L;
+  static final long STAGGER_NANOS = 20_000_000L;
 
   /** How long after its timeout a run without a result is cancelled: 10 s in ns. */
   static final long OVERDUE = 10_000_000_000L;
@@ -49,8 +49,8 @@ final class Schedule {
   private final TimerQueue timers;
   private final long seed;
   private final Map<Long, Running> running = new HashMap<>();
-  private final CheckRunQueue scripts = new CheckRunQueue(MAX_SCRIPTS, MOST_SCRIPTS);
-  private final CheckRunQueue probes = new CheckRunQueue(MAX_PROBES, MOST_PROBES);
+  private final CheckRunQueue scripts = new CheckRunQueue(MAX_SCRIPTS, SCRIPTS_HARD_LIMIT);
+  private final CheckRunQueue probes = new CheckRunQueue(MAX_PROBES, PROBES_HARD_LIMIT);
   private long runs;
 
   /** Earliest time for the next first run after a restart. */
@@ -85,7 +85,7 @@ final class Schedule {
   /** Reserves the next start time after a restart, and returns how long to wait for it. */
   private long startupDelay(long now) {
     long start = Math.max(nextStart, now);
-    nextStart = start + PACE;
+    nextStart = start + STAGGER_NANOS;
     return start - now;
   }
 
@@ -93,7 +93,7 @@ final class Schedule {
   void end(CheckState check, StepContext step) {
     String id = check.definition.id();
     timers.cancel(new Due.Run(id));
-    timers.cancel(new Due.Again(id));
+    timers.cancel(new Due.Recheck(id));
     timers.cancel(new Due.Expiry(id));
     if (check.run != 0) {
       step.stop(check.run);

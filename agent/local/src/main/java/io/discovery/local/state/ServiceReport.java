@@ -26,26 +26,26 @@ public record ServiceReport(List<Declared> declared, List<Gone> gone) {
    * * A declared instance.
    *
    * @param service with its current weights
-   * @param standing its progress towards the catalog
-   * @param trouble why it cannot be registered, if it is {@link Standing#KEPT}; else empty
+   * @param syncStatus its progress towards the catalog
+   * @param problem why it cannot be registered, if it is {@link SyncStatus#KEPT}; else empty
    * @param checks all checks that affect it: its own, those of the node, and those that the agent
    *     created
    */
   public record Declared(
-      Service service, Owner owner, Standing standing, String trouble, List<Measured> checks) {
+      Service service, Owner owner, SyncStatus syncStatus, String problem, List<Measured> checks) {
     public Declared {
       checks = List.copyOf(checks);
     }
   }
 
   /** The progress of an instance towards the catalog. */
-  public enum Standing {
+  public enum SyncStatus {
     /** The instance is in the catalog. */
     REGISTERED,
     /** The instance is new and waits briefly for a check that may follow in another file. */
     SETTLING,
     /** The instance is being registered. */
-    UNDER_WAY,
+    IN_PROGRESS,
     /** The catalog cannot be reached or refuses the instance. */
     KEPT
   }
@@ -55,11 +55,11 @@ public record ServiceReport(List<Declared> declared, List<Gone> gone) {
    *
    * @param kind null for checks that the agent created itself
    * @param unchanged how long the check has had this status
-   * @param heard how long ago the last result arrived
+   * @param sinceResult how long ago the last result arrived
    * @param flapping whether its status changes frequently
    */
   public record Measured(
-      Check check, @Nullable CheckKind kind, long unchanged, long heard, boolean flapping) {}
+      Check check, @Nullable CheckKind kind, long unchanged, long sinceResult, boolean flapping) {}
 
   /**
    * An instance that is no longer declared.

@@ -20,7 +20,7 @@ final class ServiceReporter {
   /**
    * Maximum number of removed instances that are remembered; users ask only about recent changes.
    */
-  static final int MOST_GONE = 256;
+  static final int MAX_GONE = 256;
 
   private record Departure(Service service, Owner owner, long at) {}
 
@@ -51,7 +51,7 @@ final class ServiceReporter {
     if (service != null && owner != null) {
       gone.remove(id);
       gone.put(id, new Departure(service, owner, now));
-      if (gone.size() > MOST_GONE) {
+      if (gone.size() > MAX_GONE) {
         gone.remove(gone.keySet().iterator().next());
       }
     }
@@ -62,7 +62,7 @@ final class ServiceReporter {
    *
    * @param shown the checks as the agent shows them
    */
-  ServiceReport about(String name, SortedMap<String, Check> shown, long now) {
+  ServiceReport reportOn(String name, SortedMap<String, Check> shown, long now) {
     String folded = FoldedNames.fold(name);
     List<ServiceReport.Declared> declared = new ArrayList<>();
     for (String id : new TreeSet<>(owners.keySet())) {
@@ -91,10 +91,10 @@ final class ServiceReporter {
         judging.add(measured(check, checks.get(check.id()), now));
       }
     }
-    ServiceReport.Standing standing = standing(id);
-    String trouble = standing == ServiceReport.Standing.KEPT ? trouble(id) : "";
+    ServiceReport.SyncStatus syncStatus = syncStatus(id);
+    String problem = syncStatus == ServiceReport.SyncStatus.KEPT ? problem(id) : "";
     return new ServiceReport.Declared(
-        service, owners.getOrDefault(id, new Owner.Agent()), standing, trouble, judging);
+        service, owners.getOrDefault(id, new Owner.Agent()), syncStatus, problem, judging);
   }
 
   private static ServiceReport.Measured measured(
@@ -114,18 +114,20 @@ final class ServiceReporter {
     return at == Long.MIN_VALUE ? ServiceReport.UNKNOWN : now - at;
   }
 
-  private ServiceReport.Standing standing(String id) {
+  private ServiceReport.SyncStatus syncStatus(String id) {
     if (antiEntropy.catalog().service(id) != null) {
-      return ServiceReport.Standing.REGISTERED;
+      return ServiceReport.SyncStatus.REGISTERED;
     }
     if (services.isSettling(id)) {
-      return ServiceReport.Standing.SETTLING;
+      return ServiceReport.SyncStatus.SETTLING;
     }
-    return trouble(id).isEmpty() ? ServiceReport.Standing.UNDER_WAY : ServiceReport.Standing.KEPT;
+    return problem(id).isEmpty()
+        ? ServiceReport.SyncStatus.IN_PROGRESS
+        : ServiceReport.SyncStatus.KEPT;
   }
 
-  private String trouble(String id) {
-    String trouble = antiEntropy.trouble(new SyncItem.OfService(id));
-    return trouble == null ? "" : trouble;
+  private String problem(String id) {
+    String problem = antiEntropy.problem(new SyncItem.OfService(id));
+    return problem == null ? "" : problem;
   }
 }

@@ -24,7 +24,7 @@ public record Settings(
   public static final Duration SETTLE_RUN = Duration.ofSeconds(10);
 
   /** Maximum of {@link #settleRun}: the maximum wait for a Puppet run in progress. */
-  public static final Duration LONGEST_SETTLE_RUN = Duration.ofNanos(Announcements.LONGEST);
+  public static final Duration MAX_SETTLE_RUN = Duration.ofNanos(Announcements.LONGEST);
 
   /** Settings with the default {@link #SETTLE_RUN}. */
   public Settings(Node node, Declaration own, Duration settleNew, long seed) {

@@ -68,7 +68,7 @@ final class StepContext {
     return refusal != null;
   }
 
-  Output output(LocalView view, boolean watchRun, Set<String> neighbours, long wakeAt) {
+  Output output(LocalView view, boolean watchRun, Set<String> aliasedNodes, long wakeAt) {
     return new Output(
         List.copyOf(store),
         List.copyOf(stop),
@@ -80,7 +80,7 @@ final class StepContext {
         List.copyOf(findings),
         view,
         watchRun,
-        neighbours,
+        aliasedNodes,
         wakeAt);
   }
 }

@@ -19,7 +19,7 @@ final class SyncNotices {
    * further line counts the rest, so that a first start with thousands of services does not flood
    * the log.
    */
-  static final int MOST_LINES = 50;
+  static final int MAX_LINES = 50;
 
   private static final String NOT_DECLARED =
       " reason=\"not registered with this node's agent\"; register it with the agent, or under a"
@@ -114,7 +114,7 @@ final class SyncNotices {
   }
 
   /** Logs the change of an item that is now in the catalog as desired. */
-  void agreed(SyncItem subject, StepContext step) {
+  void onSynced(SyncItem subject, StepContext step) {
     boolean declared = desired.has(subject);
     if (declared) {
       steady.add(subject);
@@ -131,7 +131,7 @@ final class SyncNotices {
     if (source != null && source.isEmpty()) {
       return; // interventions and announcements are logged by their own classes
     }
-    if (lines >= MOST_LINES) {
+    if (lines >= MAX_LINES) {
       services += subject instanceof SyncItem.OfService ? 1 : 0;
       checks += subject instanceof SyncItem.OfCheck ? 1 : 0;
       return;
@@ -154,8 +154,8 @@ final class SyncNotices {
       case SyncItem.OfService s -> "service" + what + ids(s.id(), name);
       case SyncItem.OfCheck c -> {
         Check expected = desired.check(c.id());
-        String judged = expected == null ? "" : expected.serviceId();
-        String service = judged.isEmpty() ? "" : " service=" + LogText.value(judged);
+        String evaluated = expected == null ? "" : expected.serviceId();
+        String service = evaluated.isEmpty() ? "" : " service=" + LogText.value(evaluated);
         yield "check" + what + ids(c.id(), name) + service;
       }
     };

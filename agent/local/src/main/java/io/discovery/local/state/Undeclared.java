@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Undeclared {
   /** How long a command with an unknown outcome may still be applied: 5 min in ns. */
-  static final long LONGEST_DOUBT = 300_000_000_000L;
+  static final long MAX_INDETERMINATE = 300_000_000_000L;
 
   private final CatalogState catalog;
 
@@ -30,7 +30,7 @@ final class Undeclared {
   private final Map<SyncItem, String> own = new HashMap<>();
 
   /** Until when a command with an unknown outcome may still create an item. */
-  private final Map<SyncItem, Long> doubtful = new HashMap<>();
+  private final Map<SyncItem, Long> indeterminateUntil = new HashMap<>();
 
   /** Entries of other clients that the next comparison removes. */
   private final Set<SyncItem> left = new HashSet<>();
@@ -74,26 +74,26 @@ final class Undeclared {
   /** Handles an item that is neither declared nor in the catalog. */
   void gone(SyncItem subject) {
     left.remove(subject);
-    if (!doubtful.containsKey(subject)) {
+    if (!indeterminateUntil.containsKey(subject)) {
       own.remove(subject);
     }
   }
 
   /** Handles a command with an unknown outcome for these items. */
   void unknown(Set<SyncItem> subjects, long now) {
-    subjects.forEach(each -> doubtful.put(each, now + LONGEST_DOUBT));
+    subjects.forEach(each -> indeterminateUntil.put(each, now + MAX_INDETERMINATE));
   }
 
   /** Removes and returns the items that no earlier command can create any more. */
-  Set<SyncItem> endDoubts(long now) {
+  Set<SyncItem> expireIndeterminate(long now) {
     Set<SyncItem> ended = new HashSet<>();
-    doubtful.forEach(
+    indeterminateUntil.forEach(
         (subject, until) -> {
           if (until <= now) {
             ended.add(subject);
           }
         });
-    doubtful.keySet().removeAll(ended);
+    indeterminateUntil.keySet().removeAll(ended);
     return ended;
   }
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.local.definition.DefinitionSet.Input;
 import io.discovery.local.definition.DefinitionSet.Output;
-import io.discovery.local.definition.DefinitionSet.Sight;
+import io.discovery.local.definition.DefinitionSet.PathState;
 import io.discovery.local.document.Position;
 import io.discovery.local.document.Problem;
 import java.nio.charset.StandardCharsets;
@@ -41,11 +41,11 @@ class DefinitionHistoriesTest {
     Map<String, String> ownersBefore = Map.of();
     Output output = null;
     for (int i = 0; i < STEPS; i++) {
-      SortedMap<String, Sight> seen = new TreeMap<>();
+      SortedMap<String, PathState> seen = new TreeMap<>();
       for (int n = random.nextInt(3); n > 0; n--) {
         String path = PATHS[random.nextInt(PATHS.length)];
         if (!seen.containsKey(path)) {
-          seen.put(path, sight(random, path, good));
+          seen.put(path, pathState(random, path, good));
         }
       }
       if (!settle.isZero()) {
@@ -60,13 +60,13 @@ class DefinitionHistoriesTest {
     }
     set.step(STEPS * STEP, new Input.PuppetRun(false));
     // After the settle time, only declared ids are in force.
-    Output quiet = set.step((STEPS + 100) * STEP, new Input.Judge());
+    Output quiet = set.step((STEPS + 100) * STEP, new Input.ScanComplete());
     onlyDeclaredIdsAreInForce(Duration.ZERO, good, owners(quiet));
     assertNotNull(output);
     // When all files are removed, nothing is in force.
-    SortedMap<String, Sight> gone = new TreeMap<>();
+    SortedMap<String, PathState> gone = new TreeMap<>();
     for (String path : PATHS) {
-      gone.put(path, new Sight.Gone());
+      gone.put(path, new PathState.Gone());
     }
     set.step((STEPS + 200) * STEP, new Input.Seen(gone));
     Output empty = set.step((STEPS + 300) * STEP, new Input.TimePassed());
@@ -76,21 +76,22 @@ class DefinitionHistoriesTest {
   }
 
   /** Returns the new content of the path and records the ids in its last good version. */
-  private static Sight sight(Random random, String path, Map<String, Set<String>> good) {
+  private static PathState pathState(Random random, String path, Map<String, Set<String>> good) {
     return switch (random.nextInt(6)) {
       case 0 -> {
         good.remove(path);
-        yield new Sight.Gone();
+        yield new PathState.Gone();
       }
-      case 1 -> new Sight.Contents("{\"service\": {\"na".getBytes(StandardCharsets.UTF_8));
-      case 2 -> new Sight.Unreadable(new Problem(path, Position.START, "", "", "denied", "chmod"));
+      case 1 -> new PathState.Contents("{\"service\": {\"na".getBytes(StandardCharsets.UTF_8));
+      case 2 ->
+          new PathState.Unreadable(new Problem(path, Position.START, "", "", "denied", "chmod"));
       default -> {
         Set<String> ids = new HashSet<>();
         for (int n = random.nextInt(3); n >= 0; n--) {
           ids.add(IDS[random.nextInt(IDS.length)]);
         }
         good.put(path, ids);
-        yield new Sight.Contents(json(ids, random.nextInt(3)).getBytes(StandardCharsets.UTF_8));
+        yield new PathState.Contents(json(ids, random.nextInt(3)).getBytes(StandardCharsets.UTF_8));
       }
     };
   }

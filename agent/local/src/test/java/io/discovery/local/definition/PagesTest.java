@@ -64,7 +64,7 @@ class PagesTest {
   }
 
   private static void row(StringBuilder text, String name, DefinitionKey key) {
-    text.append("| `" + name + "` | " + key.usual() + " | " + key.means() + " |\n");
+    text.append("| `" + name + "` | " + key.defaultValue() + " | " + key.description() + " |\n");
   }
 
   @Test

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.catalog.CheckStatus;
 import io.discovery.local.definition.DefinitionSet.InForce;
 import io.discovery.local.definition.DefinitionSet.Output;
+import io.discovery.local.definition.DefinitionSet.PathState;
 import io.discovery.local.definition.DefinitionSet.Report;
-import io.discovery.local.definition.DefinitionSet.Sight;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -31,12 +31,12 @@ class PartialDefinitionsTest {
   private final DefinitionSet set =
       new DefinitionSet(new DefinitionSet.Settings(Duration.ZERO, Set.of()));
 
-  private Output see(String path, String text, DefinitionPermissions trust) {
+  private Output observe(String path, String text, DefinitionPermissions trust) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    SortedMap<String, Sight> sights = new TreeMap<>();
-    sights.put(path, new Sight.Contents(bytes, trust));
-    set.step(0, new DefinitionSet.Input.Seen(sights));
-    return set.step(0, new DefinitionSet.Input.Judge());
+    SortedMap<String, PathState> pathStates = new TreeMap<>();
+    pathStates.put(path, new PathState.Contents(bytes, trust));
+    set.step(0, new DefinitionSet.Input.Seen(pathStates));
+    return set.step(0, new DefinitionSet.Input.ScanComplete());
   }
 
   private static Declaration inForce(Output output, String path) {
@@ -51,22 +51,22 @@ class PartialDefinitionsTest {
   void inANewServiceOnlyTheInvalidCheckIsCritical() {
     DefinitionPermissions none =
         DefinitionPermissions.withoutCommands("others may write it", "chmod 644 web.json");
-    Output output = see("web.json", GOOD, none);
+    Output output = observe("web.json", GOOD, none);
     List<CheckDefinition> checks = checks(output);
     assertEquals("tcp", checks.get(0).kind().type());
     assertEquals("refused", checks.get(1).kind().type());
     assertEquals(CheckStatus.CRITICAL, checks.get(1).initialStatus());
     assertTrue(checks.get(1).kind().toString().contains("chmod 644 web.json"));
     assertEquals(Set.of("web.json"), output.quarantined().keySet());
-    Output repaired = see("web.json", GOOD, DefinitionPermissions.FULL);
+    Output repaired = observe("web.json", GOOD, DefinitionPermissions.FULL);
     assertEquals("script", checks(repaired).get(1).kind().type());
     assertEquals(Set.of(), repaired.quarantined().keySet());
   }
 
   @Test
   void aServiceKeepsTheLastGoodVersionOfAnInvalidCheck() {
-    see("web.json", GOOD, DefinitionPermissions.FULL);
-    Output output = see("web.json", GOOD.replace("/bin/true", ""), DefinitionPermissions.FULL);
+    observe("web.json", GOOD, DefinitionPermissions.FULL);
+    Output output = observe("web.json", GOOD.replace("/bin/true", ""), DefinitionPermissions.FULL);
     assertEquals("script", checks(output).get(1).kind().type());
     assertEquals(InForce.LAST_GOOD, ((Report.Refused) output.reports().getFirst()).inForce());
   }
@@ -74,7 +74,7 @@ class PartialDefinitionsTest {
   @Test
   void anInvalidCheckInASeparateFileIsCriticalForItsService() {
     String check = "{\"check\": {\"name\": \"c\", \"service_id\": \"web\", \"tcp\": \"h:1\"}}";
-    Output output = see("check.json", check, DefinitionPermissions.FULL);
+    Output output = observe("check.json", check, DefinitionPermissions.FULL);
     CheckDefinition refused = inForce(output, "check.json").checks().getFirst();
     assertEquals("web", refused.serviceId());
     assertEquals("refused", refused.kind().type());
@@ -96,7 +96,7 @@ class PartialDefinitionsTest {
         "{'service': {'name': 'web', 'check': {'tcp': "
       })
   void aFileWithOtherProblemsIsNotInForce(String text) {
-    Output output = see("web.json", text.replace('\'', '"'), DefinitionPermissions.FULL);
+    Output output = observe("web.json", text.replace('\'', '"'), DefinitionPermissions.FULL);
     assertEquals(Set.of(), output.inForce().keySet());
     assertEquals(InForce.NONE, ((Report.Refused) output.reports().getFirst()).inForce());
   }

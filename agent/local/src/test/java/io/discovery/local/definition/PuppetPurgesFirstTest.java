@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.local.definition.DefinitionSet.Input;
 import io.discovery.local.definition.DefinitionSet.Output;
+import io.discovery.local.definition.DefinitionSet.PathState;
 import io.discovery.local.definition.DefinitionSet.Report;
-import io.discovery.local.definition.DefinitionSet.Sight;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -19,23 +19,23 @@ import org.junit.jupiter.api.Test;
 /** A Puppet run purges undeclared files before it writes new ones. */
 class PuppetPurgesFirstTest {
   private static final long SECOND = 1_000_000_000L;
-  private static final Sight GONE = new Sight.Gone();
+  private static final PathState GONE = new PathState.Gone();
 
   private final DefinitionSet set =
       new DefinitionSet(new DefinitionSet.Settings(Duration.ZERO, Set.of()));
 
   @Test
   void aDefinitionThatMovesToAnotherFileDuringARunStaysInForce() {
-    see(0, "old.json", service("web", 80));
+    observe(0, "old.json", service("web", 80));
     run(SECOND, true);
-    Output removed = see(SECOND, "old.json", GONE);
+    Output removed = observe(SECOND, "old.json", GONE);
     assertFalse(removed.changed());
     assertTrue(removed.watchRun());
     assertEquals(
         List.of(new Report.Kept("old.json", List.of(DeclaredId.service("web")))),
         removed.reports());
     assertFalse(run(100 * SECOND, true).changed());
-    Output moved = see(200 * SECOND, "new.json", service("web", 81));
+    Output moved = observe(200 * SECOND, "new.json", service("web", 81));
     assertEquals(Set.of("new.json"), moved.inForce().keySet());
     assertEquals(
         81, moved.inForce().firstEntry().getValue().services().getFirst().service().port());
@@ -45,9 +45,9 @@ class PuppetPurgesFirstTest {
 
   @Test
   void aRemovedDefinitionIsDroppedAtTheEndOfTheRun() {
-    see(0, "old.json", service("web", 80));
+    observe(0, "old.json", service("web", 80));
     run(SECOND, true);
-    see(SECOND, "old.json", GONE);
+    observe(SECOND, "old.json", GONE);
     Output over = run(2 * SECOND, false);
     assertTrue(over.changed());
     assertTrue(over.inForce().isEmpty());
@@ -57,9 +57,9 @@ class PuppetPurgesFirstTest {
 
   @Test
   void aRunThatHangsKeepsARemovedDefinitionForFiveMinutes() {
-    see(0, "old.json", service("web", 80));
+    observe(0, "old.json", service("web", 80));
     run(0, true);
-    assertEquals(300 * SECOND, see(0, "old.json", GONE).wakeAt());
+    assertEquals(300 * SECOND, observe(0, "old.json", GONE).wakeAt());
     assertFalse(run(299 * SECOND, true).changed());
     Output late = step(300 * SECOND, new Input.TimePassed());
     assertTrue(late.inForce().isEmpty());
@@ -68,17 +68,17 @@ class PuppetPurgesFirstTest {
 
   @Test
   void withoutARunARemovedFileRemovesItsDefinitionsAtOnce() {
-    see(0, "old.json", service("web", 80));
+    observe(0, "old.json", service("web", 80));
     run(SECOND, true);
     run(2 * SECOND, false);
-    assertTrue(see(3 * SECOND, "old.json", GONE).inForce().isEmpty());
+    assertTrue(observe(3 * SECOND, "old.json", GONE).inForce().isEmpty());
   }
 
   @Test
   void aRunThatStartsAfterTheRemovalKeepsNothing() {
     DefinitionSet settles =
         new DefinitionSet(new DefinitionSet.Settings(Duration.ofSeconds(5), Set.of()));
-    SortedMap<String, Sight> seen = new TreeMap<>();
+    SortedMap<String, PathState> seen = new TreeMap<>();
     seen.put("old.json", service("web", 80));
     settles.step(0, new Input.Seen(seen));
     seen.put("old.json", GONE);
@@ -87,9 +87,9 @@ class PuppetPurgesFirstTest {
     assertTrue(settles.step(6 * SECOND, new Input.TimePassed()).inForce().isEmpty());
   }
 
-  private Output see(long now, String path, Sight sight) {
-    SortedMap<String, Sight> one = new TreeMap<>();
-    one.put(path, sight);
+  private Output observe(long now, String path, PathState pathState) {
+    SortedMap<String, PathState> one = new TreeMap<>();
+    one.put(path, pathState);
     return step(now, new Input.Seen(one));
   }
 
@@ -101,8 +101,8 @@ class PuppetPurgesFirstTest {
     return set.step(now, input);
   }
 
-  private static Sight service(String name, int port) {
+  private static PathState service(String name, int port) {
     String json = "{\"service\": {\"name\": \"" + name + "\", \"port\": " + port + "}}";
-    return new Sight.Contents(json.getBytes(StandardCharsets.UTF_8));
+    return new PathState.Contents(json.getBytes(StandardCharsets.UTF_8));
   }
 }

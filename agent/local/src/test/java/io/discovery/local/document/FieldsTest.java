@@ -67,7 +67,7 @@ class FieldsTest {
       assertEquals(8080, fields("{\"port\": " + value + "}").port("port", 1), value);
     }
     Fields fields = fields("{\"list\": [200.0, 2.04e2], \"none\": -0.0, \"time\": 6e1}");
-    assertEquals(List.of(200, 204), fields.wholes("list", 100, 599));
+    assertEquals(List.of(200, 204), fields.integers("list", 100, 599));
     assertEquals(0, fields.port("none", 1));
     assertEquals(Duration.ofMinutes(1), fields.duration("time", Duration.ZERO));
     assertMessages();
@@ -194,7 +194,7 @@ class FieldsTest {
     assertEquals("has 1025 entries", problems.all().getFirst().reason());
     Problems many = new Problems("f");
     fields("{\"tags\": [" + "5,".repeat(1023) + "5]}", many).textList("tags");
-    assertEquals(Problems.MOST_KEPT, many.all().size());
+    assertEquals(Problems.MAX_KEPT, many.all().size());
   }
 
   private Fields fields(String json) {

@@ -172,17 +172,17 @@ class JsonDocumentTest {
 
   @Test
   void theSizeOfADocumentIsLimited() throws DocumentException {
-    byte[] largest = new byte[JsonDocument.MOST_BYTES];
+    byte[] largest = new byte[JsonDocument.MAX_BYTES];
     java.util.Arrays.fill(largest, (byte) ' ');
     largest[0] = '{';
     largest[1] = '}';
     JsonDocument.read("f", largest);
-    assertReason("larger than 1048576 bytes", new byte[JsonDocument.MOST_BYTES + 1]);
+    assertReason("larger than 1048576 bytes", new byte[JsonDocument.MAX_BYTES + 1]);
   }
 
   @Test
   void theNestingDepthIsLimited() throws DocumentException {
-    String deepest = "[".repeat(JsonDocument.DEEPEST) + "]".repeat(JsonDocument.DEEPEST);
+    String deepest = "[".repeat(JsonDocument.MAX_DEPTH) + "]".repeat(JsonDocument.MAX_DEPTH);
     JsonDocument.read("f", deepest.getBytes(StandardCharsets.UTF_8));
     assertEquals("nested deeper than 32 levels", refusal("[" + deepest + "]").reason());
     assertEquals("nested deeper than 32 levels", refusal("[".repeat(500_000)).reason());

@@ -132,7 +132,7 @@ class YamlDocumentTest {
       case Value.Arr list -> list.items().stream().map(YamlDocumentTest::plain).toList().toString();
       case Value.Text text -> '"' + text.text() + '"';
       case Value.Num number -> number.digits();
-      case Value.Bool bool -> String.valueOf(bool.truth());
+      case Value.Bool bool -> String.valueOf(bool.value());
       case Value.Null _ -> "null";
     };
   }

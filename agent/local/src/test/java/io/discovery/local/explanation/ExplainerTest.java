@@ -14,7 +14,7 @@ import io.discovery.catalog.Weights;
 import io.discovery.local.document.Position;
 import io.discovery.local.document.Problem;
 import io.discovery.local.state.Owner;
-import io.discovery.local.state.ServiceReport.Standing;
+import io.discovery.local.state.ServiceReport.SyncStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -64,7 +64,7 @@ class ExplainerTest {
         unanswered(
             fixture()
                 .registered("here", WEB, UNHEALTHY)
-                .declared(WEB, Standing.REGISTERED, "", UNHEALTHY),
+                .declared(WEB, SyncStatus.REGISTERED, "", UNHEALTHY),
             "check \"tcp1\" is critical for 5m: connect: connection refused (last result 3s ago)",
             "nothing listens at localhost:81: start the program, or correct the check, see"
                 + " /etc/discovery/web.json:3; the service itself is declared with port 80"),
@@ -72,7 +72,7 @@ class ExplainerTest {
             fixture()
                 .registered("here", WEB, silent)
                 .flapping()
-                .declared(WEB, Standing.REGISTERED, "", silent),
+                .declared(WEB, SyncStatus.REGISTERED, "", silent),
             "check \"ttl1\" is critical for 5m, and flapping: TTL expired",
             "; its status changes frequently: see discovery history ttl1, on here"),
         unanswered(
@@ -82,13 +82,13 @@ class ExplainerTest {
         unanswered(
             fixture()
                 .registered("here", WEB, silent)
-                .declared(WEB, Standing.REGISTERED, "", silent),
+                .declared(WEB, SyncStatus.REGISTERED, "", silent),
             "check \"ttl1\" is critical for 5m: TTL expired",
             "PUT /v1/agent/check/pass/ttl1"),
         unanswered(
             fixture()
                 .registered("here", WEB, broken)
-                .declared(WEB, Standing.REGISTERED, "", broken),
+                .declared(WEB, SyncStatus.REGISTERED, "", broken),
             "check \"http1\" is critical for 5m: 503 Service Unavailable",
             "send the request yourself, on here: curl -gi 'http://a_b/?q={1}&r=x|y'"),
         unanswered(
@@ -114,20 +114,20 @@ class ExplainerTest {
             "its definition is refused: /etc/discovery/web.json:2:9: port: the file is refused",
             "write a number"),
         unanswered(
-            fixture().declared(WEB, Standing.KEPT, "something else removes it"),
+            fixture().declared(WEB, SyncStatus.KEPT, "something else removes it"),
             "it is not in the catalog: something else removes it",
             "a second agent"),
         unanswered(
-            fixture().declared(WEB, Standing.SETTLING, "", UNHEALTHY),
+            fixture().declared(WEB, SyncStatus.SETTLING, "", UNHEALTHY),
             "it is new, and the agent waits briefly",
             "ask"),
         unanswered(
-            fixture().withoutLeader().declared(WEB, Standing.UNDER_WAY, "", UNHEALTHY),
+            fixture().withoutLeader().declared(WEB, SyncStatus.IN_PROGRESS, "", UNHEALTHY),
             "it is not registered yet, and the catalog accepts no changes now: the cluster has no"
                 + " leader",
             "discovery members"),
         unanswered(
-            fixture().withoutServers().declared(WEB, Standing.KEPT, "No known Consul servers"),
+            fixture().withoutServers().declared(WEB, SyncStatus.KEPT, "No known Consul servers"),
             "it is not registered yet, and the catalog accepts no changes now: No known Consul"
                 + " servers",
             "discovery members"),
@@ -199,7 +199,7 @@ class ExplainerTest {
     ExplanationFixture fixture =
         fixture()
             .registered("here", WEB, HEALTHY)
-            .declared(WEB, Standing.REGISTERED, "", HEALTHY)
+            .declared(WEB, SyncStatus.REGISTERED, "", HEALTHY)
             .file(
                 "/etc/discovery/z.json",
                 problem("the service id is already used by " + ExplanationFixture.FILE));

@@ -31,7 +31,7 @@ final class ExplanationFixture {
   private final List<ExplanationInput.File> files = new ArrayList<>();
   private final TreeSet<String> services = new TreeSet<>();
   private final TreeMap<String, String> nodes = new TreeMap<>(Map.of("here", "10.0.0.1"));
-  private String trouble = "";
+  private String syncProblem = "";
   private boolean leader = true;
   private boolean onlyPassing;
   private boolean flapping;
@@ -59,14 +59,14 @@ final class ExplanationFixture {
 
   /** Declares an instance in a file on this node. */
   ExplanationFixture declared(
-      Service service, ServiceReport.Standing standing, String why, Check... checks) {
+      Service service, ServiceReport.SyncStatus syncStatus, String why, Check... checks) {
     List<ServiceReport.Measured> measured = new ArrayList<>();
     for (Check check : checks) {
       measured.add(
           new ServiceReport.Measured(check, kind(check), 300 * SECOND, 3 * SECOND, flapping));
     }
     declared.add(
-        new ServiceReport.Declared(service, new Owner.File(FILE), standing, why, measured));
+        new ServiceReport.Declared(service, new Owner.File(FILE), syncStatus, why, measured));
     return file(FILE, null);
   }
 
@@ -92,7 +92,7 @@ final class ExplanationFixture {
     files.add(
         new ExplanationInput.File(
             path,
-            Map.of(web, new Declared.Place(new Position(3, 5), "service")),
+            Map.of(web, new Declared.Location(new Position(3, 5), "service")),
             problem == null ? List.of() : List.of(problem),
             true));
     return this;
@@ -119,7 +119,7 @@ final class ExplanationFixture {
   }
 
   ExplanationFixture withoutServers() {
-    trouble = "No known Consul servers";
+    syncProblem = "No known Consul servers";
     leader = false;
     nodes.clear();
     return this;
@@ -138,8 +138,8 @@ final class ExplanationFixture {
     return Explainer.explain(
         question,
         new ExplanationInput(
-            new ExplanationInput.Here("here", "10.0.0.1", "home", onlyPassing),
-            new ExplanationInput.Catalog(trouble, leader, instances, services, nodes),
+            new ExplanationInput.LocalNode("here", "10.0.0.1", "home", onlyPassing),
+            new ExplanationInput.Catalog(syncProblem, leader, instances, services, nodes),
             new ServiceReport(declared, gone),
             files));
   }

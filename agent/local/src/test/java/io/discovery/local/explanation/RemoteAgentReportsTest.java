@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.catalog.Check;
 import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Service;
-import io.discovery.local.explanation.RemoteAgentReports.Account;
+import io.discovery.local.explanation.RemoteAgentReports.Report;
 import io.discovery.local.state.ServiceReport;
 import java.util.List;
 import java.util.Map;
@@ -51,13 +51,13 @@ class RemoteAgentReportsTest {
     Explanation there =
         new ExplanationFixture()
             .registered("here", WEB, UNHEALTHY)
-            .declared(WEB, ServiceReport.Standing.REGISTERED, "", UNHEALTHY)
+            .declared(WEB, ServiceReport.SyncStatus.REGISTERED, "", UNHEALTHY)
             .explain(ASKED);
     ExplanationStep declared = there.chains().getFirst().steps().getFirst();
     InstanceExplanation own =
         new InstanceExplanation("ill", "10.0.0.3", "web", "10.0.0.3:80", true, List.of(declared));
     Explanation merged =
-        RemoteAgentReports.with(known(), Map.of("ill", new Account.Told(List.of(own))));
+        RemoteAgentReports.with(known(), Map.of("ill", new Report.Explained(List.of(own))));
     assertEquals(own, on(merged, "ill"));
     assertEquals(
         List.of("dead", "here", "ill", "well"),
@@ -69,7 +69,7 @@ class RemoteAgentReportsTest {
   @Test
   void withoutAResponseTheExplanationFromTheCatalogIsKeptWithANote() {
     Explanation merged =
-        RemoteAgentReports.with(known(), Map.of("ill", new Account.Silent("it is slow")));
+        RemoteAgentReports.with(known(), Map.of("ill", new Report.Unavailable("it is slow")));
     List<ExplanationStep> steps = on(merged, "ill").steps();
     assertEquals(ExplanationStep.Finding.NOTE, steps.getFirst().finding());
     assertTrue(steps.getFirst().text().startsWith("it is slow; "), steps::toString);
@@ -80,13 +80,14 @@ class RemoteAgentReportsTest {
   @Test
   void inALargePoolOnlySomeAgentsAreAsked() {
     ExplanationFixture pool = new ExplanationFixture();
-    for (int i = 10; i < 10 + RemoteAgentReports.MOST_ASKED + 1; i++) {
+    for (int i = 10; i < 10 + RemoteAgentReports.MAX_AGENTS + 1; i++) {
       pool.registered("web" + i, WEB, UNHEALTHY);
     }
     Explanation known = pool.explain(ASKED);
-    Map<String, Account> accounts = new TreeMap<>();
-    RemoteAgentReports.wanted(known).forEach(node -> accounts.put(node, new Account.Silent("no")));
-    assertEquals(RemoteAgentReports.MOST_ASKED, accounts.size());
+    Map<String, Report> accounts = new TreeMap<>();
+    RemoteAgentReports.wanted(known)
+        .forEach(node -> accounts.put(node, new Report.Unavailable("no")));
+    assertEquals(RemoteAgentReports.MAX_AGENTS, accounts.size());
     String last =
         RemoteAgentReports.with(known, accounts).chains().getLast().steps().getFirst().text();
     assertTrue(last.endsWith("discovery why web -node web26"), last);

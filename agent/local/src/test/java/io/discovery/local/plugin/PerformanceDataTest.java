@@ -29,15 +29,15 @@ class PerformanceDataTest {
         "no bar, x=1 # \"\"",
         "OK| # \"\""
       })
-  void figuresAreReadAfterTheBar(String output, String figures) {
-    assertEquals(figures.strip(), figures(output).strip());
+  void figuresAreReadAfterTheBar(String output, String measurements) {
+    assertEquals(measurements.strip(), measurements(output).strip());
   }
 
   @Test
   void figuresAfterTheLongTextAreReadToo() {
     assertEquals(
-        "a 1.0 , b 2.0 , c 3.0 ", figures("OK | a=1\nlong text, not=this\nmore | b=2\nc=3\n"));
-    assertEquals("b 2.0 ", figures("OK\nlong text | b=2"));
+        "a 1.0 , b 2.0 , c 3.0 ", measurements("OK | a=1\nlong text, not=this\nmore | b=2\nc=3\n"));
+    assertEquals("b 2.0 ", measurements("OK\nlong text | b=2"));
   }
 
   @Test
@@ -47,8 +47,8 @@ class PerformanceDataTest {
     assertEquals(PerformanceData.MOST, PerformanceData.in("OK|" + ports).size());
   }
 
-  private static String figures(String output) {
-    List<PerformanceData.Figure> found = PerformanceData.in(output);
+  private static String measurements(String output) {
+    List<PerformanceData.Measurement> found = PerformanceData.in(output);
     return found.stream()
         .map(each -> each.label() + " " + each.value() + " " + each.unit())
         .collect(Collectors.joining(", "));

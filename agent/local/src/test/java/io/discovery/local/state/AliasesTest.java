@@ -87,7 +87,7 @@ class AliasesTest {
   void theHealthOfAnotherNodeIsReadFromTheCatalog() {
     machine.file("sidecar.json", SimulatedMachine.declares(alias("a", "", "db1", "db")));
     shows("a", CheckStatus.CRITICAL, "node \"db1\" is not in the catalog");
-    assertEquals(Set.of("db1"), machine.take(new Input.TimePassed()).neighbours());
+    assertEquals(Set.of("db1"), machine.take(new Input.TimePassed()).aliasedNodes());
 
     Node node =
         new Node(
@@ -98,7 +98,7 @@ class AliasesTest {
     shows("a", CheckStatus.CRITICAL, "Aliased check \"alive\" failing: ");
 
     machine.remove("sidecar.json");
-    assertEquals(Set.of(), machine.take(new Input.TimePassed()).neighbours());
+    assertEquals(Set.of(), machine.take(new Input.TimePassed()).aliasedNodes());
   }
 
   private void register(Node node, CheckStatus status) {
@@ -107,7 +107,7 @@ class AliasesTest {
         machine.apply(
             new Command.Register(
                 node, false, List.of(Service.of("db", "db", 5432)), List.of(alive)));
-    machine.take(new Input.NeighbourHolds("db1", machine.catalog.registry().node("db1")));
+    machine.take(new Input.AliasedNodeEntry("db1", machine.catalog.registry().node("db1")));
   }
 
   @Test

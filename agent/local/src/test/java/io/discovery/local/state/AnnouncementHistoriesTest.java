@@ -64,7 +64,7 @@ class AnnouncementHistoriesTest {
             SimulatedMachine.NODE, false, List.of(Service.of("s0", "s0", 1)), List.of()));
     AssertionError found = null;
     try {
-      history.judge();
+      history.evaluate();
     } catch (AssertionError e) {
       found = e;
     }
@@ -110,13 +110,13 @@ class AnnouncementHistoriesTest {
       for (int step = 0; step < STEPS; step++) {
         step();
         book();
-        judge();
+        evaluate();
       }
       if (m.puppetRuns != runHangs) {
         puppet();
       }
       if (!looked) {
-        look();
+        poll();
       }
       // A command that was refused because it was late is retried after 30 s.
       for (int second = 0; second < (runHangs ? 341 : 50); second++) {
@@ -136,7 +136,7 @@ class AnnouncementHistoriesTest {
         case 4 -> puppet();
         case 5 -> restart();
         case 6, 7, 8, 9 -> pass(random.nextLong(8 * SimulatedMachine.SECOND));
-        case 10 -> look();
+        case 10 -> poll();
         case 11 -> endARun();
         default -> settleOne(random.nextInt(6));
       }
@@ -210,7 +210,7 @@ class AnnouncementHistoriesTest {
     private void begin() {
       looked = false;
       if (random.nextBoolean()) {
-        look();
+        poll();
       }
       m.files.forEach(
           (id, declaration) -> appeared(id, declaration.services().getFirst().announce()));
@@ -218,9 +218,9 @@ class AnnouncementHistoriesTest {
       m.take(new Input.Restored(List.of(), List.of()));
     }
 
-    private void look() {
+    private void poll() {
       seen = m.catalog;
-      m.see();
+      m.observe();
       if (!looked) {
         looked = true;
         since.keySet().stream().filter(id -> answeredIn(seen, id)).forEach(known::add);
@@ -244,19 +244,19 @@ class AnnouncementHistoriesTest {
     }
 
     /** Settles one command: it is applied with or without a response, or lost. */
-    private void settleOne(int fate) {
+    private void settleOne(int outcome) {
       if (m.submitted.isEmpty()) {
         return;
       }
       Output.Submission next = m.submitted.remove();
-      if (fate == 5) {
+      if (outcome == 5) {
         m.take(new Input.Settled(next.number(), new CommandOutcome.Failed("no leader")));
         return;
       }
       Command.Result result = m.apply(next.command());
-      judge();
-      if (fate != 4) {
-        look();
+      evaluate();
+      if (outcome != 4) {
+        poll();
         m.take(new Input.Settled(next.number(), m.outcome(result)));
       }
     }
@@ -277,7 +277,7 @@ class AnnouncementHistoriesTest {
       }
     }
 
-    void judge() {
+    void evaluate() {
       for (String id : IDS) {
         if (answeredIn(m.catalog, id)) {
           assertFalse(since.containsKey(id), id + " is answered too early");
@@ -296,7 +296,7 @@ class AnnouncementHistoriesTest {
     }
 
     private void end() {
-      judge();
+      evaluate();
       assertFalse(m.watchRun, "nothing waits");
       NodeEntry entry = Objects.requireNonNull(m.entry());
       assertEquals(m.files.keySet(), entry.services().keySet());

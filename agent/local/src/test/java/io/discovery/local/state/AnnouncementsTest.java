@@ -199,7 +199,7 @@ class AnnouncementsTest {
   @Test
   void theNumberOfRememberedServicesIsLimited() {
     SimulatedMachine m = SimulatedMachine.ready();
-    for (int i = 0; i <= Announcements.MOST_REMEMBERED; i++) {
+    for (int i = 0; i <= Announcements.MAX_REMEMBERED; i++) {
       m.files.put("one.json", declares(service("s" + i)));
       m.take(new Input.FilesInForce(m.files));
     }
@@ -258,7 +258,7 @@ class AnnouncementsTest {
     Check left =
         new Check("announce:x", "", CheckStatus.CRITICAL, "", "", "", "", List.of(), "", 0);
     api.apply(new Command.Register(SimulatedMachine.NODE, true, List.of(), List.of(left)));
-    api.see();
+    api.observe();
     api.commit();
     assertNull(api.inCatalog("announce:x"), "even if another client registered it");
   }
@@ -299,7 +299,7 @@ class AnnouncementsTest {
     assertFalse(m.watchRun, "it is not known yet which services are new");
     m.pass(60 * SECOND);
     m.puppetRuns = true;
-    m.see();
+    m.observe();
     m.pass(0);
     m.commit();
     assertTrue(m.announced("web"));
@@ -350,16 +350,16 @@ class AnnouncementsTest {
   void aWaitingServiceIsNeverAnsweredWhenAnotherClientRemovesItsEntries() {
     SimulatedMachine m = duringARun();
     m.apply(new Command.DeregisterCheck(SimulatedMachine.NAME, "announce:web"));
-    m.see();
+    m.observe();
     m.apply(new Command.DeregisterService(SimulatedMachine.NAME, "web"));
-    m.see();
+    m.observe();
     for (int i = 0; i < 30; i++) {
       m.pass(SECOND / 10);
       while (!m.submitted.isEmpty()) {
         Output.Submission next = m.submitted.remove();
         Command.Result result = m.apply(next.command());
         assertFalse(m.announced("web"), "announced by " + next);
-        m.see();
+        m.observe();
         m.take(new Input.Settled(next.number(), m.outcome(result)));
       }
     }

@@ -22,7 +22,7 @@ class FlappingTest {
   private void declare(int failures, ResultHandling.Flaps flaps) {
     ResultHandling handling =
         new ResultHandling(
-            0, failures, failures, Duration.ZERO, Duration.ZERO, ResultHandling.MOST_OUTPUT, flaps);
+            0, failures, failures, Duration.ZERO, Duration.ZERO, ResultHandling.MAX_OUTPUT, flaps);
     CheckDefinition plain = SimulatedMachine.tcp("port", "web");
     CheckDefinition check =
         new CheckDefinition(
@@ -75,7 +75,7 @@ class FlappingTest {
 
   @Test
   void theStartAndTheEndOfFlappingAreLoggedOnceAndTheStatusStillChanges() {
-    declare(0, ResultHandling.Flaps.USUAL);
+    declare(0, ResultHandling.Flaps.DEFAULT);
     then(PASSING, CRITICAL, PASSING, CRITICAL, PASSING);
     assertEquals(List.of(), logged(), "two outages are not flapping");
     then(CRITICAL, PASSING);
@@ -86,7 +86,7 @@ class FlappingTest {
         logged());
     assertEquals(Set.of("port"), machine.view.flapping());
     assertTrue(
-        machine.state.testify(machine.now, "web").declared().get(0).checks().stream()
+        machine.state.serviceReport(machine.now, "web").declared().get(0).checks().stream()
             .anyMatch(ServiceReport.Measured::flapping));
     then(CRITICAL);
     assertEquals(CRITICAL, machine.status("port"));
@@ -140,7 +140,7 @@ class FlappingTest {
 
   @Test
   void unconfirmedResultsDoNotCauseFlapping() {
-    declare(2, ResultHandling.Flaps.USUAL);
+    declare(2, ResultHandling.Flaps.DEFAULT);
     for (int i = 0; i < 20; i++) {
       then(PASSING, CRITICAL);
     }

@@ -108,12 +108,12 @@ class HistoriesEndInAgreementTest {
           m.pass(random.nextLong(20 * SimulatedMachine.SECOND));
           return true;
         }
-        case 8 -> meddle();
+        case 8 -> changeExternally();
         case 9 -> {
-          m.see();
+          m.observe();
           return true; // the first view restores results from the catalog
         }
-        case 10 -> m.take(new Input.CatalogHolds(before.index(), node(before)));
+        case 10 -> m.take(new Input.CatalogEntry(before.index(), node(before)));
         case 11 -> {
           before = m.catalog;
           if (random.nextInt(4) == 0) {
@@ -191,7 +191,7 @@ class HistoriesEndInAgreementTest {
       if (random.nextInt(3) == 0) {
         m.take(new Input.EndIntervention(m.ticket(), key));
       } else {
-        long until = random.nextBoolean() ? Intervention.ENDLESS : 1 + random.nextInt(30_000);
+        long until = random.nextBoolean() ? Intervention.NO_EXPIRY : 1 + random.nextInt(30_000);
         m.take(
             new Input.Intervene(
                 m.ticket(), new Intervention(key, random.nextInt(3), "", "al", 1, until)));
@@ -224,7 +224,7 @@ class HistoriesEndInAgreementTest {
       m.running.clear();
       m.state = new LocalState(settings());
       if (random.nextBoolean()) {
-        m.see();
+        m.observe();
       }
       m.take(
           new Input.Restored(
@@ -233,7 +233,7 @@ class HistoriesEndInAgreementTest {
               List.copyOf(interventions.values()),
               1 + random.nextInt(60_000)));
       m.take(new Input.FilesInForce(new TreeMap<>(m.files)));
-      m.see();
+      m.observe();
     }
 
     private static Set<String> ids(Command command) {
@@ -259,7 +259,7 @@ class HistoriesEndInAgreementTest {
     }
 
     /** Another client changes the catalog. */
-    private void meddle() {
+    private void changeExternally() {
       Service foreign = Service.of(id("s"), id("name"), FOREIGN_PORT);
       m.apply(
           switch (random.nextInt(4)) {
@@ -291,7 +291,7 @@ class HistoriesEndInAgreementTest {
         default -> {
           CommandOutcome outcome = m.outcome(m.apply(next.command()));
           if (random.nextBoolean()) {
-            m.see();
+            m.observe();
           }
           m.take(new Input.Settled(next.number(), outcome));
           m.take(new Input.Settled(next.number(), outcome));
@@ -319,7 +319,7 @@ class HistoriesEndInAgreementTest {
       keep();
       m.take(new Input.Restored(List.of(), List.of()));
       m.take(new Input.FilesInForce(new TreeMap<>(m.files)));
-      m.see();
+      m.observe();
       rest(52); // ends before the next full comparison
     }
 

@@ -82,7 +82,7 @@ class InterventionsTest {
         new LocalState(new Settings(SimulatedMachine.NODE, Declaration.NONE, Duration.ZERO, 8));
     m.running.clear();
     m.submitted.clear();
-    m.see();
+    m.observe();
     m.take(new Input.FilesInForce(new TreeMap<>(m.files)));
     assertEquals(
         List.of(),
@@ -133,7 +133,7 @@ class InterventionsTest {
   @Test
   void maintenanceOfANodeWithoutAnEndLastsUntilItIsEnded() {
     SimulatedMachine m = serving();
-    begin(m, new Intervention(NODE, 0, "", "", ONE_O_CLOCK, Intervention.ENDLESS));
+    begin(m, new Intervention(NODE, 0, "", "", ONE_O_CLOCK, Intervention.NO_EXPIRY));
     assertEquals("no reason given", checkOf(m, NODE).notes());
     assertEquals("under maintenance until it is ended", checkOf(m, NODE).output());
     assertEquals("", checkOf(m, NODE).serviceId());

@@ -140,7 +140,7 @@ class LocalStateTest {
         List.of(),
         List.copyOf(m.submitted),
         "no command may be sent before the first view of the catalog");
-    m.see();
+    m.observe();
     m.commit();
     assertEquals(CheckStatus.PASSING, m.status("web_tcp"));
   }
@@ -150,7 +150,7 @@ class LocalStateTest {
     SimulatedMachine m = passing();
     m.state =
         new LocalState(new Settings(SimulatedMachine.NODE, Declaration.NONE, Duration.ZERO, 8));
-    m.see();
+    m.observe();
     m.take(new Input.Restored(List.of(), List.of()));
     m.pass(120 * SECOND);
     m.commit();
@@ -176,7 +176,7 @@ class LocalStateTest {
             "",
             0);
     m.apply(new Command.Register(SimulatedMachine.NODE, true, List.of(), List.of(serf)));
-    m.see();
+    m.observe();
     m.pass(120 * SECOND);
     m.commit();
     assertEquals(serf, m.inCatalog(Check.SERF_HEALTH));
@@ -190,14 +190,14 @@ class LocalStateTest {
   void entriesThatAnotherClientRemovedAreRegisteredAgain() {
     SimulatedMachine m = passing();
     m.apply(new Command.DeregisterService(SimulatedMachine.NAME, "web"));
-    m.see();
+    m.observe();
     m.commit();
     m.pass(SECOND);
     m.commit();
     assertTrue(m.hasService("web"));
     assertEquals(CheckStatus.PASSING, m.status("web_tcp"));
     m.apply(new Command.DeregisterNode(SimulatedMachine.NAME));
-    m.see();
+    m.observe();
     m.pass(SECOND);
     m.commit();
     assertEquals(CheckStatus.PASSING, m.status("web_tcp"));
@@ -212,7 +212,7 @@ class LocalStateTest {
     for (int i = 0; i < 1000; i++) {
       Service other = Service.of("web", "web", 4711);
       m.apply(new Command.Register(SimulatedMachine.NODE, true, List.of(other), List.of()));
-      m.see();
+      m.observe();
       m.pass(SECOND / 100);
       m.commit();
     }

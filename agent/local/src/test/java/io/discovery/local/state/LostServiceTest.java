@@ -43,7 +43,7 @@ class LostServiceTest {
 
   @Test
   void theServiceReturnsWithItsCheckIfTheViewArrivesFirst() {
-    m.see();
+    m.observe();
     m.commit();
     refused();
     m.commit();
@@ -53,7 +53,7 @@ class LostServiceTest {
   @Test
   void theServiceReturnsWithItsCheckIfTheRefusalArrivesFirst() {
     refused();
-    m.see();
+    m.observe();
     m.commit();
     assertEquals(CheckStatus.CRITICAL, m.status("web_tcp"));
   }
@@ -63,7 +63,7 @@ class LostServiceTest {
     refused();
     Service web = Service.of("web", "web", 80);
     m.apply(new Command.Register(SimulatedMachine.NODE, true, List.of(web), List.of()));
-    m.see();
+    m.observe();
     m.commit();
     assertEquals(CheckStatus.CRITICAL, m.status("web_tcp"));
   }

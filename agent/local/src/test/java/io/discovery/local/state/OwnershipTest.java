@@ -158,7 +158,7 @@ class OwnershipTest {
         new LocalState(new Settings(SimulatedMachine.NODE, Declaration.NONE, Duration.ZERO, 3));
     m.stored.clear();
     m.file("web.json", declares(service("web")));
-    m.see();
+    m.observe();
     m.take(
         new Input.Restored(
             List.of(service("api", ttl("t", "api")), service("web", ttl("w", "web"))), List.of()));

@@ -80,7 +80,7 @@ class ScheduleTest {
     machine.take(new Input.Restored(List.of(), List.of()));
     machine.take(new Input.FilesInForce(new TreeMap<>(machine.files)));
     assertTrue(running() <= 1, running() + " at once");
-    machine.see();
+    machine.observe();
     assertTrue(machine.run("fresh").isPresent());
     assertTrue(running() <= 2, running() + " at once");
   }

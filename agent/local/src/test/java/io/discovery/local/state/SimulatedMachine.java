@@ -82,7 +82,7 @@ final class SimulatedMachine {
   }
 
   final void boot() {
-    see();
+    observe();
     take(new Input.Restored(List.of(), List.of()));
     drop();
     commit();
@@ -185,8 +185,8 @@ final class SimulatedMachine {
   }
 
   /** Passes the current catalog to the agent. */
-  void see() {
-    take(new Input.CatalogHolds(catalog.index(), catalog.registry().node(NAME)));
+  void observe() {
+    take(new Input.CatalogEntry(catalog.index(), catalog.registry().node(NAME)));
   }
 
   /** Applies all submitted commands, and those that follow from them. */
@@ -197,7 +197,7 @@ final class SimulatedMachine {
       }
       Output.Submission next = submitted.remove();
       Command.Result result = apply(next.command());
-      see();
+      observe();
       take(new Input.Settled(next.number(), outcome(result)));
     }
   }

@@ -61,7 +61,7 @@ class TagOverrideTest {
     m.apply(
         new Command.Register(
             SimulatedMachine.NODE, true, List.of(tagged(tag).service()), List.of()));
-    m.see();
+    m.observe();
     m.commit();
   }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Services and checks in the catalog that the agent of their node does not declare. */
 class UndeclaredTest {
-  private static final long LONGEST_UNTIL_COMPARED = 2 * FullComparison.INTERVAL;
+  private static final long MAX_UNTIL_COMPARED = 2 * FullComparison.INTERVAL;
 
   private final SimulatedMachine m = LocalStateTest.passing();
 
@@ -35,7 +35,7 @@ class UndeclaredTest {
 
   private void registerInCatalog(List<Service> services, List<Check> checks) {
     m.apply(new Command.Register(SimulatedMachine.NODE, true, services, checks));
-    m.see();
+    m.observe();
     m.commit();
   }
 
@@ -48,7 +48,7 @@ class UndeclaredTest {
 
   @Test
   void aServiceFromTheCatalogApiStaysUntilTheNextFullComparison() {
-    pass(LONGEST_UNTIL_COMPARED);
+    pass(MAX_UNTIL_COMPARED);
     long compared = m.now;
     registerInCatalog(
         List.of(Service.of("backup", "backup", 1)), List.of(external("backed_up", "backup")));
@@ -58,7 +58,7 @@ class UndeclaredTest {
       pass(SECOND);
       seconds++;
     }
-    assertTrue(m.now - compared <= LONGEST_UNTIL_COMPARED + SECOND, seconds + " s");
+    assertTrue(m.now - compared <= MAX_UNTIL_COMPARED + SECOND, seconds + " s");
     assertNull(m.inCatalog("backed_up"));
     assertTrue(m.hasService("web"));
   }
@@ -74,7 +74,7 @@ class UndeclaredTest {
   void theLogContainsTheReasonForADeregistrationAndTheRemedy() {
     registerInCatalog(List.of(Service.of("backup", "nightly", 1)), List.of(external("disk", "")));
     assertEquals(1, m.logged("service registered id=backup name=nightly source=catalog").size());
-    pass(LONGEST_UNTIL_COMPARED);
+    pass(MAX_UNTIL_COMPARED);
     String why =
         " reason=\"not registered with this node's agent\"; register it with the agent, or under a"
             + " node without one";
@@ -130,7 +130,7 @@ class UndeclaredTest {
     m.commit();
     assertFalse(m.hasService("db"));
     m.apply(late.command());
-    m.see();
+    m.observe();
     assertTrue(m.hasService("db"));
     pass(SECOND);
     assertFalse(m.hasService("db"));
@@ -145,7 +145,7 @@ class UndeclaredTest {
     m.files.remove("db.json");
     m.state =
         new LocalState(new Settings(SimulatedMachine.NODE, Declaration.NONE, Duration.ZERO, 8));
-    m.take(new Input.CatalogHolds(old.index(), old.registry().node(SimulatedMachine.NAME)));
+    m.take(new Input.CatalogEntry(old.index(), old.registry().node(SimulatedMachine.NAME)));
     m.take(new Input.Restored(List.of(), List.of()));
     m.take(new Input.FilesInForce(new TreeMap<>(m.files)));
     m.catalog = now;
@@ -158,7 +158,7 @@ class UndeclaredTest {
   void aRestartWithoutChangesLogsNothing() {
     m.notices.clear();
     m.restart(new Settings(SimulatedMachine.NODE, Declaration.NONE, Duration.ZERO, 8));
-    pass(LONGEST_UNTIL_COMPARED);
+    pass(MAX_UNTIL_COMPARED);
     assertEquals(List.of(), m.logged("service"));
     assertEquals(List.of(), m.logged("check registered"));
   }
@@ -187,7 +187,7 @@ class UndeclaredTest {
   void repeatedRepairsAreLoggedOnceUntilTheNextFullComparison() {
     for (int i = 0; i < 10; i++) {
       m.apply(new Command.DeregisterService(SimulatedMachine.NAME, "web"));
-      m.see();
+      m.observe();
       m.commit();
       pass(2 * SECOND);
     }
@@ -207,7 +207,7 @@ class UndeclaredTest {
     m.notices.clear();
     m.file("many.json", declares(many));
     m.commit();
-    assertEquals(SyncNotices.MOST_LINES + 1, m.notices.size());
+    assertEquals(SyncNotices.MAX_LINES + 1, m.notices.size());
     assertTrue(
         m.notices.getLast().startsWith("further changes in the catalog services=1950 checks=0"),
         m.notices.getLast());

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Sends and receives packets. Only the gossip thread uses it, except for {@link #bind} and {@link
- * #tell}.
+ * #collectMetrics}.
  */
 final class Datagrams implements AutoCloseable {
   /**
@@ -29,7 +29,7 @@ final class Datagrams implements AutoCloseable {
   private static final int MAX_PACKET = 65_535;
 
   /** Limit of packets that are processed in one turn: some milliseconds of work. */
-  private static final int MAX_PER_TURN = 256;
+  private static final int MAX_PER_ITERATION = 256;
 
   private final DatagramChannel channel;
   private final ByteBuffer received = ByteBuffer.allocate(MAX_PACKET);
@@ -75,7 +75,7 @@ final class Datagrams implements AutoCloseable {
 
   /** Reads the packets that have arrived. */
   void receive(Handler handler) throws IOException {
-    for (int i = 0; i < MAX_PER_TURN; i++) {
+    for (int i = 0; i < MAX_PER_ITERATION; i++) {
       received.clear();
       if (!(channel.receive(received) instanceof InetSocketAddress from)) {
         return;
@@ -99,11 +99,11 @@ final class Datagrams implements AutoCloseable {
   }
 
   /** Thread-safe. */
-  void tell(MetricValues metrics) {
-    metrics.say(Metric.GOSSIP_PACKETS, packetsIn.sum(), "in");
-    metrics.say(Metric.GOSSIP_PACKETS, packetsOut.sum(), "out");
-    metrics.say(Metric.GOSSIP_BYTES, bytesIn.sum(), "in");
-    metrics.say(Metric.GOSSIP_BYTES, bytesOut.sum(), "out");
+  void collectMetrics(MetricValues metrics) {
+    metrics.add(Metric.GOSSIP_PACKETS, packetsIn.sum(), "in");
+    metrics.add(Metric.GOSSIP_PACKETS, packetsOut.sum(), "out");
+    metrics.add(Metric.GOSSIP_BYTES, bytesIn.sum(), "in");
+    metrics.add(Metric.GOSSIP_BYTES, bytesOut.sum(), "out");
   }
 
   @Override

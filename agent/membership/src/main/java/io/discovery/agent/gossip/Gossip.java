@@ -55,7 +55,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
     void changed(List<Member> members);
 
     /** Whether the filters of an event match this agent. */
-    boolean concerns(UserEvent event);
+    boolean appliesTo(UserEvent event);
 
     /** The agent has to stop; the text gives the reason and the remedy. */
     void fatal(String why);
@@ -139,16 +139,16 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
   }
 
   @Override
-  public void tell(MetricValues metrics) {
+  public void collect(MetricValues metrics) {
     Map<Member.Status, Integer> byStatus = new EnumMap<>(Member.Status.class);
     members().forEach(each -> byStatus.merge(each.status(), 1, Integer::sum));
     for (Member.Status each : EnumSet.complementOf(EnumSet.of(Member.Status.NONE))) {
       String status = each.name().toLowerCase(Locale.ROOT);
-      metrics.say(Metric.GOSSIP_MEMBERS, byStatus.getOrDefault(each, 0), status);
+      metrics.add(Metric.GOSSIP_MEMBERS, byStatus.getOrDefault(each, 0), status);
     }
     GossipThread running = thread;
     if (running != null) {
-      running.tell(metrics);
+      running.collectMetrics(metrics);
     }
   }
 
@@ -303,7 +303,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
     return keys(new KeyRequest.List(), relayFactor)
         .thenCompose(
             report -> {
-              List<String> without = new ArrayList<>(report.silent());
+              List<String> without = new ArrayList<>(report.unresponsive());
               report
                   .held()
                   .forEach(
@@ -325,7 +325,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
    * A connection to the agent with that id was closed the way it is when its process is killed. The
    * agent is probed at once.
    */
-  public void lineLost(UUID id) {
+  public void connectionLost(UUID id) {
     GossipThread running = thread;
     if (running == null) {
       return;
@@ -342,7 +342,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
    * A member was reached after this agent had no connection to any. Each of the two corrects its
    * status of the other if necessary.
    */
-  public void lineFound(String node) {
+  public void connectionRestored(String node) {
     GossipThread running = thread;
     if (running != null) {
       boolean _ = running.post(new Input.ConnectionRestored(node));
@@ -352,10 +352,10 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
   /**
    * Leaves the pool; completes when the other members have had time to receive that.
    *
-   * @param forGood whether this agent does not rejoin by itself after its next start
+   * @param permanently whether this agent does not rejoin by itself after its next start
    */
-  public CompletionStage<@Nullable Void> leave(boolean forGood) {
-    events.leaving(forGood);
+  public CompletionStage<@Nullable Void> leave(boolean permanently) {
+    events.leaving(permanently);
     return end(new Input.Leave());
   }
 

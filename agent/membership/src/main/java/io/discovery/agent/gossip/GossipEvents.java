@@ -59,10 +59,10 @@ final class GossipEvents implements GossipThread.Events {
   private final AtomicLong ids = new AtomicLong();
   private final Map<Long, CompletableFuture<Output.Event.JoinEnded>> joins =
       new ConcurrentHashMap<>();
-  private final Map<Long, KeyAnswers> questions = new ConcurrentHashMap<>();
+  private final Map<Long, KeyAnswers> keyQueries = new ConcurrentHashMap<>();
   private final CompletableFuture<@Nullable Void> left = new CompletableFuture<>();
   private volatile GossipSnapshot snapshot = GossipSnapshot.NOTHING;
-  private volatile boolean forGood;
+  private volatile boolean permanently;
   private long snapshotAt = System.nanoTime();
 
   GossipEvents(GossipSettings settings, Gossip.Listener listener, BackgroundWriter writer) {
@@ -90,7 +90,7 @@ final class GossipEvents implements GossipThread.Events {
    * good.
    */
   void leaving(boolean wanted) {
-    forGood = wanted && !settings.joins().afterLeave();
+    permanently = wanted && !settings.joins().afterLeave();
   }
 
   /** Whether no other member is alive. */
@@ -118,13 +118,13 @@ final class GossipEvents implements GossipThread.Events {
         alive.add(each.name());
       }
     }
-    return questions.computeIfAbsent(id, _ -> new KeyAnswers(alive)).report();
+    return keyQueries.computeIfAbsent(id, _ -> new KeyAnswers(alive)).report();
   }
 
   /** Forgets the request with that identifier, because it was not sent or has failed. */
   void forget(long id) {
     joins.remove(id);
-    questions.remove(id);
+    keyQueries.remove(id);
   }
 
   /** Completes when the filters of all events so far are evaluated, or after one second. */
@@ -136,7 +136,7 @@ final class GossipEvents implements GossipThread.Events {
   }
 
   @Override
-  public void happened(Output.Event event) {
+  public void onEvent(Output.Event event) {
     switch (event) {
       case Output.Event.Changed changed -> members.apply(changed);
       case Output.Event.Fired fired -> fired(fired);
@@ -147,13 +147,13 @@ final class GossipEvents implements GossipThread.Events {
               () -> "query received name=" + queried.name() + " from=" + queried.from());
       case Output.Event.Replied _ -> {}
       case Output.Event.KeysAnswered answer -> {
-        KeyAnswers question = questions.get(answer.id());
+        KeyAnswers question = keyQueries.get(answer.id());
         if (question != null) {
           question.add(answer.from(), answer.answer());
         }
       }
       case Output.Event.QueryEnded ended -> {
-        KeyAnswers question = questions.remove(ended.id());
+        KeyAnswers question = keyQueries.remove(ended.id());
         if (question != null) {
           question.end();
         }
@@ -194,7 +194,7 @@ final class GossipEvents implements GossipThread.Events {
   private void filter(Output.Event.Fired fired) {
     try {
       UserEvent event = UserEvent.decode(fired.name(), fired.time(), fired.payload());
-      if (listener.concerns(event)) {
+      if (listener.appliesTo(event)) {
         LOG.log(
             System.Logger.Level.DEBUG, () -> "event name=" + event.name() + " id=" + event.id());
         userEvents.add(event);
@@ -205,7 +205,7 @@ final class GossipEvents implements GossipThread.Events {
   }
 
   @Override
-  public void turnEnded(GossipCore core) {
+  public void iterationEnded(GossipCore core) {
     boolean changed = members.publish();
     if (changed) {
       listener.changed(members.members());
@@ -213,7 +213,7 @@ final class GossipEvents implements GossipThread.Events {
     long now = System.nanoTime();
     if (left.isDone()) {
       GossipSnapshot last = core.snapshot();
-      writer.write(forGood ? last.withoutOthers() : last);
+      writer.write(permanently ? last.withoutOthers() : last);
     } else if (changed || now - snapshotAt > SNAPSHOT_NANOS) {
       snapshotAt = now;
       snapshot = core.snapshot();

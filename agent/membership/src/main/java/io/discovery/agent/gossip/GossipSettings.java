@@ -33,21 +33,21 @@ public record GossipSettings(
   /**
    * The members to join at the start.
    *
-   * @param once {@code host:port} of members to join; retryMax does not apply to them
-   * @param again {@code host:port} of members to join repeatedly
+   * @param startJoin {@code host:port} of members to join; retryMax does not apply to them
+   * @param retryJoin {@code host:port} of members to join repeatedly
    * @param retryInterval longest pause between two attempts
    * @param retryMax number of such pauses after which the agent gives up; 0 for never
    * @param afterLeave whether it rejoins the members of the last run although it had left
    */
   public record Joins(
-      List<String> once,
-      List<String> again,
+      List<String> startJoin,
+      List<String> retryJoin,
       Duration retryInterval,
       int retryMax,
       boolean afterLeave) {
     public Joins {
-      once = List.copyOf(once);
-      again = List.copyOf(again);
+      startJoin = List.copyOf(startJoin);
+      retryJoin = List.copyOf(retryJoin);
     }
   }
 

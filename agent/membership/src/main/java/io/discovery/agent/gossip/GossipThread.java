@@ -50,10 +50,10 @@ final class GossipThread implements AutoCloseable {
 
   /** Receives the events on this thread. */
   interface Events {
-    void happened(Output.Event event);
+    void onEvent(Output.Event event);
 
     /** All events of this turn have been reported. */
-    void turnEnded(GossipCore core);
+    void iterationEnded(GossipCore core);
 
     /** The core was restarted and knows no other member. */
     void restarted();
@@ -115,7 +115,7 @@ final class GossipThread implements AutoCloseable {
     GossipThread started = new GossipThread(datagrams, streams, selector, cores, codec, events);
     // So the member list contains this member as soon as this method returns.
     started.updateTimeOfDay();
-    events.turnEnded(started.core);
+    events.iterationEnded(started.core);
     started.thread.start();
     return started;
   }
@@ -152,8 +152,8 @@ final class GossipThread implements AutoCloseable {
     return answer;
   }
 
-  void tell(MetricValues metrics) {
-    datagrams.tell(metrics);
+  void collectMetrics(MetricValues metrics) {
+    datagrams.collectMetrics(metrics);
   }
 
   private boolean submit(Runnable task) {
@@ -169,7 +169,7 @@ final class GossipThread implements AutoCloseable {
   private void run() {
     try {
       while (!stopped) {
-        turn();
+        runOnce();
       }
     } catch (ClosedSelectorException e) {
       // The thread was stopped.
@@ -186,7 +186,7 @@ final class GossipThread implements AutoCloseable {
    * Processes received messages before timers: after a pause of the process the answers that
    * arrived in time are in the buffers, and no member must be suspected because of them.
    */
-  private void turn() throws IOException {
+  private void runOnce() throws IOException {
     long pause = Math.min(wakeAt, streams.nextDeadline()) - now();
     if (pause > 0 && tasks.isEmpty()) {
       // Rounds up, because otherwise the thread would wake too early repeatedly.
@@ -204,7 +204,7 @@ final class GossipThread implements AutoCloseable {
     if (now() >= timeOfDayAt + TIME_OF_DAY_NANOS) {
       updateTimeOfDay();
     }
-    events.turnEnded(core);
+    events.iterationEnded(core);
   }
 
   private void ready(SelectionKey key) {
@@ -297,7 +297,7 @@ final class GossipThread implements AutoCloseable {
       if (event instanceof Output.Event.Rekeyed rekeyed) {
         codec.use(rekeyed.keyring());
       }
-      events.happened(event);
+      events.onEvent(event);
       // No message may follow the leave.
       stopped |= event instanceof Output.Event.Left;
     }

@@ -62,8 +62,8 @@ final class JoinRetry implements AutoCloseable {
   }
 
   private List<String> configured() {
-    Set<String> addresses = new LinkedHashSet<>(joins.once());
-    addresses.addAll(joins.again());
+    Set<String> addresses = new LinkedHashSet<>(joins.startJoin());
+    addresses.addAll(joins.retryJoin());
     return new ArrayList<>(addresses);
   }
 
@@ -118,7 +118,7 @@ final class JoinRetry implements AutoCloseable {
 
   private boolean isOver(Duration waited) {
     return joins.retryMax() > 0
-        && !joins.again().isEmpty()
+        && !joins.retryJoin().isEmpty()
         && waited.compareTo(joins.retryInterval().multipliedBy(joins.retryMax())) >= 0;
   }
 

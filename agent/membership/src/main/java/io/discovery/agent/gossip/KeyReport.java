@@ -13,7 +13,7 @@ import java.util.SortedMap;
  * @param keys number of members that have each key
  * @param held keys of each member, by its name
  * @param primaries number of members that encrypt with each key
- * @param silent members that did not answer
+ * @param unresponsive members that did not answer
  */
 public record KeyReport(
     int members,
@@ -23,7 +23,7 @@ public record KeyReport(
     SortedMap<String, Integer> keys,
     SortedMap<String, List<String>> held,
     SortedMap<String, Integer> primaries,
-    List<String> silent) {
+    List<String> unresponsive) {
   /** Returns the failure in the words of Serf, or an empty text if there is none. */
   public String error() {
     if (failed > 0) {

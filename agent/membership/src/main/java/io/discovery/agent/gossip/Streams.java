@@ -44,7 +44,7 @@ final class Streams implements AutoCloseable {
   private static final int MAX_ACCEPTED = 128;
 
   /** Limit of connections that are accepted in one turn. */
-  private static final int MAX_PER_TURN = 16;
+  private static final int MAX_PER_ITERATION = 16;
 
   /**
    * Limit of the bytes that all open streams of other members have sent together: two messages of
@@ -92,7 +92,7 @@ final class Streams implements AutoCloseable {
 
   /** Accepts some of the waiting connections. */
   void accept(Selector selector, Codec codec, long now) throws IOException {
-    for (int i = 0; i < MAX_PER_TURN; i++) {
+    for (int i = 0; i < MAX_PER_ITERATION; i++) {
       SocketChannel channel = listener.accept();
       if (channel == null) {
         return;
@@ -110,7 +110,7 @@ final class Streams implements AutoCloseable {
                 codec.reader(),
                 now + TIMEOUT_NANOS);
         key.attach(connection);
-        makeRoom(connection);
+        evictIfFull(connection);
         accepted.put(connection.id(), connection);
         connection.awaitMessage();
       } catch (IOException e) {
@@ -123,7 +123,7 @@ final class Streams implements AutoCloseable {
    * Makes room for a new stream, so that a host cannot exclude other members by opening silent
    * streams.
    */
-  private void makeRoom(StreamConnection added) {
+  private void evictIfFull(StreamConnection added) {
     String from = added.other().address().getHostAddress();
     StreamConnection removed = limit.opened(from, added);
     if (removed != null) {

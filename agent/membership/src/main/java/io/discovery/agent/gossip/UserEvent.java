@@ -56,7 +56,7 @@ public record UserEvent(
    * Whether the filters match an agent with that name and these services. Invalid or too complex
    * filters match no agent.
    */
-  public boolean concerns(String agent, Collection<Service> services) {
+  public boolean appliesTo(String agent, Collection<Service> services) {
     try {
       Pattern ofNode = FilterExpression.compile(node);
       Pattern ofService = FilterExpression.compile(service);

@@ -95,16 +95,16 @@ class GossipTest {
   @Test
   void aMemberThatLeftRejoinsOnlyIfItIsConfiguredTo() throws Exception {
     pool.start(1);
-    for (boolean forGood : new boolean[] {true, false}) {
+    for (boolean permanently : new boolean[] {true, false}) {
       for (boolean comesBack : new boolean[] {false, true}) {
-        Pool.Told told = comesBack ? new Pool.Told().rejoins() : new Pool.Told();
-        Gossip two = pool.start(2, told);
+        Pool.Options options = comesBack ? new Pool.Options().rejoins() : new Pool.Options();
+        Gossip two = pool.start(2, options);
         Pool.get(two.join(pool.address(1)));
-        Pool.get(two.leave(forGood));
+        Pool.get(two.leave(permanently));
         two.close();
         Path kept = directory.resolve("m2").resolve("serf").resolve("members.json");
         boolean known = Files.readString(kept).contains(pool.address(1));
-        assertEquals(comesBack || !forGood, known);
+        assertEquals(comesBack || !permanently, known);
       }
     }
     awaitAlive(pool.start(2), "m1");
@@ -112,7 +112,7 @@ class GossipTest {
 
   @Test
   void retryJoinFindsAMemberThatStartsLater() throws Exception {
-    Gossip one = pool.start(1, new Pool.Told().retryJoin(pool.address(1), pool.address(2)));
+    Gossip one = pool.start(1, new Pool.Options().retryJoin(pool.address(1), pool.address(2)));
     assertEquals(Map.of("m1", Status.ALIVE), Pool.seenBy(one));
     pool.start(2);
     awaitAlive(one, "m2");
@@ -121,7 +121,7 @@ class GossipTest {
 
   @Test
   void retryJoinGivesUpAfterRetryMax() throws Exception {
-    pool.start(1, new Pool.Told().retryJoin(pool.address(2)).retryMax(2));
+    pool.start(1, new Pool.Options().retryJoin(pool.address(2)).retryMax(2));
     Pool.await("it gives up", () -> !pool.fatal().isEmpty());
     assertTrue(pool.fatal().getFirst().contains("retry_max"), pool.fatal().toString());
     assertTrue(pool.fatal().getFirst().contains(pool.address(2)), pool.fatal().toString());
@@ -151,10 +151,10 @@ class GossipTest {
 
   @Test
   void membersWithAnotherKeyOrDatacenterAreRefused() throws Exception {
-    Gossip one = pool.start(1, new Pool.Told().key(KEY));
-    Gossip two = pool.start(2, new Pool.Told().key(OTHER_KEY));
+    Gossip one = pool.start(1, new Pool.Options().key(KEY));
+    Gossip two = pool.start(2, new Pool.Options().key(OTHER_KEY));
     Gossip three = pool.start(3);
-    Gossip four = pool.start(4, new Pool.Told().key(KEY).datacenter("other"));
+    Gossip four = pool.start(4, new Pool.Options().key(KEY).datacenter("other"));
     for (Gossip refused : List.of(two, three, four)) {
       assertTrue(Pool.failure(refused.join(pool.address(1))).contains(pool.address(1)));
     }
@@ -163,8 +163,8 @@ class GossipTest {
 
   @Test
   void aKeyIsReplacedAtRuntimeOnlyIfAllMembersHaveIt() throws Exception {
-    Gossip one = pool.start(1, new Pool.Told().key(KEY));
-    Gossip two = pool.start(2, new Pool.Told().key(KEY));
+    Gossip one = pool.start(1, new Pool.Options().key(KEY));
+    Gossip two = pool.start(2, new Pool.Options().key(KEY));
     Pool.get(one.join(pool.address(2)));
     awaitAlive(one, "m2");
     awaitAlive(two, "m1");
@@ -181,7 +181,7 @@ class GossipTest {
     Path kept = directory.resolve("m2").resolve("serf").resolve("local.keyring");
     assertEquals("[\n  \"" + OTHER_KEY + "\"\n]\n", Files.readString(kept));
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(kept)));
-    awaitAlive(pool.start(2, new Pool.Told().key(KEY)), "m1");
+    awaitAlive(pool.start(2, new Pool.Options().key(KEY)), "m1");
   }
 
   @Test
@@ -191,10 +191,10 @@ class GossipTest {
     Pool.get(one.join(pool.address(2)));
     awaitAlive(two, "m1");
     two.close();
-    two = pool.start(2, new Pool.Told().key(KEY).unverified());
+    two = pool.start(2, new Pool.Options().key(KEY).unverified());
     awaitAlive(two, "m1");
     one.close();
-    one = pool.start(1, new Pool.Told().key(KEY).unverified());
+    one = pool.start(1, new Pool.Options().key(KEY).unverified());
     awaitAlive(one, "m2");
     assertFalse(Pool.seenBy(two).containsValue(Status.FAILED));
   }
@@ -208,8 +208,8 @@ class GossipTest {
   /** Puppet does that on all machines at the same time. */
   @Test
   void keysThatAnotherProgramHasWrittenAreUsedAfterAReload() throws Exception {
-    Gossip one = pool.start(1, new Pool.Told().key(KEY));
-    Gossip two = pool.start(2, new Pool.Told().key(KEY));
+    Gossip one = pool.start(1, new Pool.Options().key(KEY));
+    Gossip two = pool.start(2, new Pool.Options().key(KEY));
     Path file = directory.resolve("m1/serf/local.keyring");
     Path other = directory.resolve("m2/serf/local.keyring");
     Pool.await("the first key is kept", () -> Files.exists(file) && Files.exists(other));

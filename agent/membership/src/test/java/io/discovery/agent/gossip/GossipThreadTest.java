@@ -39,12 +39,12 @@ class GossipThreadTest {
     GossipThread.Events events =
         new GossipThread.Events() {
           @Override
-          public void happened(Output.Event event) {
+          public void onEvent(Output.Event event) {
             reported.add(event.getClass().getSimpleName());
           }
 
           @Override
-          public void turnEnded(GossipCore core) {}
+          public void iterationEnded(GossipCore core) {}
 
           @Override
           public void restarted() {

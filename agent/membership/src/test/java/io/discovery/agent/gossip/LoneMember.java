@@ -39,8 +39,8 @@ public final class LoneMember {
           public void changed(List<Member> members) {}
 
           @Override
-          public boolean concerns(UserEvent event) {
-            return event.concerns(name, List.of());
+          public boolean appliesTo(UserEvent event) {
+            return event.appliesTo(name, List.of());
           }
 
           @Override

@@ -75,9 +75,9 @@ public final class Pool implements AutoCloseable {
   }
 
   /** Options of a member. */
-  public static final class Told {
+  public static final class Options {
     private @Nullable Map<String, String> tags;
-    private Consumer<List<Member>> hearer = _ -> {};
+    private Consumer<List<Member>> listener = _ -> {};
     private String datacenter = "home";
     private String key = "";
     private boolean verified = true;
@@ -86,52 +86,52 @@ public final class Pool implements AutoCloseable {
     private boolean rejoins;
 
     /** Sets the tags instead of its datacenter and id. */
-    public Told tags(Map<String, String> all) {
+    public Options tags(Map<String, String> all) {
       tags = all;
       return this;
     }
 
     /** Sets the receiver of the member list after each change. */
-    public Told hearer(Consumer<List<Member>> one) {
-      hearer = one;
+    public Options listener(Consumer<List<Member>> one) {
+      listener = one;
       return this;
     }
 
-    Told datacenter(String name) {
+    Options datacenter(String name) {
       datacenter = name;
       return this;
     }
 
-    Told key(String base64) {
+    Options key(String base64) {
       key = base64;
       return this;
     }
 
-    Told unverified() {
+    Options unverified() {
       verified = false;
       return this;
     }
 
     /** Sets the addresses that it tries until a join succeeds. */
-    public Told retryJoin(String... addresses) {
+    public Options retryJoin(String... addresses) {
       retryJoin = List.of(addresses);
       return this;
     }
 
-    Told retryMax(int times) {
+    Options retryMax(int times) {
       retryMax = times;
       return this;
     }
 
     /** Lets it rejoin after a leave. */
-    public Told rejoins() {
+    public Options rejoins() {
       rejoins = true;
       return this;
     }
   }
 
   /** Starts a member. An earlier one of the same number must have stopped. */
-  public Gossip start(int number, Told told) throws IOException {
+  public Gossip start(int number, Options options) throws IOException {
     String name = "m" + number;
     Gossip gossip =
         new Gossip(
@@ -139,22 +139,29 @@ public final class Pool implements AutoCloseable {
                 name,
                 socketAddress(number),
                 new Endpoint(socketAddress(number).getAddress(), port),
-                told.tags == null ? Map.of("dc", told.datacenter, "id", "id" + number) : told.tags,
+                options.tags == null
+                    ? Map.of("dc", options.datacenter, "id", "id" + number)
+                    : options.tags,
                 directory.resolve(name),
                 Duration.ofDays(3),
                 FAST,
                 new GossipSettings.Joins(
-                    List.of(), told.retryJoin, Duration.ofMillis(100), told.retryMax, told.rejoins),
-                new GossipSettings.Encryption(told.key, told.verified, told.verified, true)),
+                    List.of(),
+                    options.retryJoin,
+                    Duration.ofMillis(100),
+                    options.retryMax,
+                    options.rejoins),
+                new GossipSettings.Encryption(
+                    options.key, options.verified, options.verified, true)),
             new Gossip.Listener() {
               @Override
               public void changed(List<Member> now) {
-                told.hearer.accept(now);
+                options.listener.accept(now);
               }
 
               @Override
-              public boolean concerns(UserEvent event) {
-                return event.concerns(name, List.of());
+              public boolean appliesTo(UserEvent event) {
+                return event.appliesTo(name, List.of());
               }
 
               @Override
@@ -170,7 +177,7 @@ public final class Pool implements AutoCloseable {
   }
 
   Gossip start(int number) throws IOException {
-    return start(number, new Told());
+    return start(number, new Options());
   }
 
   /** Returns the fatal errors that members have reported. */

@@ -26,6 +26,6 @@ class UserEventTest {
       })
   void anEventMatchesAgentsInWhoseNameItsFilterIsFound(String filter, boolean matches) {
     UserEvent event = UserEvent.of("deploy", new byte[0], filter.replace("MAYBE", MAYBE), "", "");
-    assertEquals(matches, event.concerns("web-17", List.of()));
+    assertEquals(matches, event.appliesTo("web-17", List.of()));
   }
 }

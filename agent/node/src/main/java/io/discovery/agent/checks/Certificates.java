@@ -47,7 +47,8 @@ final class Certificates {
    *
    * @param session null on a connection without TLS; the result is then returned unchanged
    */
-  static CheckResult judge(CheckKind.Tls tls, @Nullable SSLSession session, CheckResult result) {
+  static CheckResult checkExpiry(
+      CheckKind.Tls tls, @Nullable SSLSession session, CheckResult result) {
     if (session == null) {
       return result;
     }

@@ -89,7 +89,7 @@ public final class CheckRunners {
    * @param done as in {@link #run}
    */
   public CheckRun program(List<String> args, Duration timeout, Consumer<CheckResult> done) {
-    return processes.run(args, timeout, ending -> done.accept(ScriptRunner.judge(ending)));
+    return processes.run(args, timeout, ending -> done.accept(ScriptRunner.evaluate(ending)));
   }
 
   /**

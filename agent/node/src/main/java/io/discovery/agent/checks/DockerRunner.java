@@ -93,7 +93,7 @@ final class DockerRunner {
                     .compose(_ -> call(probe, HttpMethod.GET, "/exec/" + id + "/json", null)))
         .compose(DockerRunner::exitCode)
         .onSuccess(
-            code -> probe.end(ScriptRunner.judge(new ProcessResult.Exited(code, tail.text()))))
+            code -> probe.end(ScriptRunner.evaluate(new ProcessResult.Exited(code, tail.text()))))
         .onFailure(e -> probe.end(CheckResult.critical("docker " + container + ": " + reason(e))));
   }
 

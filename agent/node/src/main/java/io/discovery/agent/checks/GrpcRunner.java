@@ -118,13 +118,14 @@ final class GrpcRunner {
         });
     response.endHandler(
         _ -> {
-          CheckResult result = judge(what, response, body);
+          CheckResult result = evaluate(what, response, body);
           probe.end(
-              Certificates.judge(grpc.tls(), response.request().connection().sslSession(), result));
+              Certificates.checkExpiry(
+                  grpc.tls(), response.request().connection().sslSession(), result));
         });
   }
 
-  private static CheckResult judge(String what, HttpClientResponse response, Buffer body) {
+  private static CheckResult evaluate(String what, HttpClientResponse response, Buffer body) {
     String failed = "gRPC check " + what + ": ";
     if (response.statusCode() != 200) {
       return CheckResult.critical(failed + "HTTP " + response.statusCode() + " instead of gRPC");

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HttpRunner {
   /** The limit of Go's client. */
-  private static final int MOST_REDIRECTS = 10;
+  private static final int MAX_REDIRECTS = 10;
 
   /** Connections to one address at the same time; the schedule of checks limits them further. */
   private static final int CONNECTIONS = 64;
@@ -185,9 +185,9 @@ final class HttpRunner {
     }
     Buffer body = Buffer.buffer();
     int maxBytes = hop.http().expectBody().isEmpty() ? CheckOutput.MAX_BYTES : MAX_SEARCHED_BYTES;
-    Runnable finish = () -> probe.end(judge(hop, response, body));
+    Runnable finish = () -> probe.end(evaluate(hop, response, body));
     // Whatever happens to the body, the status is known.
-    probe.onTimeout(() -> judge(hop, response, body));
+    probe.onTimeout(() -> evaluate(hop, response, body));
     response.exceptionHandler(_ -> finish.run());
     response.endHandler(_ -> finish.run());
     response.handler(
@@ -210,8 +210,8 @@ final class HttpRunner {
       Hop hop, int status, String location, HttpClientRequest old, NetworkProbe probe) {
     probe.releaseAtEnd(() -> {});
     close(old);
-    if (hop.number() >= MOST_REDIRECTS) {
-      probe.end(hop.failed("stopped after " + MOST_REDIRECTS + " redirects"));
+    if (hop.number() >= MAX_REDIRECTS) {
+      probe.end(hop.failed("stopped after " + MAX_REDIRECTS + " redirects"));
       return;
     }
     boolean same = status == 307 || status == 308 || hop.method().equals("HEAD");
@@ -236,7 +236,7 @@ final class HttpRunner {
     return escaped.toString();
   }
 
-  private static CheckResult judge(Hop hop, HttpClientResponse response, Buffer body) {
+  private static CheckResult evaluate(Hop hop, HttpClientResponse response, Buffer body) {
     CheckKind.Http http = hop.http();
     int code = response.statusCode();
     String line =
@@ -256,7 +256,8 @@ final class HttpRunner {
       line = "The body does not contain \"" + http.expectBody() + "\"\n" + line;
     }
     CheckResult result = new CheckResult(status, CheckOutput.head(line + text));
-    return Certificates.judge(http.tls(), response.request().connection().sslSession(), result);
+    return Certificates.checkExpiry(
+        http.tls(), response.request().connection().sslSession(), result);
   }
 
   private static CheckStatus status(CheckKind.Http http, int code) {

@@ -88,7 +88,7 @@ final class Libc {
     try {
       int _ = (int) prctl.invokeExact(state, PR_SET_CHILD_SUBREAPER, 1L, 0L, 0L, 0L);
     } catch (Throwable e) {
-      throw CLibrary.impossible(e);
+      throw CLibrary.unexpected(e);
     }
   }
 
@@ -107,7 +107,7 @@ final class Libc {
       int result = (int) kill.invokeExact(state, (int) -group, signal);
       return result == 0 || errno() != ESRCH;
     } catch (Throwable e) {
-      throw CLibrary.impossible(e);
+      throw CLibrary.unexpected(e);
     }
   }
 
@@ -125,7 +125,7 @@ final class Libc {
     try {
       return (int) function.invokeExact(state, (int) pid);
     } catch (Throwable e) {
-      throw CLibrary.impossible(e);
+      throw CLibrary.unexpected(e);
     }
   }
 
@@ -143,7 +143,7 @@ final class Libc {
       }
       return OptionalLong.of(siginfo.get(INT, SIGINFO_PID));
     } catch (Throwable e) {
-      throw CLibrary.impossible(e);
+      throw CLibrary.unexpected(e);
     }
   }
 
@@ -154,7 +154,7 @@ final class Libc {
     try {
       int _ = (int) waitpid.invokeExact(state, (int) pid, ends, WNOHANG);
     } catch (Throwable e) {
-      throw CLibrary.impossible(e);
+      throw CLibrary.unexpected(e);
     }
     int status = ends.get(INT, 0);
     int signal = status & SIGNAL_BITS;
@@ -170,7 +170,7 @@ final class Libc {
         int _ = (int) fcntl.invokeExact(state, ends.getAtIndex(INT, 0), F_SETFL, O_NONBLOCK);
       }
     } catch (Throwable e) {
-      throw CLibrary.impossible(e);
+      throw CLibrary.unexpected(e);
     }
     if (result != 0) {
       throw new IOException("cannot create a pipe for the output: errno " + errno());
@@ -187,7 +187,7 @@ final class Libc {
       }
       return (int) got;
     } catch (Throwable e) {
-      throw CLibrary.impossible(e);
+      throw CLibrary.unexpected(e);
     }
   }
 
@@ -195,7 +195,7 @@ final class Libc {
     try {
       int _ = (int) close.invokeExact(state, descriptor);
     } catch (Throwable e) {
-      throw CLibrary.impossible(e);
+      throw CLibrary.unexpected(e);
     }
   }
 

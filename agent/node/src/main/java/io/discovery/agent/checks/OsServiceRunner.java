@@ -28,12 +28,12 @@ final class OsServiceRunner {
     List<String> command = new ArrayList<>(SHOW);
     command.add(service.unit());
     return processes.run(
-        command, check.timeout(), ending -> done.accept(judge(service.unit(), ending)));
+        command, check.timeout(), ending -> done.accept(evaluate(service.unit(), ending)));
   }
 
-  private static CheckResult judge(String unit, ProcessResult ending) {
+  private static CheckResult evaluate(String unit, ProcessResult ending) {
     return switch (ending) {
-      case ProcessResult.Exited exited when exited.code() == 0 -> judge(unit, exited.output());
+      case ProcessResult.Exited exited when exited.code() == 0 -> evaluate(unit, exited.output());
       case ProcessResult.Exited exited -> unknown(unit, exited.output().strip());
       case ProcessResult.NotStarted not -> unknown(unit, not.why());
       case ProcessResult.TimedOut late ->
@@ -47,7 +47,7 @@ final class OsServiceRunner {
   }
 
   /** Judges lines of {@code Name=value}. */
-  static CheckResult judge(String unit, String properties) {
+  static CheckResult evaluate(String unit, String properties) {
     Map<String, String> values = new HashMap<>();
     for (String line : properties.split("\n", -1)) {
       int equals = line.indexOf('=');

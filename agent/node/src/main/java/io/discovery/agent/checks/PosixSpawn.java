@@ -97,7 +97,7 @@ final class PosixSpawn {
               CLibrary.function("posix_spawnattr_setsigdefault", set)
                   .invokeExact(state, made, signals);
     } catch (Throwable e) {
-      throw CLibrary.impossible(e);
+      throw CLibrary.unexpected(e);
     }
     return made;
   }
@@ -156,7 +156,7 @@ final class PosixSpawn {
         int _ = (int) endActions.invokeExact(state, actions);
       }
     } catch (Throwable e) {
-      throw CLibrary.impossible(e);
+      throw CLibrary.unexpected(e);
     }
   }
 

@@ -36,7 +36,7 @@ final class ProcessRunner {
   private static final long STOP_EVERY = 5;
 
   /** Longest stop, ms. A process that still exists then is blocked in the kernel. */
-  private static final long LONGEST_STOP = 700;
+  private static final long MAX_STOP = 700;
 
   /** How long to wait for the end of a killed program, ms; it may be blocked in the kernel. */
   private static final long KILL_TIMEOUT = 2000;
@@ -97,7 +97,7 @@ final class ProcessRunner {
 
   /** Kills every program with its session. Completes when they have ended, or soon in any case. */
   CompletableFuture<@Nullable Void> stop() {
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LONGEST_STOP);
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MAX_STOP);
     synchronized (this) {
       if (stopped) {
         return stopResult;
@@ -163,8 +163,8 @@ final class ProcessRunner {
     try {
       RunningProgram program = start(libc(), args, new OutputTail(maxOutput), timeout, done);
       running.put(program.pid, program);
-      program.alarm =
-          executor().schedule(() -> timeUp(program), timeout.toNanos(), TimeUnit.NANOSECONDS);
+      program.timeoutTask =
+          executor().schedule(() -> onTimeout(program), timeout.toNanos(), TimeUnit.NANOSECONDS);
       tickSoon();
       return program;
     } catch (IOException e) {
@@ -211,10 +211,10 @@ final class ProcessRunner {
     return made;
   }
 
-  private void timeUp(RunningProgram program) {
+  private void onTimeout(RunningProgram program) {
     program.timedOut = true;
     kill(program);
-    later(() -> program.tell(program.timeUp()), KILL_TIMEOUT);
+    later(() -> program.complete(program.onTimeout()), KILL_TIMEOUT);
   }
 
   private void kill(RunningProgram program) {
@@ -235,13 +235,13 @@ final class ProcessRunner {
     for (long program : programs) {
       boolean _ = c.killGroup(program);
     }
-    long giveUp = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(KILL_TIMEOUT);
+    long killDeadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(KILL_TIMEOUT);
     for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
       if (programs.contains(c.session(process.pid()))) {
         long group = c.group(process.pid());
         // If the process has ended by now, the group is -1, and kill(2) would signal process 1.
         if (group > 0 && c.killGroup(group)) {
-          killed.put(group, giveUp);
+          killed.put(group, killDeadline);
         }
       }
     }
@@ -254,13 +254,13 @@ final class ProcessRunner {
     boolean _ = c.killGroup(program.pid);
     int code = c.collect(program.pid);
     if (c.groupExists(program.pid)) {
-      long giveUp = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(KILL_TIMEOUT);
-      killed.put(program.pid, giveUp);
+      long killDeadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(KILL_TIMEOUT);
+      killed.put(program.pid, killDeadline);
     }
     if (!stopped) {
-      program.tell(
+      program.complete(
           program.timedOut
-              ? program.timeUp()
+              ? program.onTimeout()
               : new ProcessResult.Exited(code, program.tail.text()));
     }
   }

@@ -28,13 +28,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class PuppetRunner {
   /** Largest summary that is read, bytes: a hundred times the usual size. */
-  private static final int LARGEST_SUMMARY = 256 << 10;
+  private static final int MAX_SUMMARY = 256 << 10;
 
   /** Largest lock file that is read, bytes. It holds a pid, or a reason that a person typed. */
-  private static final int LARGEST_LOCK = 16 << 10;
+  private static final int MAX_LOCK = 16 << 10;
 
   /** Longest part of that reason that is shown, characters. */
-  private static final int LONGEST_REASON = 200;
+  private static final int MAX_REASON = 200;
 
   /** Runs that may wait: more than any configuration needs. */
   private static final int WAITING = 16;
@@ -66,39 +66,39 @@ final class PuppetRunner {
 
   private static void read(Path directory, Duration maxAge, NetworkProbe probe) {
     CheckResult result =
-        PuppetVerdict.judge(readState(directory), maxAge, System.currentTimeMillis() / 1000);
+        PuppetVerdict.evaluate(readState(directory), maxAge, System.currentTimeMillis() / 1000);
     probe.context().runOnContext(_ -> probe.end(result));
   }
 
   static PuppetVerdict.Seen readState(Path directory) {
     return new PuppetVerdict.Seen(
-        directory.toString(), summary(directory), disabled(directory), underWay(directory));
+        directory.toString(), summary(directory), disabled(directory), inProgress(directory));
   }
 
   private static PuppetVerdict.Found summary(Path directory) {
     try {
-      byte[] bytes = bytes(directory.resolve("last_run_summary.yaml"), LARGEST_SUMMARY);
+      byte[] bytes = bytes(directory.resolve("last_run_summary.yaml"), MAX_SUMMARY);
       if (bytes == null) {
-        return new PuppetVerdict.Found.Unfit(
-            "it is not a regular file of at most " + LARGEST_SUMMARY + " bytes");
+        return new PuppetVerdict.Found.Unusable(
+            "it is not a regular file of at most " + MAX_SUMMARY + " bytes");
       }
       String text = new String(bytes, StandardCharsets.UTF_8);
       return new PuppetVerdict.Found.Run(RunSummary.read(text));
     } catch (NoSuchFileException e) {
       return new PuppetVerdict.Found.Nothing();
     } catch (AccessDeniedException e) {
-      return new PuppetVerdict.Found.Unfit("the agent's user may not read it");
+      return new PuppetVerdict.Found.Unusable("the agent's user may not read it");
     } catch (IOException e) {
-      return new PuppetVerdict.Found.Unfit("it cannot be read (" + e + ")");
+      return new PuppetVerdict.Found.Unusable("it cannot be read (" + e + ")");
     } catch (RunSummary.Malformed e) {
-      return new PuppetVerdict.Found.Unfit(String.valueOf(e.getMessage()));
+      return new PuppetVerdict.Found.Unusable(String.valueOf(e.getMessage()));
     }
   }
 
   /** Why Puppet's agent is disabled, or null if it is not. A malformed lock disables it, too. */
   private static @Nullable String disabled(Path directory) {
     try {
-      byte[] bytes = bytes(directory.resolve("agent_disabled.lock"), LARGEST_LOCK);
+      byte[] bytes = bytes(directory.resolve("agent_disabled.lock"), MAX_LOCK);
       if (bytes == null || bytes.length == 0) {
         return "";
       }
@@ -112,19 +112,19 @@ final class PuppetRunner {
     }
   }
 
-  /** The text on one line, cut to {@link #LONGEST_REASON}. */
+  /** The text on one line, cut to {@link #MAX_REASON}. */
   private static String printable(String text) {
     StringBuilder line = new StringBuilder();
     text.codePoints()
-        .limit(LONGEST_REASON)
+        .limit(MAX_REASON)
         .forEach(c -> line.appendCodePoint(Character.isISOControl(c) ? ' ' : c));
     return line.toString().strip();
   }
 
   /** Whether the process in the lock exists: a killed run leaves its lock behind. */
-  private static boolean underWay(Path directory) {
+  private static boolean inProgress(Path directory) {
     try {
-      byte[] bytes = bytes(directory.resolve("agent_catalog_run.lock"), LARGEST_LOCK);
+      byte[] bytes = bytes(directory.resolve("agent_catalog_run.lock"), MAX_LOCK);
       if (bytes == null) {
         return false;
       }

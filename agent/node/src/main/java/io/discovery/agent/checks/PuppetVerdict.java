@@ -33,7 +33,7 @@ final class PuppetVerdict {
     record Nothing() implements Found {}
 
     /** A file that cannot be judged; {@code why} is the end of a sentence. */
-    record Unfit(String why) implements Found {}
+    record Unusable(String why) implements Found {}
   }
 
   /**
@@ -41,20 +41,20 @@ final class PuppetVerdict {
    *
    * @param directory directory of the files, for messages
    * @param disabled why Puppet's agent is disabled, possibly empty; null if it is not disabled
-   * @param underWay whether a run is in progress
+   * @param inProgress whether a run is in progress
    */
-  record Seen(String directory, Found found, @Nullable String disabled, boolean underWay) {}
+  record Seen(String directory, Found found, @Nullable String disabled, boolean inProgress) {}
 
   /**
    * Judges a state.
    *
    * @param now wall clock, seconds since the epoch
    */
-  static CheckResult judge(Seen state, Duration maxAge, long now) {
+  static CheckResult evaluate(Seen state, Duration maxAge, long now) {
     return switch (state.found()) {
-      case Found.Run run -> judge(run.summary(), state, maxAge, now);
+      case Found.Run run -> evaluate(run.summary(), state, maxAge, now);
       case Found.Nothing _ -> critical(state, withoutSummary(state));
-      case Found.Unfit unfit ->
+      case Found.Unusable unusable ->
           critical(
               state,
               "the last Puppet run cannot be judged: "
@@ -62,14 +62,16 @@ final class PuppetVerdict {
                   + "/"
                   + SUMMARY
                   + ": "
-                  + unfit.why()
+                  + unusable.why()
                   + "; run puppet agent -t to write it again, and see systemctl status"
                   + " discovery-puppet.service");
     };
   }
 
   private static String withoutSummary(Seen state) {
-    return (state.underWay() ? "the first Puppet run is under way" : "no Puppet run has been seen")
+    return (state.inProgress()
+            ? "the first Puppet run is under way"
+            : "no Puppet run has been seen")
         + ": there is no "
         + state.directory()
         + "/"
@@ -77,7 +79,7 @@ final class PuppetVerdict {
         + "; run puppet agent -t, see systemctl status discovery-puppet.path, or set state_dir";
   }
 
-  private static CheckResult judge(RunSummary run, Seen state, Duration maxAge, long now) {
+  private static CheckResult evaluate(RunSummary run, Seen state, Duration maxAge, long now) {
     String when = "last run " + Instant.ofEpochSecond(run.lastRun());
     List<String> failures = failures(run);
     long age = now - run.lastRun();
@@ -96,15 +98,15 @@ final class PuppetVerdict {
               ? "; see systemctl status puppet, or run puppet agent -t"
               : "; see the log of that run, or run puppet agent -t";
       return critical(
-          state, text + (state.underWay() && stale ? "; a run is under way" : "") + remedy);
+          state, text + (state.inProgress() && stale ? "; a run is under way" : "") + remedy);
     }
     if (age < -CLOCK_SKEW) {
       return warning(when + " is in the future, so its age is unknown; correct this host's clock");
     }
     if (state.disabled() != null) {
-      return warning(disabled(state.disabled()) + "; " + sentence(when, run));
+      return warning(disabled(state.disabled()) + "; " + describeRun(when, run));
     }
-    return new CheckResult(CheckStatus.PASSING, sentence(when, run));
+    return new CheckResult(CheckStatus.PASSING, describeRun(when, run));
   }
 
   private static List<String> failures(RunSummary run) {
@@ -124,7 +126,7 @@ final class PuppetVerdict {
     return failures;
   }
 
-  private static String sentence(String when, RunSummary run) {
+  private static String describeRun(String when, RunSummary run) {
     String text =
         when + ": " + plural(run.resources(), "resource") + ", " + run.changed() + " changed";
     return run.noopEvents() == 0

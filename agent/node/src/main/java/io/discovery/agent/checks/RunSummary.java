@@ -36,10 +36,10 @@ record RunSummary(
     long failedEvents,
     long noopEvents) {
   /** Deepest nesting that is read. A summary has two levels; later versions may have more. */
-  private static final int DEEPEST = 8;
+  private static final int MAX_DEPTH = 8;
 
   /** Longest number that is read, digits; it fits into a long. */
-  private static final int MOST_DIGITS = 18;
+  private static final int MAX_DIGITS = 18;
 
   /** The text is not a summary. The message is for users and quotes nothing of the text. */
   static final class Malformed extends Exception {
@@ -133,7 +133,7 @@ record RunSummary(
               throw new Malformed("a key occurs twice");
             }
           }
-          case MappingStartEvent _ when depth < DEEPEST -> {
+          case MappingStartEvent _ when depth < MAX_DEPTH -> {
             if (!sections.add(at)) {
               throw new Malformed("a section occurs twice");
             }
@@ -153,7 +153,7 @@ record RunSummary(
     private @Nullable Long number(String key) throws Malformed {
       String text = scalars.getOrDefault(key, "");
       for (int i = 0; i < text.length(); i++) {
-        if (text.charAt(i) < '0' || text.charAt(i) > '9' || i == MOST_DIGITS) {
+        if (text.charAt(i) < '0' || text.charAt(i) > '9' || i == MAX_DIGITS) {
           throw new Malformed(key + " is not a whole number");
         }
       }

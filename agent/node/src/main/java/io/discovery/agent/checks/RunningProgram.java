@@ -16,7 +16,7 @@ final class RunningProgram {
   final OutputTail tail;
   final Duration timeout;
   private final Consumer<ProcessResult> done;
-  @Nullable Future<?> alarm;
+  @Nullable Future<?> timeoutTask;
   boolean timedOut;
   private boolean reported;
 
@@ -30,17 +30,17 @@ final class RunningProgram {
   }
 
   /** Reports the result to the caller. Only the first call has an effect. */
-  void tell(ProcessResult ending) {
+  void complete(ProcessResult ending) {
     if (!reported) {
       reported = true;
-      if (alarm != null) {
-        alarm.cancel(false);
+      if (timeoutTask != null) {
+        timeoutTask.cancel(false);
       }
       done.accept(ending);
     }
   }
 
-  ProcessResult.TimedOut timeUp() {
+  ProcessResult.TimedOut onTimeout() {
     return new ProcessResult.TimedOut(timeout, tail.text());
   }
 }

@@ -19,10 +19,10 @@ final class ScriptRunner {
   CheckRun run(CheckDefinition check, CheckKind.Script script, Consumer<CheckResult> done) {
     int maxOutput = check.handling().outputMaxSize();
     return processes.run(
-        script.args(), check.timeout(), maxOutput, ending -> done.accept(judge(ending)));
+        script.args(), check.timeout(), maxOutput, ending -> done.accept(evaluate(ending)));
   }
 
-  static CheckResult judge(ProcessResult ending) {
+  static CheckResult evaluate(ProcessResult ending) {
     return switch (ending) {
       case ProcessResult.Exited exited -> new CheckResult(status(exited.code()), exited.output());
       case ProcessResult.NotStarted not -> CheckResult.critical(not.why());

@@ -35,7 +35,8 @@ final class TcpRunner {
         .onSuccess(
             socket -> {
               CheckResult passing = new CheckResult(CheckStatus.PASSING, success);
-              CheckResult result = Certificates.judge(tcp.tls(), socket.sslSession(), passing);
+              CheckResult result =
+                  Certificates.checkExpiry(tcp.tls(), socket.sslSession(), passing);
               close(socket);
               probe.end(result);
             })

@@ -26,7 +26,7 @@ import java.util.List;
  */
 final class UdpRunner {
   /** How long to wait for an error if no response is expected, ms: many times a round trip. */
-  private static final long QUIET = 1_000;
+  private static final long ERROR_WAIT_MILLIS = 1_000;
 
   private final VertxInternal vertx;
   private final Resolver resolver;
@@ -86,7 +86,8 @@ final class UdpRunner {
       if (!expectsResponse) {
         CheckResult quiet = new CheckResult(CheckStatus.PASSING, "UDP " + target + ": not refused");
         long _ =
-            vertx.setTimer(Math.min(QUIET, probe.remaining()), _ -> passIfOpen(channel, quiet));
+            vertx.setTimer(
+                Math.min(ERROR_WAIT_MILLIS, probe.remaining()), _ -> passIfOpen(channel, quiet));
       }
     }
 

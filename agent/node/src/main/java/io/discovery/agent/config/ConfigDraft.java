@@ -24,7 +24,7 @@ final class ConfigDraft {
   private static final int HIGHEST_PORT = 65_535;
 
   /** Upper bound of state_max_mb, far more memory than a catalog should need, MiB. */
-  private static final int LARGEST_STATE_MB = 1 << 20;
+  private static final int MAX_STATE_MB = 1 << 20;
 
   /** As in Consul. */
   private static final int SLOWEST_MULTIPLIER = 10;
@@ -67,7 +67,7 @@ final class ConfigDraft {
   final SnapshotsDraft snapshots = new SnapshotsDraft();
   AutopilotSettings autopilot = AutopilotSettings.DEFAULT;
   int stateMaxMb;
-  Duration sessionTtlMin = Session.SHORTEST_TTL;
+  Duration sessionTtlMin = Session.MIN_TTL;
   String puppetStateDirectory = "/run/discovery/puppet";
   boolean scriptChecksOverHttp;
   final ConfigFileValues values = new ConfigFileValues();
@@ -91,7 +91,7 @@ final class ConfigDraft {
     tls.read(fields);
     limits.read(fields);
     fields.finish();
-    object.members().forEach((name, member) -> judge(name, member.value(), fields));
+    object.members().forEach((name, member) -> validate(name, member.value(), fields));
   }
 
   private void identity(Fields fields) {
@@ -113,11 +113,11 @@ final class ConfigDraft {
 
   private void puppet(Fields fields) {
     settleRun = fields.duration("settle_run", settleRun);
-    if (settleRun.compareTo(Settings.LONGEST_SETTLE_RUN) > 0) {
+    if (settleRun.compareTo(Settings.MAX_SETTLE_RUN) > 0) {
       fields.refuse(
           "settle_run",
           "is longer than the agent waits for a Puppet run in progress",
-          "write at most " + Settings.LONGEST_SETTLE_RUN.toMinutes() + "m");
+          "write at most " + Settings.MAX_SETTLE_RUN.toMinutes() + "m");
     }
     puppetStateDirectory = fields.text("puppet_state_dir", puppetStateDirectory);
     if (!puppetStateDirectory.startsWith("/")) {
@@ -210,34 +210,37 @@ final class ConfigDraft {
       performance.known(List.of("leave_drain_time", "rpc_hold_timeout"));
       performance.finish();
     }
-    Fields care = fields.child("autopilot");
-    if (care != null) {
-      autopilot = autopilot(care, autopilot);
-      care.finish();
+    Fields autopilotSettings = fields.child("autopilot");
+    if (autopilotSettings != null) {
+      autopilot = autopilot(autopilotSettings, autopilot);
+      autopilotSettings.finish();
     }
-    stateMaxMb = Math.toIntExact(fields.integer("state_max_mb", stateMaxMb, 1, LARGEST_STATE_MB));
+    stateMaxMb = Math.toIntExact(fields.integer("state_max_mb", stateMaxMb, 1, MAX_STATE_MB));
     serverService = fields.text("server_service", serverService);
     sessionTtlMin = fields.duration("session_ttl_min", sessionTtlMin);
-    if (sessionTtlMin.isZero() || sessionTtlMin.compareTo(Session.LONGEST_TTL) > 0) {
+    if (sessionTtlMin.isZero() || sessionTtlMin.compareTo(Session.MAX_TTL) > 0) {
       fields.refuse(
           "session_ttl_min",
           "is 0, or longer than the longest TTL of a session",
-          "write at most " + Session.LONGEST_TTL.toHours() + "h, or remove it");
+          "write at most " + Session.MAX_TTL.toHours() + "h, or remove it");
     }
   }
 
-  private static AutopilotSettings autopilot(Fields care, AutopilotSettings before) {
-    care.known(List.of("disable_upgrade_migration", "redundancy_zone_tag", "upgrade_version_tag"));
+  private static AutopilotSettings autopilot(Fields autopilotSettings, AutopilotSettings before) {
+    autopilotSettings.known(
+        List.of("disable_upgrade_migration", "redundancy_zone_tag", "upgrade_version_tag"));
     return new AutopilotSettings(
-        care.bool("cleanup_dead_servers", before.cleanupDeadServers()),
-        care.duration("last_contact_threshold", before.lastContactThreshold()),
-        care.integer("max_trailing_logs", before.maxTrailingLogs(), 0, Integer.MAX_VALUE),
+        autopilotSettings.bool("cleanup_dead_servers", before.cleanupDeadServers()),
+        autopilotSettings.duration("last_contact_threshold", before.lastContactThreshold()),
+        autopilotSettings.integer(
+            "max_trailing_logs", before.maxTrailingLogs(), 0, Integer.MAX_VALUE),
         Math.toIntExact(
-            care.integer("min_quorum", before.minQuorum(), 0, Configuration.MAX_VOTERS)),
-        care.duration("server_stabilization_time", before.serverStabilizationTime()));
+            autopilotSettings.integer(
+                "min_quorum", before.minQuorum(), 0, Configuration.MAX_VOTERS)),
+        autopilotSettings.duration("server_stabilization_time", before.serverStabilizationTime()));
   }
 
-  private void judge(String name, Value value, Fields fields) {
+  private void validate(String name, Value value, Fields fields) {
     ConfigKeys.Key key = ConfigKeys.find(name);
     if (key != null && key.use() == ConfigKeys.Use.ACTED_ON) {
       values.add(key.name(), value);
@@ -259,7 +262,7 @@ final class ConfigDraft {
   private static boolean empty(Value value) {
     return switch (value) {
       case Value.Null _ -> true;
-      case Value.Bool b -> !b.truth();
+      case Value.Bool b -> !b.value();
       case Value.Text t -> t.text().isEmpty();
       case Value.Num _ -> false;
       case Value.Arr list -> list.items().stream().allMatch(ConfigDraft::empty);

@@ -25,7 +25,7 @@ public record ConfigFile(Path path, boolean named, boolean trusted, byte[] conte
   /** Reads a file; returns null if it cannot contain configuration. */
   static @Nullable ConfigFile read(Path path, boolean named) throws ConfigException {
     try {
-      if (Files.size(path) > JsonDocument.MOST_BYTES) {
+      if (Files.size(path) > JsonDocument.MAX_BYTES) {
         return null;
       }
       byte[] content = Files.readAllBytes(path);
@@ -59,7 +59,7 @@ public record ConfigFile(Path path, boolean named, boolean trusted, byte[] conte
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
       for (Path entry : entries) {
         String name = String.valueOf(entry.getFileName());
-        if (Documents.isNamedSo(name) && Files.isRegularFile(entry)) {
+        if (Documents.hasKnownExtension(name) && Files.isRegularFile(entry)) {
           found.add(entry);
         }
       }

@@ -27,7 +27,7 @@ public final class ConfigFileValues {
   private static String shape(Value value) {
     return switch (value) {
       case Value.Null _ -> "null";
-      case Value.Bool b -> Boolean.toString(b.truth());
+      case Value.Bool b -> Boolean.toString(b.value());
       case Value.Num n -> n.digits();
       case Value.Text t -> "\"" + t.text().replace("\"", "\\\"") + "\"";
       case Value.Arr list ->

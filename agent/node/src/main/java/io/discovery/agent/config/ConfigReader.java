@@ -79,10 +79,10 @@ public final class ConfigReader {
    * configuration is complete is not checked, because options may add to it. Definitions and
    * watches are ignored.
    */
-  public static List<Problem> judge(Collection<Path> paths) {
+  public static List<Problem> validate(Collection<Path> paths) {
     ConfigReader reader = new ConfigReader(new AgentOptions());
     for (Path path : paths) {
-      reader.judge(path);
+      reader.validate(path);
     }
     return List.copyOf(reader.problems);
   }
@@ -92,19 +92,19 @@ public final class ConfigReader {
    * complete is not checked, because options and other files may add to it. Definitions in the same
    * file are ignored.
    */
-  public static List<Problem> judgeAlone(Path file) {
-    return judge(file, /* whole= */ false);
+  public static List<Problem> validateFragment(Path file) {
+    return validate(file, /* whole= */ false);
   }
 
   /**
    * Finds the problems of a file that is the agent's only one. No option sets certificates, so a
    * key that needs a missing certificate is refused, too.
    */
-  public static List<Problem> judgeWhole(Path file) {
-    return judge(file, /* whole= */ true);
+  public static List<Problem> validateComplete(Path file) {
+    return validate(file, /* whole= */ true);
   }
 
-  private static List<Problem> judge(Path file, boolean whole) {
+  private static List<Problem> validate(Path file, boolean whole) {
     ConfigReader reader = new ConfigReader(new AgentOptions());
     reader.checksWatches = true;
     try {
@@ -122,7 +122,7 @@ public final class ConfigReader {
     return List.copyOf(reader.problems);
   }
 
-  private void judge(Path path) {
+  private void validate(Path path) {
     try {
       for (Path file : Files.isDirectory(path) ? ConfigFile.in(path) : List.of(path)) {
         readFile(file, false);

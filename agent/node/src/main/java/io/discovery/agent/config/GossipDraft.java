@@ -58,9 +58,9 @@ final class GossipDraft {
       gossip.finish();
     }
     encrypt = fields.text("encrypt", encrypt);
-    String objection = objection(encrypt);
-    if (!objection.isEmpty()) {
-      fields.refuse("encrypt", objection, KEYGEN);
+    String rejectionReason = rejectionReason(encrypt);
+    if (!rejectionReason.isEmpty()) {
+      fields.refuse("encrypt", rejectionReason, KEYGEN);
     }
     verifyIncoming = fields.bool("encrypt_verify_incoming", verifyIncoming);
     verifyOutgoing = fields.bool("encrypt_verify_outgoing", verifyOutgoing);
@@ -82,8 +82,8 @@ final class GossipDraft {
         probeTimeout,
         before.indirectProbes(),
         multiplier(gossip, "suspicion_mult", before.suspicionMultiplier()),
-        before.suspicionMostMultiplier(),
-        before.awarenessMost(),
+        before.suspicionMaxMultiplier(),
+        before.awarenessMax(),
         nanos(gossip, "gossip_interval", before.gossipIntervalNanos()),
         multiplier(gossip, "gossip_nodes", before.gossipNodes()),
         multiplier(gossip, "retransmit_mult", before.retransmitMultiplier()),
@@ -100,7 +100,7 @@ final class GossipDraft {
     return Math.toIntExact(gossip.integer(key, before, 1, MAX_MULTIPLIER));
   }
 
-  private static String objection(String key) {
+  private static String rejectionReason(String key) {
     try {
       if (!key.isEmpty()) {
         Key _ = new Key(key);
@@ -137,9 +137,9 @@ final class GossipDraft {
    */
   AgentConfig.Gossip finish(boolean server, String bind, AgentConfig.Ports ports)
       throws ConfigException {
-    String objection = objection(encrypt);
-    if (!objection.isEmpty()) {
-      throw new ConfigException("encrypt " + objection + "; " + KEYGEN);
+    String rejectionReason = rejectionReason(encrypt);
+    if (!rejectionReason.isEmpty()) {
+      throw new ConfigException("encrypt " + rejectionReason + "; " + KEYGEN);
     }
     return new AgentConfig.Gossip(
         bindAddress.isEmpty() ? bind : Addresses.checked("serf_lan", bindAddress),

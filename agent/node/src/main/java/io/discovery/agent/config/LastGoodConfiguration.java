@@ -45,7 +45,7 @@ public final class LastGoodConfiguration {
 
   /** Stores the files of a configuration with which the agent serves. */
   public static void keep(AgentConfig config) {
-    if (!ServiceManager.isThere() || config.temporary() || !config.refused().isEmpty()) {
+    if (!ServiceManager.isAvailable() || config.temporary() || !config.refused().isEmpty()) {
       return;
     }
     Path file = config.dataDirectory().resolve(NAME).toAbsolutePath();
@@ -120,7 +120,7 @@ public final class LastGoodConfiguration {
    * @param refused why the current files cannot be used, one line for each problem
    */
   public static Optional<AgentConfig> read(AgentOptions options, String refused) {
-    if (!ServiceManager.isThere()) {
+    if (!ServiceManager.isAvailable()) {
       return Optional.empty();
     }
     for (Path directory : directories(options)) {

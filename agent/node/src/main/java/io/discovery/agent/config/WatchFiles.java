@@ -2,7 +2,7 @@ package io.discovery.agent.config;
 
 import io.discovery.agent.watches.Watch;
 import io.discovery.local.definition.DefinitionSet.InForce;
-import io.discovery.local.definition.DefinitionSet.Sight;
+import io.discovery.local.definition.DefinitionSet.PathState;
 import io.discovery.local.document.DocumentException;
 import io.discovery.local.document.Documents;
 import io.discovery.local.document.Problem;
@@ -27,7 +27,7 @@ public final class WatchFiles {
    * Longest time for which removed watches stay in force during a Puppet run, ns; as for
    * definitions.
    */
-  private static final long LONGEST_KEPT = 300_000_000_000L;
+  private static final long MAX_KEPT = 300_000_000_000L;
 
   /** The key of watches, as {@link #mayDeclare} searches for it. */
   private static final String KEY = "watches";
@@ -55,30 +55,30 @@ public final class WatchFiles {
    * @param now monotonic, nanoseconds
    * @return the changes, with the problems of the watches in them
    */
-  public SortedMap<String, Sight> see(long now, SortedMap<String, Sight> changes) {
-    SortedMap<String, Sight> judged = new TreeMap<>();
+  public SortedMap<String, PathState> observe(long now, SortedMap<String, PathState> changes) {
+    SortedMap<String, PathState> evaluated = new TreeMap<>();
     changes.forEach(
-        (path, sight) ->
-            judged.put(
+        (path, pathState) ->
+            evaluated.put(
                 path,
-                switch (sight) {
-                  case Sight.Contents contents -> read(path, contents);
-                  case Sight.Unreadable unreadable -> {
+                switch (pathState) {
+                  case PathState.Contents contents -> read(path, contents);
+                  case PathState.Unreadable unreadable -> {
                     keep(path);
                     yield unreadable;
                   }
-                  case Sight.Gone gone -> {
+                  case PathState.Gone gone -> {
                     remove(now, path);
                     yield gone;
                   }
                 }));
-    return judged;
+    return evaluated;
   }
 
   private void remove(long now, String path) {
     OfFile removed = byPath.remove(path);
     if (removed != null && puppetRuns) {
-      removed.inForce().values().forEach(each -> kept.put(each, now + LONGEST_KEPT));
+      removed.inForce().values().forEach(each -> kept.put(each, now + MAX_KEPT));
     }
   }
 
@@ -88,7 +88,7 @@ public final class WatchFiles {
         path, (_, before) -> new OfFile(before.inForce(), InForce.LAST_GOOD, List.of()));
   }
 
-  private Sight read(String path, Sight.Contents contents) {
+  private PathState read(String path, PathState.Contents contents) {
     OfFile before = byPath.getOrDefault(path, OfFile.NOTHING);
     if (before.equals(OfFile.NOTHING) && !mayDeclare(contents.bytes())) {
       return contents;
@@ -108,7 +108,7 @@ public final class WatchFiles {
     } else {
       byPath.put(path, now);
     }
-    return contents.beside(now.problems());
+    return contents.otherProblems(now.problems());
   }
 
   private static OfFile merge(OfFile before, List<WatchReader.Entry> entries) {

@@ -29,7 +29,7 @@ final class WatchReader {
   private static final Duration SCRIPT_TIMEOUT = Duration.ofSeconds(30);
 
   /** A handler that takes longer should start a systemd unit. */
-  private static final Duration LONGEST_TIMEOUT = Duration.ofHours(1);
+  private static final Duration MAX_TIMEOUT = Duration.ofHours(1);
 
   /** Methods with which the JDK's plain connection can send a body. */
   private static final Set<String> METHODS = Set.of("POST", "PUT");
@@ -115,7 +115,7 @@ final class WatchReader {
     }
     try {
       return WatchQuery.of(fields.text("type", ""), given);
-    } catch (WatchQuery.Unclear e) {
+    } catch (WatchQuery.InvalidWatch e) {
       fields.refuse("", e.reason(), e.remedy());
       return null;
     }
@@ -174,7 +174,7 @@ final class WatchReader {
 
   private static Duration timeout(Fields of, Duration fallback) {
     Duration timeout = of.duration("timeout", fallback);
-    if (timeout.isZero() || timeout.compareTo(LONGEST_TIMEOUT) > 0) {
+    if (timeout.isZero() || timeout.compareTo(MAX_TIMEOUT) > 0) {
       of.refuse(
           "timeout",
           "is not between 0 and an hour",

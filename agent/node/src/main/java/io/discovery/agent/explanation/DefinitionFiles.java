@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 /** Finds the lines of definition files that belong to an explanation. Blocks. */
 final class DefinitionFiles {
   /** Most files that are read for one request; of further files only the paths are searched. */
-  private static final int MOST_READ = 200;
+  private static final int MAX_READ = 200;
 
   /** Largest file that is read, 1 MiB. */
   private static final long LARGEST = 1 << 20;
@@ -32,7 +32,7 @@ final class DefinitionFiles {
   private DefinitionFiles() {}
 
   /** The files that declare the service, and all files with refused definitions. */
-  static List<ExplanationInput.File> about(
+  static List<ExplanationInput.File> relevantTo(
       String service, ServiceReport report, SortedMap<String, List<Problem>> refused) {
     Set<String> paths = new TreeSet<>();
     for (ServiceReport.Declared declared : report.declared()) {
@@ -48,7 +48,7 @@ final class DefinitionFiles {
             Pattern.CASE_INSENSITIVE);
     List<ExplanationInput.File> files = new ArrayList<>();
     for (String path : paths) {
-      byte[] content = files.size() < MOST_READ ? read(path) : new byte[0];
+      byte[] content = files.size() < MAX_READ ? read(path) : new byte[0];
       boolean mentioned =
           name.matcher(path).find()
               || name.matcher(new String(content, StandardCharsets.UTF_8)).find();
@@ -70,10 +70,10 @@ final class DefinitionFiles {
     }
   }
 
-  private static Map<DeclaredId, Declared.Place> places(String path, byte[] content) {
+  private static Map<DeclaredId, Declared.Location> places(String path, byte[] content) {
     return DefinitionParser.file(path, content, List.of())
             instanceof ParseResult.Accepted<Declared> accepted
-        ? accepted.value().places()
+        ? accepted.value().locations()
         : Map.of();
   }
 }

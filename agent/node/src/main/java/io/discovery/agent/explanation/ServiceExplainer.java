@@ -35,20 +35,20 @@ public final class ServiceExplainer {
   /** Longest wait for servers, s. They may be the cause of the problem that is being explained. */
   private static final long TIMEOUT_SECONDS = 3;
 
-  private final ExplanationInput.Here here;
+  private final ExplanationInput.LocalNode here;
   private final List<String> domains;
   private final CatalogAccess catalog;
   private final LocalAgent local;
   private final Supplier<SortedMap<String, List<Problem>>> refused;
-  private final ServersTrouble servers;
+  private final ServerProblem servers;
 
   /**
    * A problem of the servers, which is added to the explanation of their own service.
    *
    * @param service name of the servers' service
-   * @param trouble describes the problem; empty if there is none; may read files
+   * @param problem describes the problem; empty if there is none; may read files
    */
-  public record ServersTrouble(String service, Supplier<String> trouble) {}
+  public record ServerProblem(String service, Supplier<String> problem) {}
 
   /**
    * Reads nothing yet.
@@ -58,12 +58,12 @@ public final class ServiceExplainer {
    * @param servers a problem of the servers that only this agent knows
    */
   public ServiceExplainer(
-      ExplanationInput.Here here,
+      ExplanationInput.LocalNode here,
       List<String> domains,
       CatalogAccess catalog,
       LocalAgent local,
       Supplier<SortedMap<String, List<Problem>>> refused,
-      ServersTrouble servers) {
+      ServerProblem servers) {
     this.here = here;
     this.domains = List.copyOf(domains);
     this.catalog = catalog;
@@ -75,21 +75,21 @@ public final class ServiceExplainer {
   /**
    * For an agent with this configuration.
    *
-   * @param serversTrouble see {@link ServersTrouble}
+   * @param serverProblem see {@link ServerProblem}
    */
   public static ServiceExplainer of(
       AgentConfig config,
       CatalogAccess catalog,
       LocalAgent local,
       Supplier<SortedMap<String, List<Problem>>> refused,
-      Supplier<String> serversTrouble) {
+      Supplier<String> serverProblem) {
     AgentConfig.Dns dns = config.dns();
-    ExplanationInput.Here here =
-        new ExplanationInput.Here(
+    ExplanationInput.LocalNode here =
+        new ExplanationInput.LocalNode(
             config.nodeName(), config.advertiseAddress(), config.datacenter(), dns.onlyPassing());
     List<String> domains =
         dns.altDomain().isEmpty() ? List.of(dns.domain()) : List.of(dns.domain(), dns.altDomain());
-    ServersTrouble servers = new ServersTrouble(config.serverService(), serversTrouble);
+    ServerProblem servers = new ServerProblem(config.serverService(), serverProblem);
     return new ServiceExplainer(here, domains, catalog, local, refused, servers);
   }
 
@@ -102,12 +102,12 @@ public final class ServiceExplainer {
   public CompletableFuture<Explanation> explain(ExplanationRequest request) {
     CompletableFuture<ExplanationInput.Catalog> known = readCatalog(request);
     return local
-        .testify(request.service())
+        .serviceReport(request.service())
         .thenApplyAsync(
             report -> {
               List<ExplanationInput.File> files =
-                  DefinitionFiles.about(request.service(), report, refused.get());
-              return withServersTrouble(
+                  DefinitionFiles.relevantTo(request.service(), report, refused.get());
+              return withServerProblem(
                   Explainer.explain(
                       request, new ExplanationInput(here, known.join(), report, files)));
             },
@@ -115,12 +115,12 @@ public final class ServiceExplainer {
         .toCompletableFuture();
   }
 
-  private Explanation withServersTrouble(Explanation found) {
-    String trouble =
+  private Explanation withServerProblem(Explanation found) {
+    String problem =
         found.question().service().equalsIgnoreCase(servers.service())
-            ? servers.trouble().get()
+            ? servers.problem().get()
             : "";
-    if (trouble.isEmpty()) {
+    if (problem.isEmpty()) {
       return found;
     }
     List<ExplanationStep> steps = new ArrayList<>(found.steps());
@@ -128,7 +128,7 @@ public final class ServiceExplainer {
         new ExplanationStep(
             ExplanationStep.Link.CLUSTER,
             ExplanationStep.Finding.NOTE,
-            trouble,
+            problem,
             "discovery operator snapshots shows it for each server"));
     return new Explanation(found.question(), steps, found.chains());
   }
@@ -162,7 +162,7 @@ public final class ServiceExplainer {
   private static final class CatalogReading {
     @Nullable PublishedState published;
     List<Instance> instances = List.of();
-    String trouble = "";
+    String problem = "";
 
     ExplanationInput.Catalog result() {
       SortedSet<String> services = new TreeSet<>();
@@ -176,7 +176,7 @@ public final class ServiceExplainer {
         }
       }
       boolean leader = published != null && published.knownLeader();
-      return new ExplanationInput.Catalog(trouble, leader, instances, services, nodes);
+      return new ExplanationInput.Catalog(problem, leader, instances, services, nodes);
     }
   }
 
@@ -194,13 +194,13 @@ public final class ServiceExplainer {
     return there.handle(
         (_, failure) -> {
           if (failure != null) {
-            into.trouble = reason(failure);
+            into.problem = reason(failure);
           }
           PublishedState published = catalog.published(topics);
           if (published != null) {
             into.published = published;
             if (catalog.ageMillis().isPresent() && !published.knownLeader()) {
-              into.trouble = "no server is reachable that knows a leader";
+              into.problem = "no server is reachable that knows a leader";
             }
           }
           return into;

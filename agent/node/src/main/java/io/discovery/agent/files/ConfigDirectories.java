@@ -38,7 +38,7 @@ public final class ConfigDirectories implements AutoCloseable {
   private static final Duration DEBOUNCE = Duration.ofMillis(2);
 
   /** Longest wait for the end of a burst. */
-  private static final Duration LONGEST_DEBOUNCE = Duration.ofMillis(5);
+  private static final Duration MAX_DEBOUNCE = Duration.ofMillis(5);
 
   /** Interval between two scans of all attributes, which find changes without an event. */
   private static final Duration RESCAN = Duration.ofSeconds(10);
@@ -157,13 +157,13 @@ public final class ConfigDirectories implements AutoCloseable {
 
   /** Adopts earlier contents before the first scan, which finds how the files have changed. */
   private void adopt(Collection<ConfigFile> lastGood) {
-    SortedMap<String, DefinitionSet.Sight> files = new TreeMap<>();
+    SortedMap<String, DefinitionSet.PathState> files = new TreeMap<>();
     for (ConfigFile file : lastGood) {
       Path path = file.path().toAbsolutePath().normalize();
       files.put(path.toString(), states.adopt(path, file.content(), file.trusted()));
     }
     if (!files.isEmpty()) {
-      var _ = take(new DefinitionSet.Input.Seen(watchFiles.see(System.nanoTime(), files)));
+      var _ = take(new DefinitionSet.Input.Seen(watchFiles.observe(System.nanoTime(), files)));
     }
   }
 
@@ -197,7 +197,7 @@ public final class ConfigDirectories implements AutoCloseable {
     try {
       boolean running = true;
       while (running) {
-        running = runTurn();
+        running = runIteration();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -219,9 +219,9 @@ public final class ConfigDirectories implements AutoCloseable {
   }
 
   /** Runs one turn. A bug must not end the thread, because files must still be watched. */
-  private boolean runTurn() throws InterruptedException {
+  private boolean runIteration() throws InterruptedException {
     try {
-      return turn();
+      return runOnce();
     } catch (RuntimeException e) {
       LOG.log(Level.ERROR, "reading definitions failed; this is a bug, please report it", e);
       rescanAt = System.nanoTime() + RESCAN_MISSING.toNanos();
@@ -230,7 +230,7 @@ public final class ConfigDirectories implements AutoCloseable {
     }
   }
 
-  private boolean turn() throws InterruptedException {
+  private boolean runOnce() throws InterruptedException {
     long wait = Math.min(setWakesAt, rescanAt) - System.nanoTime();
     Message message = inbox.poll(Math.max(0, wait), TimeUnit.NANOSECONDS);
     switch (message) {
@@ -240,7 +240,7 @@ public final class ConfigDirectories implements AutoCloseable {
       }
       case Message.Rescan rescan -> {
         try {
-          scan(FileStates.Depth.CONTENT, Set.of(), new DefinitionSet.Input.Judge());
+          scan(FileStates.Depth.CONTENT, Set.of(), new DefinitionSet.Input.ScanComplete());
           rescan.done().complete(quarantined);
         } finally {
           // Has no effect unless the scan failed.
@@ -270,7 +270,7 @@ public final class ConfigDirectories implements AutoCloseable {
   /** Collects the events of the next moment, then checks all changed files at once. */
   private boolean collectEvents(Message.Signalled first) throws InterruptedException {
     InotifyWatches.Events events = new InotifyWatches.Events();
-    long latest = System.nanoTime() + LONGEST_DEBOUNCE.toNanos();
+    long latest = System.nanoTime() + MAX_DEBOUNCE.toNanos();
     Message message = first;
     while (message instanceof Message.Signalled signalled) {
       if (watches != null) {
@@ -299,8 +299,8 @@ public final class ConfigDirectories implements AutoCloseable {
     if (touched.isEmpty()) {
       return;
     }
-    SortedMap<String, DefinitionSet.Sight> changes = states.readFiles(touched);
-    if (changes.containsValue(new DefinitionSet.Sight.Gone())) {
+    SortedMap<String, DefinitionSet.PathState> changes = states.readFiles(touched);
+    if (changes.containsValue(new DefinitionSet.PathState.Gone())) {
       // The file may have been renamed: find its new name too, or the id would be removed and
       // added.
       changes.putAll(states.scan(System.nanoTime(), FileStates.Depth.STAT, Set.of()));
@@ -313,7 +313,8 @@ public final class ConfigDirectories implements AutoCloseable {
   /** Scans everything, reads the given paths, then passes the last input to the definition set. */
   private void scan(FileStates.Depth depth, Set<Path> closely, DefinitionSet.Input last) {
     boolean watchedAll = watches != null && watches.refresh();
-    SortedMap<String, DefinitionSet.Sight> changes = states.scan(System.nanoTime(), depth, closely);
+    SortedMap<String, DefinitionSet.PathState> changes =
+        states.scan(System.nanoTime(), depth, closely);
     if (!changes.isEmpty()) {
       step(new DefinitionSet.Input.Seen(changes));
     }
@@ -333,7 +334,7 @@ public final class ConfigDirectories implements AutoCloseable {
     DefinitionSet.Output output =
         take(
             input instanceof DefinitionSet.Input.Seen seen
-                ? new DefinitionSet.Input.Seen(watchFiles.see(System.nanoTime(), seen.byPath()))
+                ? new DefinitionSet.Input.Seen(watchFiles.observe(System.nanoTime(), seen.byPath()))
                 : input);
     Set<Watch> following = watchFiles.inForce();
     changed |= output.changed() || !output.quarantined().equals(quarantined) || !notified;

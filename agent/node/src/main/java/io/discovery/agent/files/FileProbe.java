@@ -41,7 +41,7 @@ final class FileProbe {
     record File(Stat stat) implements Found {}
 
     /** Something that is not a readable file. */
-    record Unfit(Problem problem) implements Found {}
+    record Unusable(Problem problem) implements Found {}
 
     /** There is nothing at the path. */
     record Nothing() implements Found {}
@@ -51,18 +51,18 @@ final class FileProbe {
   record Stat(long device, long inode, long size, FileTime modified, FileTime changed) {}
 
   /** Examines a path without opening it. */
-  static Found look(Path path) {
+  static Found probe(Path path) {
     try {
       Map<String, Object> attributes = Files.readAttributes(path, ATTRIBUTES);
       int type = number(attributes, "mode").intValue() & TYPE;
       long size = number(attributes, "size").longValue();
       if (type != REGULAR) {
-        return unfit(path, "is " + word(type) + ", not a file", "move or rename it");
+        return unusable(path, "is " + word(type) + ", not a file", "move or rename it");
       }
-      if (size > JsonDocument.MOST_BYTES) {
-        return unfit(
+      if (size > JsonDocument.MAX_BYTES) {
+        return unusable(
             path,
-            "has " + size + " bytes, more than " + JsonDocument.MOST_BYTES,
+            "has " + size + " bytes, more than " + JsonDocument.MAX_BYTES,
             "split the file, or move data that is not a definition out of it");
       }
       return new Found.File(
@@ -87,12 +87,12 @@ final class FileProbe {
 
   /**
    * Reads at most one byte more than a document may have; the caller refuses such a content. The
-   * JDK has no {@code O_NONBLOCK}, so a FIFO that replaces the file after {@link #look} would block
-   * the reader. Only a user who may write the directory can do that.
+   * JDK has no {@code O_NONBLOCK}, so a FIFO that replaces the file after {@link #probe} would
+   * block the reader. Only a user who may write the directory can do that.
    */
   static byte[] read(Path path) throws IOException {
     try (InputStream in = Files.newInputStream(path)) {
-      return in.readNBytes(JsonDocument.MOST_BYTES + 1);
+      return in.readNBytes(JsonDocument.MAX_BYTES + 1);
     }
   }
 
@@ -101,24 +101,24 @@ final class FileProbe {
     boolean link = Files.isSymbolicLink(path);
     if (failure instanceof NoSuchFileException) {
       return link
-          ? unfit(
+          ? unusable(
               path, "is a link to a missing file", "remove the link, or create what it points to")
           : new Found.Nothing();
     }
     if (failure instanceof AccessDeniedException) {
-      return unfit(
+      return unusable(
           path,
           "cannot be read by the agent's user",
           "let that user read the file and enter the directories above it: chmod, or chown");
     }
     if (link && loops(path)) {
-      return unfit(path, "is a link that leads back to itself", "remove the link");
+      return unusable(path, "is a link that leads back to itself", "remove the link");
     }
-    return unfit(path, "could not be read: " + reason(failure), "check the file and its disk");
+    return unusable(path, "could not be read: " + reason(failure), "check the file and its disk");
   }
 
-  private static Found unfit(Path path, String reason, String remedy) {
-    return new Found.Unfit(problem(path, reason, remedy));
+  private static Found unusable(Path path, String reason, String remedy) {
+    return new Found.Unusable(problem(path, reason, remedy));
   }
 
   static Problem problem(Path path, String reason, String remedy) {

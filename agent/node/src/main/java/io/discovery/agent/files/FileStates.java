@@ -2,7 +2,7 @@ package io.discovery.agent.files;
 
 import io.discovery.agent.host.FileTrust;
 import io.discovery.local.definition.DefinitionPermissions;
-import io.discovery.local.definition.DefinitionSet.Sight;
+import io.discovery.local.definition.DefinitionSet.PathState;
 import io.discovery.local.document.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +43,7 @@ final class FileStates {
     record Content(FileProbe.Stat stat, long hash, boolean link, DefinitionPermissions trust)
         implements Seen {}
 
-    record Unfit(Problem problem) implements Seen {}
+    record Unusable(Problem problem) implements Seen {}
   }
 
   /** How thoroughly files are compared. */
@@ -59,15 +59,15 @@ final class FileStates {
   }
 
   /** Adopts an earlier content of a file, before any path is examined. */
-  Sight adopt(Path path, byte[] content, boolean trusted) {
+  PathState adopt(Path path, byte[] content, boolean trusted) {
     DefinitionPermissions trust = trusted ? DefinitionPermissions.FULL : NO_VISIBLE_COMMAND;
     seen.put(path, new Seen.Content(NO_ATTRIBUTES, hash(content), false, trust));
-    return new Sight.Contents(content, trust);
+    return new PathState.Contents(content, trust);
   }
 
   /** Reads the given paths and returns those that have changed. */
-  SortedMap<String, Sight> readFiles(Collection<Path> paths) {
-    SortedMap<String, Sight> changes = new TreeMap<>();
+  SortedMap<String, PathState> readFiles(Collection<Path> paths) {
+    SortedMap<String, PathState> changes = new TreeMap<>();
     for (Path path : paths) {
       examine(path, Depth.CONTENT, changes);
     }
@@ -79,8 +79,8 @@ final class FileStates {
    *
    * @param closely paths that are read in any case
    */
-  SortedMap<String, Sight> scan(long now, Depth depth, Set<Path> closely) {
-    SortedMap<String, Sight> changes = new TreeMap<>();
+  SortedMap<String, PathState> scan(long now, Depth depth, Set<Path> closely) {
+    SortedMap<String, PathState> changes = new TreeMap<>();
     Set<Path> there = new HashSet<>();
     Set<Path> kept = new HashSet<>();
     for (WatchedPath root : roots) {
@@ -89,12 +89,12 @@ final class FileStates {
           missingSince.remove(root);
           there.addAll(listing.files());
           if (!root.single()) {
-            judge(root.path(), listing.problem().orElse(null), changes);
+            recordDirectoryProblem(root.path(), listing.problem().orElse(null), changes);
           }
         }
         case WatchedPath.Listing.Missing missing -> {
           if (isGone(now, root)) {
-            judge(root.path(), root.missing(), changes);
+            recordDirectoryProblem(root.path(), root.missing(), changes);
           } else {
             keep(root, kept);
           }
@@ -102,7 +102,7 @@ final class FileStates {
         case WatchedPath.Listing.Unlistable unlistable -> {
           missingSince.remove(root);
           keep(root, kept);
-          judge(root.path(), unlistable.problem(), changes);
+          recordDirectoryProblem(root.path(), unlistable.problem(), changes);
         }
       }
     }
@@ -151,19 +151,20 @@ final class FileStates {
   }
 
   /** Records a problem of the directory itself, or that it has none any more. */
-  private void judge(Path directory, @Nullable Problem problem, SortedMap<String, Sight> changes) {
+  private void recordDirectoryProblem(
+      Path directory, @Nullable Problem problem, SortedMap<String, PathState> changes) {
     if (problem == null) {
       gone(directory, changes);
     } else {
-      unfit(directory, problem, changes);
+      unusable(directory, problem, changes);
     }
   }
 
-  private void examine(Path path, Depth depth, SortedMap<String, Sight> changes) {
+  private void examine(Path path, Depth depth, SortedMap<String, PathState> changes) {
     Seen last = seen.get(path);
-    switch (FileProbe.look(path)) {
+    switch (FileProbe.probe(path)) {
       case FileProbe.Found.Nothing nothing -> gone(path, changes);
-      case FileProbe.Found.Unfit unfit -> unfit(path, unfit.problem(), changes);
+      case FileProbe.Found.Unusable unusable -> unusable(path, unusable.problem(), changes);
       case FileProbe.Found.File file -> {
         boolean same = last instanceof Seen.Content content && content.stat().equals(file.stat());
         if (!same || depth == Depth.CONTENT) {
@@ -174,7 +175,7 @@ final class FileStates {
   }
 
   private void read(
-      Path path, FileProbe.Stat stat, @Nullable Seen last, SortedMap<String, Sight> changes) {
+      Path path, FileProbe.Stat stat, @Nullable Seen last, SortedMap<String, PathState> changes) {
     byte[] bytes;
     DefinitionPermissions trust = NO_VISIBLE_COMMAND;
     try {
@@ -187,7 +188,7 @@ final class FileStates {
       }
     } catch (IOException e) {
       switch (FileProbe.failed(path, e)) {
-        case FileProbe.Found.Unfit unfit -> unfit(path, unfit.problem(), changes);
+        case FileProbe.Found.Unusable unusable -> unusable(path, unusable.problem(), changes);
         case FileProbe.Found.Nothing nothing -> gone(path, changes);
         case FileProbe.Found.File file -> gone(path, changes);
       }
@@ -200,7 +201,7 @@ final class FileStates {
             && content.hash() == hash
             && content.trust().equals(trust);
     if (!same) {
-      changes.put(path.toString(), new Sight.Contents(bytes, trust));
+      changes.put(path.toString(), new PathState.Contents(bytes, trust));
     }
   }
 
@@ -233,16 +234,16 @@ final class FileStates {
             others.remedy());
   }
 
-  private void gone(Path path, SortedMap<String, Sight> changes) {
+  private void gone(Path path, SortedMap<String, PathState> changes) {
     if (seen.remove(path) != null) {
-      changes.put(path.toString(), new Sight.Gone());
+      changes.put(path.toString(), new PathState.Gone());
     }
   }
 
-  private void unfit(Path path, Problem problem, SortedMap<String, Sight> changes) {
-    Seen last = seen.put(path, new Seen.Unfit(problem));
-    if (!new Seen.Unfit(problem).equals(last)) {
-      changes.put(path.toString(), new Sight.Unreadable(problem));
+  private void unusable(Path path, Problem problem, SortedMap<String, PathState> changes) {
+    Seen last = seen.put(path, new Seen.Unusable(problem));
+    if (!new Seen.Unusable(problem).equals(last)) {
+      changes.put(path.toString(), new PathState.Unreadable(problem));
     }
   }
 

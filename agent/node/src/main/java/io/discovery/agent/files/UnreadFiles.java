@@ -47,7 +47,7 @@ final class UnreadFiles {
             return found;
           }
           if (roots.stream().noneMatch(each -> each.path().equals(entry))) {
-            judge(entry, found);
+            evaluate(entry, found);
           }
         }
       } catch (IOException | DirectoryIteratorException e) {
@@ -57,7 +57,7 @@ final class UnreadFiles {
     return found;
   }
 
-  private static void judge(Path path, SortedMap<Path, Problem> found) {
+  private static void evaluate(Path path, SortedMap<Path, Problem> found) {
     String name = String.valueOf(path.getFileName());
     boolean hidden = name.startsWith(".");
     if (WatchedPath.isDefinition(path)) {

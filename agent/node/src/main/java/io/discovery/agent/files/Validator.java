@@ -45,7 +45,7 @@ public final class Validator {
         refuseConfiguration(source, top, configKeys, problems);
       }
       if (top != null && problems.isEmpty()) {
-        return judged(DefinitionParser.file(source, top, Set.of()));
+        return verdictOf(DefinitionParser.file(source, top, Set.of()));
       }
     } catch (DocumentException e) {
       problems.add(e.problem());
@@ -69,7 +69,7 @@ public final class Validator {
       return switch (SourceKind.classify(top, configKeys)) {
         case DEFINITIONS -> refused(onlyDefinitions(path, top));
         case CONFIG -> refused(List.of());
-        case BOTH -> judged(DefinitionParser.file(path.toString(), top, configKeys));
+        case BOTH -> verdictOf(DefinitionParser.file(path.toString(), top, configKeys));
       };
     } catch (DocumentException e) {
       // This is not a document, so it has no definitions; the problem is reported as configuration.
@@ -90,7 +90,7 @@ public final class Validator {
     return List.of();
   }
 
-  private static Verdict judged(ParseResult<Declared> parsed) {
+  private static Verdict verdictOf(ParseResult<Declared> parsed) {
     return switch (parsed) {
       case ParseResult.Refused<Declared> refused -> refused(refused.problems());
       case ParseResult.Accepted<Declared> accepted ->
@@ -104,7 +104,7 @@ public final class Validator {
 
   private static Value.@Nullable Obj read(Path path, List<Problem> problems)
       throws DocumentException {
-    FileProbe.Found found = FileProbe.look(path);
+    FileProbe.Found found = FileProbe.probe(path);
     if (found instanceof FileProbe.Found.File) {
       try {
         return Documents.readObject(path.toString(), FileProbe.read(path));
@@ -113,8 +113,8 @@ public final class Validator {
       }
     }
     problems.add(
-        found instanceof FileProbe.Found.Unfit unfit
-            ? unfit.problem()
+        found instanceof FileProbe.Found.Unusable unusable
+            ? unusable.problem()
             : FileProbe.problem(path, "does not exist", "check the name"));
     return null;
   }
@@ -162,25 +162,25 @@ public final class Validator {
       roots.add(WatchedPath.of(path));
     }
     DefinitionSet set = new DefinitionSet(new DefinitionSet.Settings(Duration.ZERO, configKeys));
-    SortedMap<String, DefinitionSet.Sight> seen =
+    SortedMap<String, DefinitionSet.PathState> seen =
         new FileStates(roots).scan(0, FileStates.Depth.STAT, Set.of());
     for (WatchedPath root : roots) {
       // The agent ignores a single file that is missing, but here the caller has named it.
       if (root.single() && !seen.containsKey(root.path().toString())) {
         seen.put(
             root.path().toString(),
-            new DefinitionSet.Sight.Unreadable(
+            new DefinitionSet.PathState.Unreadable(
                 FileProbe.problem(root.path(), "does not exist", "check the name")));
       }
     }
     List<Problem> notices = new ArrayList<>();
-    seen = new WatchFiles().see(0, seen);
+    seen = new WatchFiles().observe(0, seen);
     for (Report report : set.step(0, new DefinitionSet.Input.Seen(seen)).reports()) {
       if (report instanceof Report.Noticed noticed) {
         notices.addAll(noticed.notices());
       }
     }
-    DefinitionSet.Output output = set.step(0, new DefinitionSet.Input.Judge());
+    DefinitionSet.Output output = set.step(0, new DefinitionSet.Input.ScanComplete());
     List<Problem> problems = new ArrayList<>();
     output.quarantined().values().forEach(problems::addAll);
     notices.addAll(UnreadFiles.in(roots).values());

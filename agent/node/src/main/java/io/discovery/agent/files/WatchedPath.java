@@ -40,7 +40,7 @@ record WatchedPath(Path path, boolean single) {
       return false;
     }
     String text = name.toString();
-    return Documents.isNamedSo(text) && !text.startsWith(".");
+    return Documents.hasKnownExtension(text) && !text.startsWith(".");
   }
 
   /** The directory that contains the files. */
@@ -107,7 +107,7 @@ record WatchedPath(Path path, boolean single) {
 
   private Listing unlistable(IOException failure) {
     return switch (FileProbe.failed(path, failure)) {
-      case FileProbe.Found.Unfit unfit -> new Listing.Unlistable(unfit.problem());
+      case FileProbe.Found.Unusable unusable -> new Listing.Unlistable(unusable.problem());
       case FileProbe.Found.Nothing nothing -> new Listing.Missing();
       case FileProbe.Found.File file -> new Listing.Missing();
     };

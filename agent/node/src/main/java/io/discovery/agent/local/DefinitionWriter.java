@@ -103,7 +103,7 @@ final class DefinitionWriter {
       json.writeStringField("interval", seconds(check.interval()));
       json.writeStringField("timeout", seconds(check.timeout()));
     }
-    if (!check.handling().equals(ResultHandling.USUAL)) {
+    if (!check.handling().equals(ResultHandling.DEFAULT)) {
       handling(json, check.handling());
     }
   }

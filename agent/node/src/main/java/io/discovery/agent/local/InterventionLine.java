@@ -25,7 +25,7 @@ final class InterventionLine {
     json.writeStringField("reason", one.reason());
     json.writeStringField("author", one.author());
     json.writeStringField("since", Instant.ofEpochMilli(one.since()).toString());
-    if (one.until() != Intervention.ENDLESS) {
+    if (one.until() != Intervention.NO_EXPIRY) {
       json.writeStringField("until", Instant.ofEpochMilli(one.until()).toString());
     }
   }
@@ -40,7 +40,7 @@ final class InterventionLine {
             fields.text("reason", ""),
             fields.text("author", ""),
             time(fields, "since", 0),
-            time(fields, "until", Intervention.ENDLESS));
+            time(fields, "until", Intervention.NO_EXPIRY));
     fields.finish();
     return read;
   }

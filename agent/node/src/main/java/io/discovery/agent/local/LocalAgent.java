@@ -23,7 +23,7 @@ public interface LocalAgent {
   LocalViews views();
 
   /** What this agent knows about the services of that name. */
-  CompletionStage<ServiceReport> testify(String serviceName);
+  CompletionStage<ServiceReport> serviceReport(String serviceName);
 
   /** The latest results of a check, the newest first; empty before its first run. */
   List<Finding> history(String checkId);
@@ -40,7 +40,7 @@ public interface LocalAgent {
   /**
    * Registers a service. The registration is durable before the stage completes, and remains over
    * restarts until the service is deregistered. Like all methods that change stored data, this one
-   * fails with {@link Unstored} if the disk fails.
+   * fails with {@link NotPersisted} if the disk fails.
    *
    * @param replaceChecks whether checks of the service that are not in the definition are removed
    */
@@ -70,10 +70,10 @@ public interface LocalAgent {
   /**
    * The change is in force, but not durable yet; the message contains the reason and the remedy.
    */
-  final class Unstored extends RuntimeException {
+  final class NotPersisted extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    public Unstored(String message, Exception why) {
+    public NotPersisted(String message, Exception why) {
       super(message, why);
     }
   }

@@ -54,7 +54,7 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
   private final StoreWriter store;
   private final LocalState state;
   private final Topic topic;
-  private final AliasedNodes neighbours;
+  private final AliasedNodes aliasedNodes;
   private final String node;
   private final History history = new History();
   private final LocalStateCounters counters = new LocalStateCounters();
@@ -93,9 +93,9 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
     this.state = new LocalState(settings);
     this.node = settings.node().name();
     this.topic = new Topic.OfNode(node);
-    this.neighbours =
+    this.aliasedNodes =
         new AliasedNodes(
-            catalog, this::onLoop, (name, held) -> step(new Input.NeighbourHolds(name, held)));
+            catalog, this::onLoop, (name, held) -> step(new Input.AliasedNodeEntry(name, held)));
   }
 
   /** Reads the stored registrations; completes when they are in force. */
@@ -153,8 +153,8 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
           stopped = true;
           callers.values().forEach(shown -> shown.complete(null));
           vertx.cancelTimer(timer);
-          puppetRuns.rest();
-          neighbours.follow(Set.of());
+          puppetRuns.pause();
+          aliasedNodes.follow(Set.of());
           if (watch != null) {
             watch.cancel();
           }
@@ -168,9 +168,9 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
   }
 
   @Override
-  public CompletionStage<ServiceReport> testify(String serviceName) {
+  public CompletionStage<ServiceReport> serviceReport(String serviceName) {
     CompletableFuture<ServiceReport> report = new CompletableFuture<>();
-    onLoop(() -> report.complete(state.testify(now(), serviceName)));
+    onLoop(() -> report.complete(state.serviceReport(now(), serviceName)));
     return report;
   }
 
@@ -180,8 +180,8 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
   }
 
   @Override
-  public void tell(MetricValues figures) {
-    counters.tell(view(), figures);
+  public void collect(MetricValues metrics) {
+    counters.collectMetrics(view(), metrics);
   }
 
   @Override
@@ -325,9 +325,9 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
     if (output.watchRun()) {
       puppetRuns.watch(live -> submitInput(new Input.PuppetRun(live)));
     } else {
-      puppetRuns.rest();
+      puppetRuns.pause();
     }
-    neighbours.follow(output.neighbours());
+    aliasedNodes.follow(output.aliasedNodes());
     wakeAt(output.wakeAt());
   }
 
@@ -357,7 +357,7 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
 
   private Snapshot readEntry() {
     Snapshot snapshot = catalog.published().snapshot();
-    step(new Input.CatalogHolds(snapshot.index(), snapshot.registry().node(node)));
+    step(new Input.CatalogEntry(snapshot.index(), snapshot.registry().node(node)));
     return snapshot;
   }
 

@@ -62,15 +62,15 @@ final class LocalStateCounters {
     };
   }
 
-  void tell(LocalView view, MetricValues figures) {
+  void collectMetrics(LocalView view, MetricValues metrics) {
     Map<CheckStatus, Integer> byStatus = new EnumMap<>(CheckStatus.class);
     for (Check check : view.checks().values()) {
       byStatus.merge(check.status(), 1, Integer::sum);
-      figures.say(Metric.CHECK_STATUS, level(check.status()), check.id(), check.serviceName());
+      metrics.add(Metric.CHECK_STATUS, level(check.status()), check.id(), check.serviceName());
       boolean flaps = view.flapping().contains(check.id());
-      figures.say(Metric.CHECK_FLAPPING, flaps ? 1 : 0, check.id(), check.serviceName());
-      for (PerformanceData.Figure each : PerformanceData.in(check.output())) {
-        figures.say(
+      metrics.add(Metric.CHECK_FLAPPING, flaps ? 1 : 0, check.id(), check.serviceName());
+      for (PerformanceData.Measurement each : PerformanceData.in(check.output())) {
+        metrics.add(
             Metric.CHECK_VALUE,
             each.value(),
             check.id(),
@@ -80,14 +80,14 @@ final class LocalStateCounters {
       }
     }
     for (CheckStatus status : CheckStatus.values()) {
-      figures.say(Metric.CHECKS, byStatus.getOrDefault(status, 0), status.wireName());
+      metrics.add(Metric.CHECKS, byStatus.getOrDefault(status, 0), status.wireName());
     }
-    figures.say(Metric.SERVICES, view.services().size());
-    runs.forEach((type, durations) -> figures.say(Metric.CHECK_RUNS, durations, type));
+    metrics.add(Metric.SERVICES, view.services().size());
+    runs.forEach((type, durations) -> metrics.add(Metric.CHECK_RUNS, durations, type));
     long settled = done.sum() + refused.sum() + failed.sum();
-    figures.say(Metric.SYNC_COMMANDS, done.sum(), "done");
-    figures.say(Metric.SYNC_COMMANDS, refused.sum(), "refused");
-    figures.say(Metric.SYNC_COMMANDS, failed.sum(), "failed");
-    figures.say(Metric.SYNC_PENDING, Math.max(0, submitted.sum() - settled));
+    metrics.add(Metric.SYNC_COMMANDS, done.sum(), "done");
+    metrics.add(Metric.SYNC_COMMANDS, refused.sum(), "refused");
+    metrics.add(Metric.SYNC_COMMANDS, failed.sum(), "failed");
+    metrics.add(Metric.SYNC_PENDING, Math.max(0, submitted.sum() - settled));
   }
 }

@@ -34,7 +34,7 @@ final class StoreWriter {
   private static final int MAX_PENDING = 10_000;
 
   /** Longest wait for unfinished writes at the end, ms. */
-  private static final long LONGEST_CLOSE = 500;
+  private static final long MAX_CLOSE = 500;
 
   private final RegistrationStore store;
   private final HistoryFile history;
@@ -82,7 +82,7 @@ final class StoreWriter {
     } catch (RejectedExecutionException e) {
       waiting.remove(one);
       one.stored.completeExceptionally(
-          new LocalAgent.Unstored(
+          new LocalAgent.NotPersisted(
               "in force, but not stored, so a restart loses it: the disk does not respond;"
                   + " repair it and repeat the request",
               new IOException(e)));
@@ -111,7 +111,8 @@ final class StoreWriter {
               + FileFailure.why(e)
               + remedy
               + ", then the next registration stores this one, too";
-      all.forEach(each -> each.stored.completeExceptionally(new LocalAgent.Unstored(message, e)));
+      all.forEach(
+          each -> each.stored.completeExceptionally(new LocalAgent.NotPersisted(message, e)));
     }
   }
 
@@ -139,7 +140,7 @@ final class StoreWriter {
 
   private void awaitEnd() {
     try {
-      boolean _ = thread.awaitTermination(LONGEST_CLOSE, TimeUnit.MILLISECONDS);
+      boolean _ = thread.awaitTermination(MAX_CLOSE, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

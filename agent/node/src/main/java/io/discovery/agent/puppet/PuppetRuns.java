@@ -25,10 +25,10 @@ public final class PuppetRuns {
   private static final String LOCK = "agent_catalog_run.lock";
 
   /** How much of a lock is read, bytes; a process id has at most seven digits. */
-  private static final int LONGEST_LOCK = 32;
+  private static final int MAX_LOCK = 32;
 
   /** How much of a command line is read, bytes; the name of the program is at its beginning. */
-  private static final int LONGEST_COMMAND = 4096;
+  private static final int MAX_COMMAND = 4096;
 
   /**
    * Interval between two checks, ms; a check reads two small files, and the delay is not noticed.
@@ -76,7 +76,7 @@ public final class PuppetRuns {
     try {
       // Another process may have the same pid by now. The command line of Puppet contains its name,
       // with any interpreter and title; that of a zombie is empty.
-      return read(process.resolve("cmdline"), LONGEST_COMMAND).contains("puppet");
+      return read(process.resolve("cmdline"), MAX_COMMAND).contains("puppet");
     } catch (NoSuchFileException e) {
       return false;
     } catch (IOException e) {
@@ -87,7 +87,7 @@ public final class PuppetRuns {
   /** The process that holds the lock; 0 if there is no lock, or none that can be read. */
   private long lockingProcess() {
     try {
-      String text = read(lock, LONGEST_LOCK).strip();
+      String text = read(lock, MAX_LOCK).strip();
       return text.chars().allMatch(c -> c >= '0' && c <= '9') ? Long.parseLong(text) : 0;
     } catch (NoSuchFileException | NumberFormatException e) {
       return 0;
@@ -110,11 +110,11 @@ public final class PuppetRuns {
   }
 
   /**
-   * Reports whether a run is in progress, at once and then twice a second, until {@link #rest}. Has
-   * no effect if it already does so. The thread exists only in the meantime.
+   * Reports whether a run is in progress, at once and then twice a second, until {@link #pause}.
+   * Has no effect if it already does so. The thread exists only in the meantime.
    *
    * @param listener called on that thread; must not block; may be called once more after {@link
-   *     #rest}
+   *     #pause}
    */
   public void watch(Consumer<Boolean> listener) {
     if (end != null) {
@@ -136,7 +136,7 @@ public final class PuppetRuns {
   }
 
   /** Stops the reports. */
-  public void rest() {
+  public void pause() {
     if (end != null) {
       end.countDown();
       end = null;

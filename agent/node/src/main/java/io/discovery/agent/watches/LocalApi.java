@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutionException;
 /** Calls this agent's own API without a socket. The caller waits, and may be interrupted. */
 final class LocalApi {
   /** Largest response, bytes; a handler gets all of it at once. */
-  private static final int LONGEST_ANSWER = 8 << 20;
+  private static final int MAX_ANSWER = 8 << 20;
 
   private static final String INDEX = "X-Consul-Index";
 
@@ -49,7 +49,7 @@ final class LocalApi {
         relay.ask(new ForwardedRequest(method, target, List.of(), sent, node));
     try {
       ForwardedResponse answered = asked.get();
-      byte[] whole = answered.body().whole(LONGEST_ANSWER).toCompletableFuture().get();
+      byte[] whole = answered.body().whole(MAX_ANSWER).toCompletableFuture().get();
       Answer answer = new Answer(answered.status(), index(answered), whole);
       if (answer.status() != 200 && answer.status() != 404) {
         throw new IOException(answer.text().strip());

@@ -19,7 +19,7 @@ final class WatchLoop implements Runnable {
   /** Pause after the first failure, ms; it doubles up to the longest one. */
   private static final long FIRST_PAUSE_MILLIS = 500;
 
-  private static final long LONGEST_PAUSE_MILLIS = 30_000;
+  private static final long MAX_PAUSE_MILLIS = 30_000;
 
   private final Watch watch;
   private final LocalApi api;
@@ -63,7 +63,7 @@ final class WatchLoop implements Runnable {
         pause == FIRST_PAUSE_MILLIS ? System.Logger.Level.INFO : System.Logger.Level.DEBUG,
         "watch paused watch=" + watch.title() + " why=" + why.getMessage() + "; it is retried");
     Thread.sleep(pause);
-    pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
+    pause = Math.min(2 * pause, MAX_PAUSE_MILLIS);
   }
 
   private void follow(ChangeDetector changes) throws IOException, InterruptedException {

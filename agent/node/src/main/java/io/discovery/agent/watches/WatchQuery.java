@@ -51,12 +51,12 @@ public record WatchQuery(Type type, String target) {
   }
 
   /** The parameters do not describe a valid watch. */
-  public static final class Unclear extends Exception {
+  public static final class InvalidWatch extends Exception {
     private static final long serialVersionUID = 1L;
     private final String reason;
     private final String remedy;
 
-    Unclear(String reason, String remedy) {
+    InvalidWatch(String reason, String remedy) {
       super(reason + "; " + remedy);
       this.reason = reason;
       this.remedy = remedy;
@@ -88,16 +88,16 @@ public record WatchQuery(Type type, String target) {
    * Builds the query from the parameters of a watch.
    *
    * @param given parameters by name; one without a value was not given
-   * @throws Unclear if the parameters are not valid
+   * @throws InvalidWatch if the parameters are not valid
    */
-  public static WatchQuery of(String type, Map<String, List<String>> given) throws Unclear {
+  public static WatchQuery of(String type, Map<String, List<String>> given) throws InvalidWatch {
     Type found = type(type);
     for (Map.Entry<String, List<String>> each : given.entrySet()) {
       String name = each.getKey();
       if (!each.getValue().isEmpty()
           && !COMMON.contains(name)
           && !found.parameters().contains(name)) {
-        throw new Unclear(
+        throw new InvalidWatch(
             name + " is not a parameter of a watch of type " + found.text(), "remove it");
       }
     }
@@ -123,21 +123,21 @@ public record WatchQuery(Type type, String target) {
     return new WatchQuery(found, (path + common).replace("?&", "?"));
   }
 
-  private static Type type(String name) throws Unclear {
+  private static Type type(String name) throws InvalidWatch {
     for (Type each : Type.values()) {
       if (each.text().equals(name)) {
         return each;
       }
     }
     String all = Stream.of(Type.values()).map(Type::text).collect(Collectors.joining(", "));
-    throw new Unclear(
+    throw new InvalidWatch(
         name.isEmpty() ? "Watch type must be specified" : "Unsupported watch type: " + name,
         "write one of " + all);
   }
 
-  private static String checks(String service, String state) throws Unclear {
+  private static String checks(String service, String state) throws InvalidWatch {
     if (!service.isEmpty() && !state.isEmpty()) {
-      throw new Unclear("Cannot specify service and state", "choose one");
+      throw new InvalidWatch("Cannot specify service and state", "choose one");
     }
     return service.isEmpty()
         ? "/v1/health/state/" + encoded(state.isEmpty() ? "any" : state) + "?"
@@ -145,10 +145,10 @@ public record WatchQuery(Type type, String target) {
   }
 
   private static String required(Type type, Map<String, List<String>> given, String name)
-      throws Unclear {
+      throws InvalidWatch {
     String value = one(given, name);
     if (value.isEmpty()) {
-      throw new Unclear(
+      throw new InvalidWatch(
           "a watch of type " + type.text() + " needs " + name, "write \"" + name + "\"");
     }
     return value;

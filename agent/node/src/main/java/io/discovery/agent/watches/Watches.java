@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** All watches of this agent. Any thread. */
 public final class Watches implements MetricValues.Source, AutoCloseable {
   /** Longest wait at the end, ms, so that another agent gets the lock at once. */
-  private static final long LONGEST_STOP_MILLIS = 300;
+  private static final long MAX_STOP_MILLIS = 300;
 
   private final WatchHandlers handlers;
   private final String node;
@@ -75,13 +75,13 @@ public final class Watches implements MetricValues.Source, AutoCloseable {
   }
 
   @Override
-  public synchronized void tell(MetricValues figures) {
+  public synchronized void collect(MetricValues metrics) {
     running.forEach(
         (watch, each) -> {
           String id = watch.id();
           WatchLoop loop = each.loop();
-          figures.say(Metric.WATCH_RUNS, loop.done.sum(), watch.title(), id, "done");
-          figures.say(Metric.WATCH_RUNS, loop.failed.sum(), watch.title(), id, "failed");
+          metrics.add(Metric.WATCH_RUNS, loop.done.sum(), watch.title(), id, "done");
+          metrics.add(Metric.WATCH_RUNS, loop.failed.sum(), watch.title(), id, "failed");
         });
   }
 
@@ -90,7 +90,7 @@ public final class Watches implements MetricValues.Source, AutoCloseable {
   public synchronized void close() {
     api = null;
     running.values().forEach(each -> each.thread().interrupt());
-    long deadline = System.nanoTime() + Duration.ofMillis(LONGEST_STOP_MILLIS).toNanos();
+    long deadline = System.nanoTime() + Duration.ofMillis(MAX_STOP_MILLIS).toNanos();
     try {
       for (Running each : running.values()) {
         each.thread().join(Duration.ofNanos(Math.max(1, deadline - System.nanoTime())));

@@ -39,7 +39,7 @@ class GrpcChecksTest {
   }
 
   private static CheckKind.Grpc plain(int port, String service) {
-    return new CheckKind.Grpc("localhost", port, service, false, CheckKind.Tls.USUAL);
+    return new CheckKind.Grpc("localhost", port, service, false, CheckKind.Tls.DEFAULT);
   }
 
   @Test
@@ -70,7 +70,7 @@ class GrpcChecksTest {
     }
     assertEquals(
         CheckResult.critical("dial tcp 127.0.0.1:" + port + ": connect: connection refused"),
-        run.of(new CheckKind.Grpc("127.0.0.1", port, "", false, CheckKind.Tls.USUAL)));
+        run.of(new CheckKind.Grpc("127.0.0.1", port, "", false, CheckKind.Tls.DEFAULT)));
   }
 
   @Test
@@ -103,7 +103,7 @@ class GrpcChecksTest {
       assertEquals(CheckStatus.WARNING, warns.status());
       assertTrue(
           warns.output().startsWith("The certificate of CN=localhost expires in "), warns.output());
-      CheckKind.Tls known = CheckKind.Tls.USUAL;
+      CheckKind.Tls known = CheckKind.Tls.DEFAULT;
       assertEquals(
           CheckStatus.CRITICAL,
           run.of(new CheckKind.Grpc("localhost", port, "", true, known)).status());

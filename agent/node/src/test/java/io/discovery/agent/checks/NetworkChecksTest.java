@@ -198,7 +198,14 @@ class NetworkChecksTest {
   private CheckKind.Http expecting(
       String path, boolean followRedirects, List<Integer> status, String body) {
     return new CheckKind.Http(
-        url(path), "GET", new TreeMap<>(), "", followRedirects, status, body, CheckKind.Tls.USUAL);
+        url(path),
+        "GET",
+        new TreeMap<>(),
+        "",
+        followRedirects,
+        status,
+        body,
+        CheckKind.Tls.DEFAULT);
   }
 
   @Test

@@ -42,14 +42,14 @@ class PuppetVerdictTest {
     return value;
   }
 
-  private static PuppetVerdict.Seen state(String name, @Nullable String disabled, boolean underWay)
-      throws Exception {
+  private static PuppetVerdict.Seen state(
+      String name, @Nullable String disabled, boolean inProgress) throws Exception {
     return new PuppetVerdict.Seen(
-        "/d", new PuppetVerdict.Found.Run(RunSummary.read(text(name))), disabled, underWay);
+        "/d", new PuppetVerdict.Found.Run(RunSummary.read(text(name))), disabled, inProgress);
   }
 
-  private static CheckResult judge(String name, long age) throws Exception {
-    return PuppetVerdict.judge(state(name, null, false), HOUR, RUN + age);
+  private static CheckResult evaluate(String name, long age) throws Exception {
+    return PuppetVerdict.evaluate(state(name, null, false), HOUR, RUN + age);
   }
 
   @ParameterizedTest
@@ -71,7 +71,8 @@ class PuppetVerdictTest {
   void theSummariesOfAllVersionsAreJudgedAlike(String run, CheckStatus status, String rest)
       throws Exception {
     for (String version : new String[] {"7.23", "8.10", "openvox-9"}) {
-      assertEquals(new CheckResult(status, WHEN + rest), judge(version + "-" + run, 720), version);
+      assertEquals(
+          new CheckResult(status, WHEN + rest), evaluate(version + "-" + run, 720), version);
     }
   }
 
@@ -87,17 +88,17 @@ class PuppetVerdictTest {
       })
   void aRunIsValidUntilItsMaxAgeAndSmallClockDifferencesAreTolerated(
       long age, CheckStatus status, String rest) throws Exception {
-    assertEquals(new CheckResult(status, WHEN + rest), judge("7.23-changed", age));
+    assertEquals(new CheckResult(status, WHEN + rest), evaluate("7.23-changed", age));
   }
 
   @Test
   void aFailedRunIsCriticalWhateverItsTime() throws Exception {
-    assertEquals(CheckStatus.CRITICAL, judge("7.23-failed", -99_999).status());
+    assertEquals(CheckStatus.CRITICAL, evaluate("7.23-failed", -99_999).status());
     assertEquals(
         WHEN
             + " is older than max_age 1h0m0s and failed: 2 of 10 resources failed; see the log of"
             + " that run, or run puppet agent -t",
-        judge("7.23-failed", 4000).output());
+        evaluate("7.23-failed", 4000).output());
   }
 
   @Test
@@ -109,30 +110,30 @@ class PuppetVerdictTest {
             "the Puppet agent is disabled (RAID repair); enable it with puppet agent --enable; "
                 + WHEN
                 + ": 9 resources, 2 changed"),
-        PuppetVerdict.judge(disabled, HOUR, RUN + 60));
+        PuppetVerdict.evaluate(disabled, HOUR, RUN + 60));
     assertEquals(
         CheckResult.critical(
             WHEN
                 + " is older than max_age 1h0m0s; see systemctl status puppet, or run puppet agent"
                 + " -t; the Puppet agent is disabled (RAID repair); enable it with puppet agent"
                 + " --enable"),
-        PuppetVerdict.judge(disabled, HOUR, RUN + 4000));
+        PuppetVerdict.evaluate(disabled, HOUR, RUN + 4000));
     assertEquals(
         CheckStatus.CRITICAL,
-        PuppetVerdict.judge(state("7.23-failed", "", false), HOUR, RUN + 60).status());
+        PuppetVerdict.evaluate(state("7.23-failed", "", false), HOUR, RUN + 60).status());
   }
 
   @Test
   void aRunInProgressDoesNotChangeTheResultOfTheLastRun() throws Exception {
     assertEquals(
-        judge("8.10-changed", 60),
-        PuppetVerdict.judge(state("8.10-changed", null, true), HOUR, RUN + 60));
+        evaluate("8.10-changed", 60),
+        PuppetVerdict.evaluate(state("8.10-changed", null, true), HOUR, RUN + 60));
     assertEquals(
-        judge("8.10-failed", 60),
-        PuppetVerdict.judge(state("8.10-failed", null, true), HOUR, RUN + 60));
+        evaluate("8.10-failed", 60),
+        PuppetVerdict.evaluate(state("8.10-failed", null, true), HOUR, RUN + 60));
     assertEquals(
         CheckStatus.CRITICAL,
-        PuppetVerdict.judge(state("8.10-changed", null, true), HOUR, RUN + 4000).status());
+        PuppetVerdict.evaluate(state("8.10-changed", null, true), HOUR, RUN + 4000).status());
   }
 
   @Test
@@ -142,12 +143,12 @@ class PuppetVerdictTest {
         CheckResult.critical(
             "no Puppet run has been seen: there is no /d/last_run_summary.yaml; run puppet agent"
                 + " -t, see systemctl status discovery-puppet.path, or set state_dir"),
-        PuppetVerdict.judge(new PuppetVerdict.Seen("/d", none, null, false), HOUR, RUN));
+        PuppetVerdict.evaluate(new PuppetVerdict.Seen("/d", none, null, false), HOUR, RUN));
     assertEquals(
         CheckResult.critical(
             "the first Puppet run is under way: there is no /d/last_run_summary.yaml; run puppet"
                 + " agent -t, see systemctl status discovery-puppet.path, or set state_dir"),
-        PuppetVerdict.judge(new PuppetVerdict.Seen("/d", none, null, true), HOUR, RUN));
+        PuppetVerdict.evaluate(new PuppetVerdict.Seen("/d", none, null, true), HOUR, RUN));
   }
 
   @Test
@@ -157,8 +158,9 @@ class PuppetVerdictTest {
             "the last Puppet run cannot be judged: /d/last_run_summary.yaml: it is empty; run"
                 + " puppet agent -t to write it again, and see systemctl status"
                 + " discovery-puppet.service"),
-        PuppetVerdict.judge(
-            new PuppetVerdict.Seen("/d", new PuppetVerdict.Found.Unfit("it is empty"), null, false),
+        PuppetVerdict.evaluate(
+            new PuppetVerdict.Seen(
+                "/d", new PuppetVerdict.Found.Unusable("it is empty"), null, false),
             HOUR,
             RUN));
   }

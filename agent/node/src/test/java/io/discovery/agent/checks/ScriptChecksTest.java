@@ -75,7 +75,7 @@ class ScriptChecksTest {
             "exit 3", CheckStatus.CRITICAL,
             "kill -9 $$", CheckStatus.CRITICAL);
     for (Map.Entry<String, CheckStatus> row : table.entrySet()) {
-      assertEquals(row.getValue(), ScriptRunner.judge(ending(LONG, row.getKey())).status());
+      assertEquals(row.getValue(), ScriptRunner.evaluate(ending(LONG, row.getKey())).status());
     }
   }
 
@@ -106,7 +106,7 @@ class ScriptChecksTest {
     for (Map.Entry<String, String> row : table.entrySet()) {
       ProcessResult ending = start(LONG, row.getKey()).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       assertEquals(new ProcessResult.NotStarted(row.getValue()), ending);
-      assertEquals(CheckStatus.CRITICAL, ScriptRunner.judge(ending).status());
+      assertEquals(CheckStatus.CRITICAL, ScriptRunner.evaluate(ending).status());
     }
   }
 
@@ -207,7 +207,7 @@ class ScriptChecksTest {
         timedOut("echo $$; sh -c 'trap \"\" TERM HUP; while :; do sleep 1; done' & wait");
     long session = Long.parseLong(late.output().strip());
     Processes.await("session is empty", () -> Processes.inSession(session).isEmpty());
-    CheckResult result = ScriptRunner.judge(late);
+    CheckResult result = ScriptRunner.evaluate(late);
     assertEquals(CheckStatus.CRITICAL, result.status());
     assertEquals(
         "Timed out (%s) running check\n\n%d\n".formatted(GoDuration.text(late.after()), session),

@@ -85,7 +85,7 @@ class TlsChecksTest {
 
   @Test
   void anUnknownAuthorityIsCriticalUnlessTheVerificationIsSkipped() throws Exception {
-    for (CheckResult unknown : List.of(tcp(CheckKind.Tls.USUAL), http(CheckKind.Tls.USUAL))) {
+    for (CheckResult unknown : List.of(tcp(CheckKind.Tls.DEFAULT), http(CheckKind.Tls.DEFAULT))) {
       assertEquals(CheckStatus.CRITICAL, unknown.status());
       assertTrue(
           unknown.output().contains("tls: unable to find valid certification path"),
@@ -102,7 +102,7 @@ class TlsChecksTest {
     CompletableFuture<CheckResult> other =
         run.start(get("/held", UNVERIFIED), Duration.ofSeconds(50));
     HttpServerRequest connected = held.get(50, TimeUnit.SECONDS);
-    assertEquals(CheckStatus.CRITICAL, http(CheckKind.Tls.USUAL).status());
+    assertEquals(CheckStatus.CRITICAL, http(CheckKind.Tls.DEFAULT).status());
     connected.response().end();
     assertEquals(CheckStatus.PASSING, other.get(50, TimeUnit.SECONDS).status());
   }

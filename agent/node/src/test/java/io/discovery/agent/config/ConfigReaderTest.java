@@ -46,7 +46,7 @@ class ConfigReaderTest {
     String watches = ", \"watches\": [{\"type\": \"nodes\"}]";
     assertEquals("dc1", read(watches).datacenter());
     assertTrue(
-        ConfigReader.judgeWhole(directory.resolve("agent.json"))
+        ConfigReader.validateComplete(directory.resolve("agent.json"))
             .toString()
             .contains("watches[0]: needs one handler; write \"args\":"));
   }

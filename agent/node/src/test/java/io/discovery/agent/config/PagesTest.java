@@ -71,7 +71,7 @@ class PagesTest {
     int examples = 0;
     while (example.find()) {
       Path file = Files.writeString(directory.resolve(++examples + ".json"), example.group(1));
-      assertEquals(List.of(), ConfigReader.judgeAlone(file), example.group(1));
+      assertEquals(List.of(), ConfigReader.validateFragment(file), example.group(1));
     }
     assertTrue(examples > 0, page + " has no example");
   }

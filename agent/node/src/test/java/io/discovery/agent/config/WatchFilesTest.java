@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.agent.watches.Watch;
 import io.discovery.local.definition.DefinitionPermissions;
 import io.discovery.local.definition.DefinitionSet.InForce;
-import io.discovery.local.definition.DefinitionSet.Sight;
+import io.discovery.local.definition.DefinitionSet.PathState;
 import io.discovery.local.document.Position;
 import io.discovery.local.document.Problem;
 import java.nio.charset.StandardCharsets;
@@ -26,13 +26,13 @@ class WatchFilesTest {
   private final WatchFiles files = new WatchFiles();
 
   /** Reads a changed file and returns the problems of its watches. */
-  private List<Problem> see(String path, Sight sight) {
-    Sight judged = files.see(0, new TreeMap<>(Map.of(path, sight))).get(path);
-    return judged instanceof Sight.Contents contents ? contents.beside() : List.of();
+  private List<Problem> observe(String path, PathState pathState) {
+    PathState evaluated = files.observe(0, new TreeMap<>(Map.of(path, pathState))).get(path);
+    return evaluated instanceof PathState.Contents contents ? contents.otherProblems() : List.of();
   }
 
   private List<Problem> write(String path, String text) {
-    return see(path, new Sight.Contents(text.getBytes(StandardCharsets.UTF_8)));
+    return observe(path, new PathState.Contents(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   private List<Problem> watch(String path, String... watches) {
@@ -144,13 +144,13 @@ class WatchFilesTest {
 
   @Test
   void aCommandInAFileThatOtherUsersMayWriteIsRefused() {
-    Sight file =
-        new Sight.Contents(
+    PathState file =
+        new PathState.Contents(
             ("{\"watches\": [" + key("a") + "]}").getBytes(StandardCharsets.UTF_8),
             DefinitionPermissions.withoutCommands("others may write it", "chmod go-w a.json"));
     assertEquals(
         "[a.json:1:50: watches[0].args: others may write it ([…]); chmod go-w a.json]",
-        see("a.json", file).toString());
+        observe("a.json", file).toString());
     assertEquals("", watched());
   }
 
@@ -159,8 +159,8 @@ class WatchFilesTest {
     watch("a.json", key("a"));
     watch("b.json", key("b"));
     files.puppetRun(0, true);
-    see("a.json", new Sight.Gone());
-    see("b.json", new Sight.Gone());
+    observe("a.json", new PathState.Gone());
+    observe("b.json", new PathState.Gone());
     assertEquals("a b", watched());
     watch("c.json", key("a"));
     assertTrue(files.keepsForRun());
@@ -173,7 +173,7 @@ class WatchFilesTest {
   void aPuppetRunThatHangsKeepsRemovedWatchesForALimitedTime() {
     watch("a.json", key("a"));
     files.puppetRun(0, true);
-    see("a.json", new Sight.Gone());
+    observe("a.json", new PathState.Gone());
     files.puppetRun(4 * MINUTE, true);
     assertEquals("a", watched());
     files.puppetRun(6 * MINUTE, true);

@@ -218,7 +218,7 @@ class LocalLoopTest {
     assertEquals(List.of(service("api", ttl)), stored().services());
     assertEquals(List.of(beside), stored().checks());
     Intervention.Key drained = new Intervention.Key(Intervention.Kind.WEIGHT, "api");
-    get(loop.intervene(new Intervention(drained, 0, "", "al", 1, Intervention.ENDLESS)));
+    get(loop.intervene(new Intervention(drained, 0, "", "al", 1, Intervention.NO_EXPIRY)));
     get(loop.report("api_ttl", CheckStatus.PASSING, "well"));
     Path file = data.resolve("registrations.jsonl");
     Files.writeString(file, "broken\n", StandardOpenOption.APPEND);
@@ -252,8 +252,8 @@ class LocalLoopTest {
     Path file = data.resolve("registrations.jsonl");
     Path aside = Files.move(file, data.resolve("aside"));
     Files.createDirectory(file);
-    assertUnstored(loop.deregisterService("old"));
-    assertUnstored(loop.register(service("api"), false));
+    assertNotPersisted(loop.deregisterService("old"));
+    assertNotPersisted(loop.register(service("api"), false));
     assertTrue(hasService("api"));
     Files.delete(file);
     Files.move(aside, file);
@@ -261,9 +261,9 @@ class LocalLoopTest {
     assertEquals(List.of(service("api"), service("next")), stored().services());
   }
 
-  private void assertUnstored(CompletionStage<Void> stage) {
+  private void assertNotPersisted(CompletionStage<Void> stage) {
     ExecutionException e = assertThrows(ExecutionException.class, () -> get(stage));
-    LocalAgent.Unstored cause = assertInstanceOf(LocalAgent.Unstored.class, e.getCause());
+    LocalAgent.NotPersisted cause = assertInstanceOf(LocalAgent.NotPersisted.class, e.getCause());
     assertTrue(String.valueOf(cause.getMessage()).contains("repair " + data));
   }
 

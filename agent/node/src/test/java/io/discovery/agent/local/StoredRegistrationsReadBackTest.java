@@ -110,7 +110,7 @@ class StoredRegistrationsReadBackTest {
     Intervention.Key web = new Intervention.Key(Intervention.Kind.WEIGHT, "web \"1\"");
     List<Intervention> decided =
         List.of(
-            new Intervention(node, 0, "", "", 1_797_512_400_001L, Intervention.ENDLESS),
+            new Intervention(node, 0, "", "", 1_797_512_400_001L, Intervention.NO_EXPIRY),
             new Intervention(web, 7, "Ü 💡\n", "alice", 1_797_512_400_001L, 1_797_512_500_002L));
     RegistrationStore store = new RegistrationStore(data, true);
     for (Intervention one : decided) {
@@ -145,7 +145,7 @@ class StoredRegistrationsReadBackTest {
         List.of(
             new CheckKind.Docker("db-1", List.of("/bin/check", "-x")),
             new CheckKind.Grpc("::1", 50051, "my.Service", true, tls),
-            new CheckKind.Grpc("localhost", 50051, "", false, CheckKind.Tls.USUAL),
+            new CheckKind.Grpc("localhost", 50051, "", false, CheckKind.Tls.DEFAULT),
             new CheckKind.Http(
                 "https://h/", "GET", header, "", false, List.of(200, 404), "\"ok\"", tls),
             new CheckKind.OsService("backup@home-1.timer"),

@@ -92,8 +92,8 @@ class PuppetRunsTest {
       next = reported.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       assertTrue(next != null, "the end was not reported");
     }
-    runs.rest();
-    runs.rest();
+    runs.pause();
+    runs.pause();
   }
 
   @Test

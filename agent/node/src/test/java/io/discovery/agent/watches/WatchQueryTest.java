@@ -54,8 +54,8 @@ class WatchQueryTest {
         "checks | service=web,state=critical | Cannot specify service and state; choose one"
       })
   void invalidParametersAreRefusedWithTheRemedy(String type, String parameters, String why) {
-    WatchQuery.Unclear refusal =
-        assertThrows(WatchQuery.Unclear.class, () -> WatchQuery.of(type, given(parameters)));
+    WatchQuery.InvalidWatch refusal =
+        assertThrows(WatchQuery.InvalidWatch.class, () -> WatchQuery.of(type, given(parameters)));
     assertEquals(why, String.valueOf(refusal.getMessage()).substring(0, why.length()));
   }
 

@@ -15,7 +15,7 @@ import io.vertx.core.Context;
  */
 public final class AcceptLimit extends ChannelInboundHandlerAdapter {
   /** Connections per turn: some milliseconds of work for the loop, and half a MiB. */
-  private static final int MAX_PER_TURN = 64;
+  private static final int MAX_PER_ITERATION = 64;
 
   private final Context loop;
   private int accepted;
@@ -41,7 +41,7 @@ public final class AcceptLimit extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext context, Object connection) {
     accepted++;
-    if (accepted == MAX_PER_TURN) {
+    if (accepted == MAX_PER_ITERATION) {
       accepted = 0;
       Channel listener = context.channel();
       listener.config().setAutoRead(false);

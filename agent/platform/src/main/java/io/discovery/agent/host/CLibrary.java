@@ -46,7 +46,7 @@ public final class CLibrary {
    * Wraps what a method handle itself throws. That cannot happen as long as handles are called with
    * their declared types.
    */
-  public static IllegalStateException impossible(Throwable e) {
+  public static IllegalStateException unexpected(Throwable e) {
     return new IllegalStateException("a function of the C library could not be called", e);
   }
 }

@@ -11,8 +11,8 @@ package io.discovery.agent.host;
  * <p>Used by one thread.
  */
 public final class HeapTrimmer {
-  /** Interval between two calls of {@link #look}, ms. */
-  public static final long LOOK_MILLIS = 2_000;
+  /** Interval between two calls of {@link #trimIfNeeded}, ms. */
+  public static final long CHECK_INTERVAL_MILLIS = 2_000;
 
   /** Garbage below this size does not justify a pause, bytes. */
   private static final long MIN_GARBAGE = 24L << 20;
@@ -30,9 +30,9 @@ public final class HeapTrimmer {
   private long before;
 
   /** Checks the heap once, and runs a full collection if it would free much. */
-  public void look() {
+  public void trimIfNeeded() {
     long used = used();
-    if (isWorthAPause(used, live) && isHarmless(used, before)) {
+    if (isWorthAPause(used, live) && isPauseAcceptable(used, before)) {
       System.gc();
       live = used();
     }
@@ -55,7 +55,7 @@ public final class HeapTrimmer {
    *
    * @param before size of the used heap at the last call, bytes
    */
-  static boolean isHarmless(long used, long before) {
+  static boolean isPauseAcceptable(long used, long before) {
     return used <= SHORT_PAUSE_HEAP || Math.abs(used - before) <= IDLE_ALLOCATION;
   }
 

@@ -61,7 +61,7 @@ final class NotifySocket {
       MethodHandle socket = CLibrary.function("socket", FunctionDescriptor.of(INT, INT, INT, INT));
       descriptor = (int) socket.invokeExact(state, AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     } catch (Throwable e) {
-      throw CLibrary.impossible(e);
+      throw CLibrary.unexpected(e);
     }
     if (descriptor < 0) {
       throw new IOException("socket cannot be opened: errno " + errno());
@@ -82,7 +82,7 @@ final class NotifySocket {
               sendto.invokeExact(
                   state, descriptor, copy, (long) bytes.length, flags, address, length);
     } catch (Throwable e) {
-      throw CLibrary.impossible(e);
+      throw CLibrary.unexpected(e);
     }
     if (sent < 0 && errno() != EAGAIN) {
       throw new IOException("errno " + errno());

@@ -80,7 +80,7 @@ public final class SelfExec {
     } catch (IllegalStateException e) {
       throw e;
     } catch (Throwable e) {
-      throw CLibrary.impossible(e);
+      throw CLibrary.unexpected(e);
     }
   }
 }

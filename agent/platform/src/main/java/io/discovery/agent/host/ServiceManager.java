@@ -47,7 +47,7 @@ public final class ServiceManager {
   }
 
   /** Returns whether the environment names a notification socket. */
-  public static boolean isThere() {
+  public static boolean isAvailable() {
     String address = System.getenv(VARIABLE);
     return address != null && !address.isEmpty();
   }
@@ -58,7 +58,7 @@ public final class ServiceManager {
    * @param status returns one line about the agent for operators; called on a separate thread
    */
   public static @Nullable ServiceManager ofEnvironment(Supplier<String> status) {
-    return isThere() ? new ServiceManager(System.getenv(VARIABLE), status) : null;
+    return isAvailable() ? new ServiceManager(System.getenv(VARIABLE), status) : null;
   }
 
   /** Reports once that the agent is ready, with its first status. Must be called only once. */

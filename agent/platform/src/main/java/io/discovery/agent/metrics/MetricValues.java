@@ -22,7 +22,7 @@ public final class MetricValues {
      * Adds the values of this component. Called for each request, on a thread that may wait for a
      * file but for nothing else.
      */
-    void tell(MetricValues values);
+    void collect(MetricValues values);
   }
 
   /**
@@ -44,31 +44,31 @@ public final class MetricValues {
    *
    * @param labels one value for each label of the metric, in the metric's order
    */
-  public void say(Metric metric, double value, String... labels) {
-    add(metric, value, null, labels);
+  public void add(Metric metric, double value, String... labels) {
+    store(metric, value, null, labels);
   }
 
   /** Adds a whole number; beyond 2^53 it is not exact. */
-  public void say(Metric metric, long value, String... labels) {
-    say(metric, (double) value, labels);
+  public void add(Metric metric, long value, String... labels) {
+    add(metric, (double) value, labels);
   }
 
   /** Adds 1 for true and 0 for false. */
-  public void say(Metric metric, boolean value, String... labels) {
-    say(metric, value ? 1 : 0, labels);
+  public void add(Metric metric, boolean value, String... labels) {
+    add(metric, value ? 1 : 0, labels);
   }
 
   /** Adds a histogram. */
-  public void say(Metric metric, DurationHistogram durations, String... labels) {
-    add(metric, 0, durations.counted(), labels);
+  public void add(Metric metric, DurationHistogram durations, String... labels) {
+    store(metric, 0, durations.counted(), labels);
   }
 
   /** Adds a summary: a number of events and their total duration. */
-  public void say(Metric metric, long count, double seconds, String... labels) {
-    add(metric, 0, DurationHistogram.Counted.of(count, seconds), labels);
+  public void add(Metric metric, long count, double seconds, String... labels) {
+    store(metric, 0, DurationHistogram.Counted.of(count, seconds), labels);
   }
 
-  private void add(
+  private void store(
       Metric metric, double value, DurationHistogram.@Nullable Counted counted, String... labels) {
     List<String> names = metric.labels();
     if (labels.length != names.size()) {

@@ -31,7 +31,7 @@ public final class MetricsCollector {
 
   private MetricValues collect() {
     MetricValues values = new MetricValues();
-    sources.forEach(source -> source.tell(values));
+    sources.forEach(source -> source.collect(values));
     return values;
   }
 }

@@ -21,15 +21,15 @@ public final class ProcessMetrics implements MetricValues.Source {
   private static final int KIB = 1 << 10;
 
   @Override
-  public void tell(MetricValues values) {
+  public void collect(MetricValues values) {
     ProcessHandle.Info process = ProcessHandle.current().info();
-    process.totalCpuDuration().ifPresent(time -> values.say(Metric.CPU, time.toNanos() / NANOS));
+    process.totalCpuDuration().ifPresent(time -> values.add(Metric.CPU, time.toNanos() / NANOS));
     process
         .startInstant()
-        .ifPresent(start -> values.say(Metric.START, start.toEpochMilli() / MILLIS));
+        .ifPresent(start -> values.add(Metric.START, start.toEpochMilli() / MILLIS));
     try {
-      values.say(Metric.RESIDENT, resident());
-      values.say(Metric.OPEN_FILES, openFiles());
+      values.add(Metric.RESIDENT, resident());
+      values.add(Metric.OPEN_FILES, openFiles());
     } catch (IOException e) {
       // Some containers hide these files; the other values are still useful.
     }
@@ -37,16 +37,16 @@ public final class ProcessMetrics implements MetricValues.Source {
     memory(values, "heap", memory.getHeapMemoryUsage());
     memory(values, "nonheap", memory.getNonHeapMemoryUsage());
     for (GarbageCollectorMXBean each : ManagementFactory.getGarbageCollectorMXBeans()) {
-      values.say(
+      values.add(
           Metric.GC, each.getCollectionCount(), each.getCollectionTime() / MILLIS, each.getName());
     }
-    values.say(Metric.THREADS, ManagementFactory.getThreadMXBean().getThreadCount());
+    values.add(Metric.THREADS, ManagementFactory.getThreadMXBean().getThreadCount());
   }
 
   private static void memory(MetricValues values, String area, MemoryUsage usage) {
-    values.say(Metric.MEMORY_USED, usage.getUsed(), area);
-    values.say(Metric.MEMORY_COMMITTED, usage.getCommitted(), area);
-    values.say(Metric.MEMORY_MAX, usage.getMax(), area);
+    values.add(Metric.MEMORY_USED, usage.getUsed(), area);
+    values.add(Metric.MEMORY_COMMITTED, usage.getCommitted(), area);
+    values.add(Metric.MEMORY_MAX, usage.getMax(), area);
   }
 
   private static long resident() throws IOException {

@@ -285,7 +285,7 @@ public final class Credentials {
    * @param server whether the peer is the server of the connection
    * @throws CertificateException with the reason if it is no longer accepted
    */
-  void judge(X509Certificate[] chain, boolean server) throws CertificateException {
+  void verify(X509Certificate[] chain, boolean server) throws CertificateException {
     if (verifier == null) {
       return;
     }

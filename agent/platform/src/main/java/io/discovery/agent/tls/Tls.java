@@ -215,7 +215,7 @@ public final class Tls {
     }
     SSLEngine engine = handler.engine();
     try {
-      inForce.judge(chain, engine.getUseClientMode());
+      inForce.verify(chain, engine.getUseClientMode());
     } catch (CertificateException e) {
       LOG.log(
           System.Logger.Level.WARNING,

@@ -32,6 +32,6 @@ class HeapTrimmerTest {
     "360, 359, true",
   })
   void aLongPauseIsMadeOnlyWhileIdle(long before, long used, boolean harmless) {
-    assertEquals(harmless, HeapTrimmer.isHarmless(used * MIB, before * MIB));
+    assertEquals(harmless, HeapTrimmer.isPauseAcceptable(used * MIB, before * MIB));
   }
 }

@@ -12,9 +12,9 @@ class ExpositionTest {
 
   @Test
   void valuesFollowTheHelpTextOfTheirMetric() {
-    values.say(Metric.CHECKS, 2, "passing");
-    values.say(Metric.CHECKS, 0.5, "warning");
-    values.say(Metric.RAFT_LEADING, true);
+    values.add(Metric.CHECKS, 2, "passing");
+    values.add(Metric.CHECKS, 0.5, "warning");
+    values.add(Metric.RAFT_LEADING, true);
     assertEquals(
         """
         # HELP discovery_raft_leading 1 on the leader, 0 on other servers.
@@ -30,7 +30,7 @@ class ExpositionTest {
 
   @Test
   void labelValuesAreEscaped() {
-    values.say(Metric.CHECKS, 1, "a\"b\\c\nd");
+    values.add(Metric.CHECKS, 1, "a\"b\\c\nd");
     assertEquals(
         "{status=\"a\\\"b\\\\c\\nd\"} 1", lastLine().substring("discovery_checks".length()));
   }
@@ -41,7 +41,7 @@ class ExpositionTest {
     durations.add(TimeUnit.MILLISECONDS.toNanos(1));
     durations.add(TimeUnit.MILLISECONDS.toNanos(40));
     durations.add(TimeUnit.MINUTES.toNanos(1));
-    values.say(Metric.CHECK_RUNS, durations, "tcp");
+    values.add(Metric.CHECK_RUNS, durations, "tcp");
     String name = "discovery_check_run_seconds";
     String text = Exposition.of(values);
     assertEquals("0", value(text, name + "_bucket{type=\"tcp\",le=\"5.0E-4\"}"));
@@ -57,14 +57,14 @@ class ExpositionTest {
   @Test
   void theNumberOfValuesOfAMetricIsLimited() {
     for (int i = 0; i < 2 * MetricValues.MAX_VALUES; i++) {
-      values.say(Metric.CHECK_STATUS, 0, "check" + i, "");
+      values.add(Metric.CHECK_STATUS, 0, "check" + i, "");
     }
     assertEquals(MetricValues.MAX_VALUES, values.of(Metric.CHECK_STATUS).size());
   }
 
   @Test
   void aValueWithoutAllLabelsIsRejected() {
-    assertThrows(IllegalArgumentException.class, () -> values.say(Metric.CHECKS, 1));
+    assertThrows(IllegalArgumentException.class, () -> values.add(Metric.CHECKS, 1));
   }
 
   private String lastLine() {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TlsTest {
   private static final long TIMEOUT_SECONDS = 60;
 
-  private static final int MOST_ATTEMPTS = 10;
+  private static final int MAX_ATTEMPTS = 10;
 
   @TempDir private Path directory;
   private final Vertx vertx = Vertx.vertx();
@@ -113,7 +113,7 @@ class TlsTest {
    */
   private String refusalOf(TlsSettings settings) throws IOException {
     String reason = "";
-    for (int i = 0; i < MOST_ATTEMPTS && (i == 0 || reason.startsWith("it closed")); i++) {
+    for (int i = 0; i < MAX_ATTEMPTS && (i == 0 || reason.startsWith("it closed")); i++) {
       var _ = new Client(settings).send("hello");
       reason = next(refused);
     }

@@ -84,13 +84,13 @@ public final class Bootstrap {
     BootstrapState next = storing == null && now >= storeAfter ? next() : null;
     storing = next == null ? storing : next;
     List<PeerQuery> queries = queries(changed);
-    PeerStatus reply = input instanceof Input.Asked ? ownStatus() : null;
+    PeerStatus reply = input instanceof Input.Queried ? ownStatus() : null;
     return new Output(
         queries, reply, next, formed(), joinable(), line(), durable.replacedBy(), wakeAt());
   }
 
   /** The durable state. */
-  public BootstrapState memory() {
+  public BootstrapState durableState() {
     return durable;
   }
 
@@ -98,7 +98,7 @@ public final class Bootstrap {
    * The progress, for an operator: "1 of 3 servers; waiting for …". Empty once the server belongs
    * to a cluster.
    */
-  public String standing() {
+  public String statusText() {
     return durable.cluster() == null
         ? report.text(durable, votes.accepted(durable.promise()), storageFull, Math.max(now, 0))
         : "";
@@ -108,22 +108,22 @@ public final class Bootstrap {
   private boolean handle(Input input) {
     switch (input) {
       case Input.TimePassed _ -> {}
-      case Input.Asked a -> addStatus(a.greeting(), false);
+      case Input.Queried a -> addStatus(a.peerStatus(), false);
       case Input.Answered a -> {
-        boolean own = isOwn(a.greeting());
+        boolean own = isOwn(a.peerStatus());
         polling.answered(
-            a.address(), own ? BootstrapReport.ITSELF : report.describe(a.greeting()), now);
-        addStatus(a.greeting(), true);
+            a.address(), own ? BootstrapReport.ITSELF : report.describe(a.peerStatus()), now);
+        addStatus(a.peerStatus(), true);
       }
       case Input.Unreachable u -> polling.unreachable(u.address(), u.why(), now);
       case Input.Join j -> joining = j.cluster();
-      case Input.Heard h -> {
+      case Input.Discovered h -> {
         return setReportedAddresses(h.addresses());
       }
-      case Input.Remembered _ -> {
+      case Input.Persisted _ -> {
         return stateStored();
       }
-      case Input.NotRemembered n -> {
+      case Input.NotPersisted n -> {
         storing = null;
         storageFull = n.why();
         storeAfter = now + STORAGE_RETRY_NANOS;
@@ -199,7 +199,7 @@ public final class Bootstrap {
     if (cluster != null && rules.mayJoin(promise)) {
       return durable.withdrawing(promise).belongingTo(cluster, votes.replacedBy(cluster));
     }
-    if (rules.mayLetGo(promise, votes.hasFailed(promise))) {
+    if (rules.mayWithdraw(promise, votes.hasFailed(promise))) {
       return durable.withdrawing(promise);
     }
     return changed(voted(durable));
@@ -218,20 +218,21 @@ public final class Bootstrap {
       if (plan == null || plan.equals(state.promise())) {
         continue;
       }
-      boolean acceptable = state.hasRoomFor(plan.proposer()) && votes.isAcceptable(plan, each, now);
+      boolean acceptable =
+          state.hasCapacityFor(plan.proposer()) && votes.isAcceptable(plan, each, now);
       if (acceptable && rules.mayPromise(plan, state.promise(), state.refused(plan.proposer()))) {
         state = state.accepting(plan);
       } else {
         others.add(plan);
       }
     }
-    if (state.promise() == null && state.hasRoomFor(settings.self())) {
+    if (state.promise() == null && state.hasCapacityFor(settings.self())) {
       BootstrapPlan own = proposer.plan(state, polling.haveAllBeenTried(), now);
       state = own == null ? state : state.accepting(own);
     }
     for (BootstrapPlan each : others) {
       boolean isNew = each.number() > state.refused(each.proposer());
-      if (isNew && state.hasRoomFor(each.proposer()) && !each.equals(before.promise())) {
+      if (isNew && state.hasCapacityFor(each.proposer()) && !each.equals(before.promise())) {
         state = state.refusing(each.proposer(), each.number());
       }
     }
@@ -320,7 +321,7 @@ public final class Bootstrap {
     }
     nextLineAt = now + LINE_NANOS;
     UUID cluster = durable.cluster();
-    return cluster == null ? standing() : report.otherClusters(cluster, now);
+    return cluster == null ? statusText() : report.otherClusters(cluster, now);
   }
 
   private long wakeAt() {

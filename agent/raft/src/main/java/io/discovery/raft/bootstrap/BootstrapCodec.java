@@ -108,7 +108,7 @@ final class BootstrapCodec {
     int count = count(in, Configuration.MAX_VOTERS);
     List<Member> members = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      members.add(new Member(id(in), in.readUTF(), Member.Standing.VOTER));
+      members.add(new Member(id(in), in.readUTF(), Member.Suffrage.VOTER));
     }
     return new BootstrapPlan(proposer, number, cluster, members);
   }

@@ -24,7 +24,7 @@ public record BootstrapPlan(UUID proposer, long number, UUID cluster, List<Membe
     check(distinct(members.stream().map(Member::id).toList()), "each member once");
     check(distinct(members.stream().map(Member::address).toList()), "each address once");
     check(
-        members.stream().allMatch(each -> each.standing() == Member.Standing.VOTER),
+        members.stream().allMatch(each -> each.suffrage() == Member.Suffrage.VOTER),
         "members that vote");
     check(members.stream().allMatch(each -> isAddress(each.address())), "addresses of 1 to 300");
     check(find(proposer, members) != null, "its proposer among its members");

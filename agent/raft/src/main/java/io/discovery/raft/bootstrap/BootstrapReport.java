@@ -61,7 +61,7 @@ final class BootstrapReport {
       joining(clusters, parts);
     }
     parts.add("tried " + tried());
-    unlike(now, parts);
+    mismatched(now, parts);
     conflicts(now, parts);
     if (full != null) {
       parts.add("no plan can be accepted: " + full);
@@ -187,7 +187,7 @@ final class BootstrapReport {
   }
 
   /** Describes reachable servers whose settings do not match. */
-  private void unlike(long now, List<String> parts) {
+  private void mismatched(long now, List<String> parts) {
     for (KnownPeers.Contact each : peers.all(m -> now - m.at() <= PlanProposer.REACHABLE_NANOS)) {
       PeerStatus status = each.status();
       if (status.cluster() != null || parts.size() > MAX_SHOWN) {

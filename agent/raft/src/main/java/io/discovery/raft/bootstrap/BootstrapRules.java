@@ -32,10 +32,10 @@ public class BootstrapRules {
    * A server withdraws a promise only if a member is known to have refused the plan, because then
    * it can never be complete.
    *
-   * @param buried whether such a refusal is known
+   * @param refusedByMember whether such a refusal is known
    */
-  protected boolean mayLetGo(BootstrapPlan promise, boolean buried) {
-    return buried;
+  protected boolean mayWithdraw(BootstrapPlan promise, boolean refusedByMember) {
+    return refusedByMember;
   }
 
   /** A server that has promised to form a cluster joins no other one. */

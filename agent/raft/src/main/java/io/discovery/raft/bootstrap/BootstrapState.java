@@ -104,13 +104,13 @@ public record BootstrapState(
    * Whether a refusal of that proposer's plans could be stored, in addition to one of the current
    * promise.
    */
-  boolean hasRoomFor(UUID proposer) {
-    BootstrapPlan standing = promise;
-    boolean kept = standing == null || refused.containsKey(standing.proposer());
+  boolean hasCapacityFor(UUID proposer) {
+    BootstrapPlan current = promise;
+    boolean kept = current == null || refused.containsKey(current.proposer());
     int used = refused.size() + (kept ? 0 : 1);
     return used < MAX_REFUSED
         || refused.containsKey(proposer)
-        || (standing != null && standing.proposer().equals(proposer));
+        || (current != null && current.proposer().equals(proposer));
   }
 
   /** Whether no refusal of a further proposer can be stored. */

@@ -9,14 +9,14 @@ public sealed interface Input {
   record TimePassed() implements Input {}
 
   /** A query of another server; {@link Output#reply} of the same step is the answer. */
-  record Asked(PeerStatus greeting) implements Input {}
+  record Queried(PeerStatus peerStatus) implements Input {}
 
   /**
    * The answer to a {@link PeerQuery} of this process.
    *
    * @param address {@link PeerQuery#address}
    */
-  record Answered(String address, PeerStatus greeting) implements Input {}
+  record Answered(String address, PeerStatus peerStatus) implements Input {}
 
   /**
    * A {@link PeerQuery} failed.
@@ -26,16 +26,16 @@ public sealed interface Input {
    */
   record Unreachable(String address, String why) implements Input {}
 
-  /** The state from {@link Output#remember} is durable. */
-  record Remembered() implements Input {}
+  /** The state from {@link Output#persist} is durable. */
+  record Persisted() implements Input {}
 
   /**
-   * The state from {@link Output#remember} could not be stored because the disk is full. The next
+   * The state from {@link Output#persist} could not be stored because the disk is full. The next
    * start may or may not find it; no server was told of it.
    *
    * @param why for an operator: what is full, and the remedy
    */
-  record NotRemembered(String why) implements Input {}
+  record NotPersisted(String why) implements Input {}
 
   /**
    * The server joins a cluster ({@link JoinableCluster}), and belongs to it for ever. Ignored if it
@@ -49,8 +49,8 @@ public sealed interface Input {
    *
    * @param addresses at most {@link Settings#MAX_ADDRESSES} are used
    */
-  record Heard(List<String> addresses) implements Input {
-    public Heard {
+  record Discovered(List<String> addresses) implements Input {
+    public Discovered {
       addresses = List.copyOf(addresses);
     }
   }

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the caller must do after a step. No part depends on another one.
  *
- * @param asks queries to send now
- * @param reply the answer to the query of this step ({@link Input.Asked}), to be sent at once; null
- *     after any other input
- * @param remember to be made durable in place of the present state, and answered with {@link
- *     Input.Remembered} or {@link Input.NotRemembered}; no other state is returned before that
+ * @param queries queries to send now
+ * @param reply the answer to the query of this step ({@link Input.Queried}), to be sent at once;
+ *     null after any other input
+ * @param persist to be made durable in place of the present state, and answered with {@link
+ *     Input.Persisted} or {@link Input.NotPersisted}; no other state is returned before that
  * @param formed once in each process: the cluster to which the server belongs, when that is durable
  * @param join a cluster that this server could join; in every output while that is possible
  * @param waiting a line for the log, once a minute while the server belongs to no cluster, or has
@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  *     {@link #NEVER}: not at all
  */
 public record Output(
-    List<PeerQuery> asks,
+    List<PeerQuery> queries,
     @Nullable PeerStatus reply,
-    @Nullable BootstrapState remember,
+    @Nullable BootstrapState persist,
     @Nullable FormedCluster formed,
     @Nullable JoinableCluster join,
     String waiting,

@@ -126,7 +126,7 @@ final class PlanProposer {
   }
 
   private static Member voter(UUID id, String address) {
-    return new Member(id, address, Member.Standing.VOTER);
+    return new Member(id, address, Member.Suffrage.VOTER);
   }
 
   /**

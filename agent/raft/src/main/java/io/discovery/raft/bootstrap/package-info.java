@@ -27,9 +27,9 @@
  * one ({@link io.discovery.raft.bootstrap.BootstrapRules#mayPromise}). It refuses any other plan
  * that names it: for each proposer it stores the highest number that it will never accept. It
  * withdraws a promise only if it knows that the plan has failed ({@link
- * io.discovery.raft.bootstrap.BootstrapRules#mayLetGo}), and refuses the plan from then on. A plan
- * is known to have failed if a member has refused it, if a member belongs to another cluster, or if
- * its proposer has made a later plan, and so has withdrawn this one. A cluster is known to be
+ * io.discovery.raft.bootstrap.BootstrapRules#mayWithdraw}), and refuses the plan from then on. A
+ * plan is known to have failed if a member has refused it, if a member belongs to another cluster,
+ * or if its proposer has made a later plan, and so has withdrawn this one. A cluster is known to be
  * formed if all members have accepted the plan ({@link
  * io.discovery.raft.bootstrap.BootstrapRules#isComplete}), or if any server belongs to it. Each
  * member that knows this starts; none waits for the proposer.

@@ -103,7 +103,7 @@ final class LogRecovery {
       StoredSnapshot newest = snapshot;
       return newest != null
               && SnapshotReader.replacesLog(disk, newest, identity.cluster())
-              && installation.isUnderWay(segments)
+              && installation.isInProgress(segments)
           ? finishInstallation(segments, newest.name())
           : openExisting(segments);
     } catch (LogCorruption damage) {

@@ -99,7 +99,7 @@ public final class LogTasks {
   }
 
   /** Carries out the jobs, in order where the order matters. */
-  public void carryOut(List<Job> jobs) throws IOException {
+  public void execute(List<Job> jobs) throws IOException {
     List<Persist> group = new ArrayList<>(jobs.size());
     List<Output.ChunkWanted> reads = new ArrayList<>();
     for (Job job : jobs) {
@@ -149,7 +149,7 @@ public final class LogTasks {
     answers.accept(new Input.StorageProbed(ready));
   }
 
-  /** Whether a snapshot is being saved, for {@link #carryOn}. */
+  /** Whether a snapshot is being saved, for {@link #continueSnapshot}. */
   public boolean isSaving() {
     return saved != null;
   }
@@ -173,7 +173,7 @@ public final class LogTasks {
   }
 
   /** Writes the next part of a snapshot, if one is being saved. */
-  public void carryOn() throws IOException {
+  public void continueSnapshot() throws IOException {
     SnapshotFile file = saved;
     Job.Save source = saving;
     if (file == null || source == null) {

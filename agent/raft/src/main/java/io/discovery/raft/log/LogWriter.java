@@ -108,9 +108,9 @@ public final class LogWriter {
     try {
       List<LogTasks.Job> taken = new ArrayList<>();
       while (take(taken)) {
-        tasks.carryOut(taken);
+        tasks.execute(taken);
         taken.clear();
-        tasks.carryOn();
+        tasks.continueSnapshot();
       }
       tasks.close();
     } catch (IOException | RuntimeException | Error e) {

@@ -36,7 +36,7 @@ final class SnapshotInstallation {
   }
 
   /** Whether the replacement has begun and is not complete, given all segments. */
-  boolean isUnderWay(Collection<String> segments) {
+  boolean isInProgress(Collection<String> segments) {
     return segments.stream().anyMatch(name -> FileNames.firstIndex(name) <= index);
   }
 

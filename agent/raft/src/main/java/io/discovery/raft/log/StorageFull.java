@@ -10,7 +10,7 @@ public final class StorageFull extends IOException {
   private static final long serialVersionUID = 1L;
 
   /** If less than this is usable, bytes, a failed write is attributed to the full disk. */
-  private static final long NO_ROOM_BYTES = 64 << 10;
+  private static final long MIN_FREE_BYTES = 64 << 10;
 
   /**
    * @param message for an operator: what is full, and the remedy
@@ -38,6 +38,6 @@ public final class StorageFull extends IOException {
     Path directory = file.toAbsolutePath().getParent();
     return directory != null
         && Files.isDirectory(directory)
-        && directory.toFile().getUsableSpace() < NO_ROOM_BYTES;
+        && directory.toFile().getUsableSpace() < MIN_FREE_BYTES;
   }
 }

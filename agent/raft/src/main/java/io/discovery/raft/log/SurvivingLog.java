@@ -210,7 +210,7 @@ public final class SurvivingLog {
   }
 
   /** The properties that decide from which log the cluster is recovered. */
-  public SurvivingServer remnant(String place) {
+  public SurvivingServer survivor(String place) {
     return new SurvivingServer(
         place,
         memory.self(),

@@ -51,7 +51,7 @@ public record ClusterRecovery(
     }
     List<Member> voters =
         best.members().members().stream()
-            .filter(each -> each.standing() == Member.Standing.VOTER)
+            .filter(each -> each.suffrage() == Member.Suffrage.VOTER)
             .toList();
     List<Member> missing = voters.stream().filter(each -> !isComplete(each.id(), found)).toList();
     boolean lossless = missing.size() < voters.size() - voters.size() / 2;
@@ -65,6 +65,6 @@ public record ClusterRecovery(
   /** The configuration of the recovered cluster: one server. */
   public Configuration configuration(UUID server, String address) {
     return new Configuration(
-        List.of(new Member(server, address, Member.Standing.VOTER)), best.members().featureLevel());
+        List.of(new Member(server, address, Member.Suffrage.VOTER)), best.members().featureLevel());
   }
 }

@@ -5,7 +5,7 @@ public enum AttemptResult {
   /** It was answered, possibly with a refusal that another leader would repeat. */
   ANSWERED,
   /** It had no effect, because there was no leader or nothing was sent. */
-  NOT_LED,
+  NO_LEADER,
   /** It may or may not have taken effect. */
   UNKNOWN;
 
@@ -15,6 +15,6 @@ public enum AttemptResult {
    * @param sent whether the receiver may have got any part of the request
    */
   public static AttemptResult unanswered(boolean sent) {
-    return sent ? UNKNOWN : NOT_LED;
+    return sent ? UNKNOWN : NO_LEADER;
   }
 }

@@ -18,9 +18,9 @@ public record RetryPolicy(long until) {
    * Shortest pause between two attempts, ns. The pause is random, so that requests do not all
    * return at once.
    */
-  private static final long SHORTEST_PAUSE_NANOS = 10_000_000;
+  private static final long MIN_PAUSE_NANOS = 10_000_000;
 
-  private static final long LONGEST_PAUSE_NANOS = 60_000_000;
+  private static final long MAX_PAUSE_NANOS = 60_000_000;
 
   /** The policy of a request that begins now. */
   public static RetryPolicy from(long now) {
@@ -39,8 +39,8 @@ public record RetryPolicy(long until) {
    * @return pause before the next attempt, ns, or {@link #NO_MORE}
    */
   public long pause(long now, AttemptResult last, double random) {
-    return last == AttemptResult.NOT_LED && left(now) > LONGEST_PAUSE_NANOS
-        ? SHORTEST_PAUSE_NANOS + (long) (random * (LONGEST_PAUSE_NANOS - SHORTEST_PAUSE_NANOS))
+    return last == AttemptResult.NO_LEADER && left(now) > MAX_PAUSE_NANOS
+        ? MIN_PAUSE_NANOS + (long) (random * (MAX_PAUSE_NANOS - MIN_PAUSE_NANOS))
         : NO_MORE;
   }
 }

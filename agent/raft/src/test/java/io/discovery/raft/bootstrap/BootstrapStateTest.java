@@ -24,7 +24,7 @@ class BootstrapStateTest {
       new BootstrapPlan(A, 3, CLUSTER, List.of(voter(B, "b:8300"), voter(A, "a:8300")));
 
   private static Member voter(UUID id, String address) {
-    return new Member(id, address, Member.Standing.VOTER);
+    return new Member(id, address, Member.Suffrage.VOTER);
   }
 
   private static BootstrapState largest() {
@@ -115,7 +115,7 @@ class BootstrapStateTest {
             List.of(voter(A, "a:8300"), voter(B, "a:8300")),
             List.of(voter(A, "")),
             List.of(voter(B, "b:8300")),
-            List.of(new Member(A, "a:8300", Member.Standing.LEARNER)))) {
+            List.of(new Member(A, "a:8300", Member.Suffrage.LEARNER)))) {
       assertThrows(IllegalArgumentException.class, () -> new BootstrapPlan(A, 1, CLUSTER, members));
     }
     assertThrows(
@@ -129,12 +129,12 @@ class BootstrapStateTest {
     for (int i = 1; i < BootstrapState.MAX_REFUSED; i++) {
       state = state.refusing(new UUID(9, i), i);
     }
-    assertTrue(state.hasRoomFor(A));
+    assertTrue(state.hasCapacityFor(A));
     assertFalse(
-        state.accepting(PLAN).hasRoomFor(B),
+        state.accepting(PLAN).hasCapacityFor(B),
         "the last entry is reserved for the refusal of the promised plan");
-    assertTrue(state.accepting(PLAN).hasRoomFor(A));
-    assertTrue(state.accepting(PLAN).hasRoomFor(new UUID(9, 1)));
-    assertFalse(state.accepting(PLAN).withdrawing(PLAN).hasRoomFor(B));
+    assertTrue(state.accepting(PLAN).hasCapacityFor(A));
+    assertTrue(state.accepting(PLAN).hasCapacityFor(new UUID(9, 1)));
+    assertFalse(state.accepting(PLAN).withdrawing(PLAN).hasCapacityFor(B));
   }
 }

@@ -31,7 +31,7 @@ class BootstrapTest {
   }
 
   private static Member voter(UUID id, String address) {
-    return new Member(id, address, Member.Standing.VOTER);
+    return new Member(id, address, Member.Suffrage.VOTER);
   }
 
   private static BootstrapPlan plan(UUID proposer, long number, String addressOfSelf) {
@@ -44,41 +44,41 @@ class BootstrapTest {
             voter(SELF, addressOfSelf)));
   }
 
-  private static PeerStatus greeting(
+  private static PeerStatus peerStatus(
       UUID id, @Nullable UUID cluster, @Nullable BootstrapPlan promise) {
     String address = "p" + id.getLeastSignificantBits() + ":1";
     return new PeerStatus(id, 1, address, "dc1", 2, cluster, promise, Map.of(), Set.of());
   }
 
   private static BootstrapState stored(Output output) {
-    return Objects.requireNonNull(output.remember());
+    return Objects.requireNonNull(output.persist());
   }
 
   @Test
   void anAcceptedPlanIsReportedOnceItIsDurable() {
     Bootstrap server = server(BootstrapState.fresh(SELF), 2);
     BootstrapPlan plan = plan(A, 1, "self:1");
-    Output output = server.step(0, new Input.Asked(greeting(A, null, plan)));
+    Output output = server.step(0, new Input.Queried(peerStatus(A, null, plan)));
     assertEquals(plan, stored(output).promise());
     assertNull(Objects.requireNonNull(output.reply()).promise());
-    output = server.step(1, new Input.Asked(greeting(A, null, plan)));
-    assertNull(output.remember(), "a state is being stored");
-    output = server.step(2, new Input.Remembered());
-    assertEquals(plan, server.memory().promise());
-    assertNull(server.memory().cluster());
+    output = server.step(1, new Input.Queried(peerStatus(A, null, plan)));
+    assertNull(output.persist(), "a state is being stored");
+    output = server.step(2, new Input.Persisted());
+    assertEquals(plan, server.durableState().promise());
+    assertNull(server.durableState().cluster());
     assertEquals(plan.cluster(), stored(output).cluster());
-    output = server.step(3, new Input.Remembered());
+    output = server.step(3, new Input.Persisted());
     assertEquals(new FormedCluster(plan.cluster(), plan.configuration()), output.formed());
     assertNull(server.step(4, new Input.TimePassed()).formed(), "reported only once");
   }
 
   @Test
   void aPlanWithOtherSettingsIsRefused() {
-    for (PeerStatus unfit :
+    for (PeerStatus unusable :
         List.of(
-            greeting(A, null, plan(A, 1, "other:1")),
+            peerStatus(A, null, plan(A, 1, "other:1")),
             new PeerStatus(A, 1, "p1:1", "dc2", 2, null, plan(A, 1, "self:1"), Map.of(), Set.of()),
-            greeting(
+            peerStatus(
                 A,
                 null,
                 new BootstrapPlan(
@@ -89,16 +89,16 @@ class BootstrapTest {
       Bootstrap server = server(BootstrapState.fresh(SELF), 2);
       assertEquals(
           BootstrapState.fresh(SELF).refusing(A, 1),
-          stored(server.step(0, new Input.Asked(unfit))));
+          stored(server.step(0, new Input.Queried(unusable))));
     }
   }
 
   @Test
   void noPlanIsAcceptedOnceAClusterIsKnown() {
     Bootstrap server = server(BootstrapState.fresh(SELF), 2);
-    Output output = server.step(0, new Input.Asked(greeting(B, CLUSTER, null)));
+    Output output = server.step(0, new Input.Queried(peerStatus(B, CLUSTER, null)));
     assertEquals(new JoinableCluster(CLUSTER, "p2:1"), output.join());
-    output = server.step(1, new Input.Asked(greeting(A, null, plan(A, 3, "self:1"))));
+    output = server.step(1, new Input.Queried(peerStatus(A, null, plan(A, 3, "self:1"))));
     assertEquals(BootstrapState.fresh(SELF).refusing(A, 3), stored(output));
   }
 
@@ -106,25 +106,25 @@ class BootstrapTest {
   void aServerWithAPromiseDoesNotJoinACluster() {
     BootstrapState found = BootstrapState.fresh(SELF).accepting(plan(A, 1, "self:1"));
     Bootstrap server = server(found, 2);
-    Output output = server.step(0, new Input.Asked(greeting(B, CLUSTER, null)));
+    Output output = server.step(0, new Input.Queried(peerStatus(B, CLUSTER, null)));
     assertNull(output.join());
-    assertNull(server.step(1, new Input.Join(CLUSTER)).remember());
-    assertTrue(server.standing().contains("cluster " + CLUSTER + " is at p2:1"));
+    assertNull(server.step(1, new Input.Join(CLUSTER)).persist());
+    assertTrue(server.statusText().contains("cluster " + CLUSTER + " is at p2:1"));
   }
 
   @Test
   void aServerThatJoinedBelongsToTheClusterForEver() {
     Bootstrap server = server(BootstrapState.fresh(SELF), 2);
-    var _ = server.step(0, new Input.Asked(greeting(B, CLUSTER, null)));
+    var _ = server.step(0, new Input.Queried(peerStatus(B, CLUSTER, null)));
     assertEquals(
         BootstrapState.member(SELF, CLUSTER), stored(server.step(1, new Input.Join(CLUSTER))));
-    Output output = server.step(2, new Input.Remembered());
+    Output output = server.step(2, new Input.Persisted());
     assertEquals(new FormedCluster(CLUSTER, Configuration.NONE), output.formed());
     assertNull(
-        server.step(3, new Input.Join(new UUID(8, 8))).remember(),
+        server.step(3, new Input.Join(new UUID(8, 8))).persist(),
         "it belongs to a cluster already");
-    output = server.step(4, new Input.Asked(greeting(A, null, plan(A, 1, "self:1"))));
-    assertNull(output.remember());
+    output = server.step(4, new Input.Queried(peerStatus(A, null, plan(A, 1, "self:1"))));
+    assertNull(output.persist());
     assertEquals(
         CLUSTER, Objects.requireNonNull(output.reply()).cluster(), "this refuses the plan");
   }
@@ -134,14 +134,14 @@ class BootstrapTest {
     Bootstrap server = server(BootstrapState.member(SELF, CLUSTER), 2, "p2:1");
     Output output = server.step(0, new Input.TimePassed());
     assertEquals(new FormedCluster(CLUSTER, Configuration.NONE), output.formed());
-    assertEquals(List.of("p2:1"), output.asks().stream().map(PeerQuery::address).toList());
+    assertEquals(List.of("p2:1"), output.queries().stream().map(PeerQuery::address).toList());
     UUID other = new UUID(8, 8);
-    output = server.step(1, new Input.Answered("p2:1", greeting(B, other, null)));
+    output = server.step(1, new Input.Answered("p2:1", peerStatus(B, other, null)));
     assertEquals("", output.waiting());
     assertTrue(output.wakeAt() > 40 * SECOND && output.wakeAt() < 80 * SECOND, "polls rarely");
     output = server.step(output.wakeAt(), new Input.TimePassed());
     assertTrue(output.waiting().contains("p2:1 belongs to cluster " + other), output.waiting());
-    assertEquals("", server.standing());
+    assertEquals("", server.statusText());
   }
 
   private static PeerStatus successor(UUID cluster) {
@@ -154,12 +154,14 @@ class BootstrapTest {
     Bootstrap server = server(BootstrapState.member(SELF, CLUSTER), 2, "p2:1");
     Output output = server.step(0, new Input.TimePassed());
     assertEquals(
-        List.of("p2:1"), output.asks().stream().map(PeerQuery::address).toList(), "polled at once");
+        List.of("p2:1"),
+        output.queries().stream().map(PeerQuery::address).toList(),
+        "polled at once");
     UUID successor = new UUID(8, 8);
     output = server.step(1, new Input.Answered("p2:1", successor(successor)));
     assertNull(output.replacedBy(), "must be durable first");
     BootstrapState stored2 = stored(output);
-    assertEquals(successor, server.step(2, new Input.Remembered()).replacedBy());
+    assertEquals(successor, server.step(2, new Input.Persisted()).replacedBy());
     output = server(stored2, 2).step(0, new Input.TimePassed());
     assertEquals(successor, output.replacedBy(), "still replaced after a restart");
     assertNull(output.formed(), "its log must not be opened again");
@@ -169,20 +171,20 @@ class BootstrapTest {
   void aServerThatJoinsARecoveredClusterReportsTheReplacedOne() {
     Bootstrap server = server(BootstrapState.fresh(SELF), 2);
     UUID successor = new UUID(8, 8);
-    var _ = server.step(0, new Input.Asked(successor(successor)));
+    var _ = server.step(0, new Input.Queried(successor(successor)));
     assertEquals(Set.of(CLUSTER), stored(server.step(1, new Input.Join(successor))).replaces());
   }
 
   @Test
   void oneQueryToAnAddressIsInProgressUntilItCountsAsLost() {
     Bootstrap server = server(BootstrapState.fresh(SELF), 2, "a:1", "b:1");
-    assertEquals(2, server.step(0, new Input.TimePassed()).asks().size());
+    assertEquals(2, server.step(0, new Input.TimePassed()).queries().size());
     Output output = server.step(1, new Input.Unreachable("a:1", "connection refused"));
     assertTrue(output.wakeAt() < 2 * SECOND);
     output = server.step(output.wakeAt(), new Input.TimePassed());
-    assertEquals(List.of("a:1"), output.asks().stream().map(PeerQuery::address).toList());
+    assertEquals(List.of("a:1"), output.queries().stream().map(PeerQuery::address).toList());
     output = server.step(10 * SECOND, new Input.TimePassed());
-    assertTrue(output.asks().stream().map(PeerQuery::address).toList().contains("b:1"));
+    assertTrue(output.queries().stream().map(PeerQuery::address).toList().contains("b:1"));
     assertEquals(
         "1 of 2 servers; waiting for 1 more with bootstrap_expect 2 in datacenter dc1; tried a:1"
             + " (connection refused), b:1 (no answer within 10 s)",
@@ -192,22 +194,22 @@ class BootstrapTest {
   @Test
   void aServerRecognizesItsOwnAddress() {
     Bootstrap server = server(BootstrapState.fresh(SELF), 2, "localhost:1");
-    PeerStatus own = server.step(0, new Input.TimePassed()).asks().getFirst().greeting();
+    PeerStatus own = server.step(0, new Input.TimePassed()).queries().getFirst().peerStatus();
     var _ = server.step(1, new Input.Answered("localhost:1", own));
-    assertTrue(server.standing().contains("tried no server"), server.standing());
-    assertFalse(server.standing().contains("copied"), server.standing());
+    assertTrue(server.statusText().contains("tried no server"), server.statusText());
+    assertFalse(server.statusText().contains("copied"), server.statusText());
   }
 
   @Test
   void aStateThatCouldNotBeStoredIsStoredAgainAfterASecond() {
     Bootstrap server = server(BootstrapState.fresh(SELF), 2);
-    PeerStatus greeting = greeting(A, null, plan(A, 1, "self:1"));
-    assertNotNull(server.step(0, new Input.Asked(greeting)).remember());
-    Output output = server.step(1, new Input.NotRemembered("no room"));
-    assertNull(output.remember());
-    assertTrue(server.standing().contains("no plan can be accepted: no room"));
+    PeerStatus peerStatus = peerStatus(A, null, plan(A, 1, "self:1"));
+    assertNotNull(server.step(0, new Input.Queried(peerStatus)).persist());
+    Output output = server.step(1, new Input.NotPersisted("no room"));
+    assertNull(output.persist());
+    assertTrue(server.statusText().contains("no plan can be accepted: no room"));
     assertEquals(SECOND + 1, output.wakeAt());
-    assertNotNull(server.step(output.wakeAt(), new Input.TimePassed()).remember());
+    assertNotNull(server.step(output.wakeAt(), new Input.TimePassed()).persist());
   }
 
   @Test
@@ -217,9 +219,9 @@ class BootstrapTest {
       memory = memory.refusing(new UUID(9, i), i);
     }
     Bootstrap server = server(memory, 2);
-    Output output = server.step(0, new Input.Asked(greeting(A, null, plan(A, 1, "self:1"))));
-    assertNull(output.remember());
-    assertTrue(server.standing().contains("cannot store more refusals"), server.standing());
+    Output output = server.step(0, new Input.Queried(peerStatus(A, null, plan(A, 1, "self:1"))));
+    assertNull(output.persist());
+    assertTrue(server.statusText().contains("cannot store more refusals"), server.statusText());
   }
 
   @Test
@@ -243,20 +245,21 @@ class BootstrapTest {
   @Test
   void reportedAddressesAreAllTriedBeforeAPlanIsProposed() {
     Bootstrap server = server(BootstrapState.fresh(SELF), 2);
-    assertEquals(List.of(), server.step(0, new Input.TimePassed()).asks());
-    Output output = server.step(1, new Input.Heard(List.of("p1:1", "p2:1", "self:1")));
-    assertEquals(List.of("p1:1", "p2:1"), output.asks().stream().map(PeerQuery::address).toList());
-    output = server.step(2, new Input.Answered("p1:1", greeting(A, null, null)));
-    assertNull(output.remember(), "the other address may belong to a member of a cluster");
-    output = server.step(3, new Input.Answered("p2:1", greeting(B, CLUSTER, null)));
-    assertNull(output.remember());
+    assertEquals(List.of(), server.step(0, new Input.TimePassed()).queries());
+    Output output = server.step(1, new Input.Discovered(List.of("p1:1", "p2:1", "self:1")));
+    assertEquals(
+        List.of("p1:1", "p2:1"), output.queries().stream().map(PeerQuery::address).toList());
+    output = server.step(2, new Input.Answered("p1:1", peerStatus(A, null, null)));
+    assertNull(output.persist(), "the other address may belong to a member of a cluster");
+    output = server.step(3, new Input.Answered("p2:1", peerStatus(B, CLUSTER, null)));
+    assertNull(output.persist());
     assertEquals(new JoinableCluster(CLUSTER, "p2:1"), output.join());
   }
 
   @Test
   void aMemberDoesNotPollReportedAddresses() {
     Bootstrap server = server(BootstrapState.member(SELF, CLUSTER), 2);
-    assertEquals(List.of(), server.step(0, new Input.Heard(List.of("p1:1"))).asks());
-    assertEquals(List.of(), server.step(1, new Input.Heard(List.of("p2:1"))).asks());
+    assertEquals(List.of(), server.step(0, new Input.Discovered(List.of("p1:1"))).queries());
+    assertEquals(List.of(), server.step(1, new Input.Discovered(List.of("p2:1"))).queries());
   }
 }

@@ -165,8 +165,8 @@ final class TranscriptPeers {
     }
     Output output = core.step(now, input);
     peer.join = output.join();
-    output.asks().forEach(ask -> ask(peer, core, ask));
-    BootstrapState state = output.remember();
+    output.queries().forEach(ask -> ask(peer, core, ask));
+    BootstrapState state = output.persist();
     if (state != null) {
       at(now + peer.writeNanos, () -> store(peer, core, state));
     }
@@ -207,7 +207,7 @@ final class TranscriptPeers {
           if (to == null || to.core == null) {
             answer(from, caller, new Input.Unreachable(ask.address(), "connection refused"));
           } else if (!cut.contains(from.name + ">" + to.name)) {
-            Output output = step(to, new Input.Asked(ask.greeting()));
+            Output output = step(to, new Input.Queried(ask.peerStatus()));
             PeerStatus reply = output == null ? null : output.reply();
             if (reply != null && !cut.contains(to.name + ">" + from.name)) {
               PeerStatus read = PeerStatus.decode(reply.encode());
@@ -232,14 +232,14 @@ final class TranscriptPeers {
       return;
     }
     if (peer.full) {
-      step(peer, new Input.NotRemembered("the disk is full"));
+      step(peer, new Input.NotPersisted("the disk is full"));
       return;
     }
     BootstrapPlan promised = state.promise();
     name(promised == null ? null : promised.cluster());
     difference(peer, peer.disk, state);
     peer.disk = BootstrapState.decode(state.encode());
-    step(peer, new Input.Remembered());
+    step(peer, new Input.Persisted());
   }
 
   private void difference(Peer peer, BootstrapState before, BootstrapState after) {
@@ -275,7 +275,7 @@ final class TranscriptPeers {
 
   private void printStatus(Peer peer) {
     Bootstrap core = peer.core;
-    line(peer, core == null ? "is down" : "status: " + core.standing());
+    line(peer, core == null ? "is down" : "status: " + core.statusText());
   }
 
   private void join(Peer peer) {

@@ -12,7 +12,7 @@ class RetryPolicyTest {
 
   @Test
   void onlyAttemptsWithoutEffectAreRetried() {
-    assertTrue(POLICY.pause(NOW, AttemptResult.NOT_LED, 0) > 0);
+    assertTrue(POLICY.pause(NOW, AttemptResult.NO_LEADER, 0) > 0);
     assertEquals(RetryPolicy.NO_MORE, POLICY.pause(NOW, AttemptResult.UNKNOWN, 0));
     assertEquals(RetryPolicy.NO_MORE, POLICY.pause(NOW, AttemptResult.ANSWERED, 0));
   }
@@ -20,14 +20,14 @@ class RetryPolicyTest {
   @Test
   void theResultOfACallWithoutAnswerIsUnknownOnceItWasSent() {
     assertEquals(AttemptResult.UNKNOWN, AttemptResult.unanswered(true));
-    assertEquals(AttemptResult.NOT_LED, AttemptResult.unanswered(false));
+    assertEquals(AttemptResult.NO_LEADER, AttemptResult.unanswered(false));
   }
 
   @Test
   void noAttemptFollowsWhenNoTimeIsLeft() {
     long end = NOW + RetryPolicy.NANOS;
-    long longest = POLICY.pause(NOW, AttemptResult.NOT_LED, Math.nextDown(1.0));
-    assertEquals(RetryPolicy.NO_MORE, POLICY.pause(end - longest, AttemptResult.NOT_LED, 0));
+    long longest = POLICY.pause(NOW, AttemptResult.NO_LEADER, Math.nextDown(1.0));
+    assertEquals(RetryPolicy.NO_MORE, POLICY.pause(end - longest, AttemptResult.NO_LEADER, 0));
     assertEquals(0, POLICY.left(end + 1));
   }
 }

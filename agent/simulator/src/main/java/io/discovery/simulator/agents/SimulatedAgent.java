@@ -364,7 +364,7 @@ final class SimulatedAgent {
       seen = now;
     }
     foreign.read(world.now() - startedAt < FIRST_COMPARISON_NANOS ? seen.index() : 0);
-    step(new Input.CatalogHolds(now.index(), now.registry().node(name())));
+    step(new Input.CatalogEntry(now.index(), now.registry().node(name())));
   }
 
   /** Reads the catalog whenever the node has changed, as the agent's watch does. */

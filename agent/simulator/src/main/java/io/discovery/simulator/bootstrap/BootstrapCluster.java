@@ -57,7 +57,7 @@ final class BootstrapCluster {
   void addMachine(List<String> addresses) {
     PeerMachine machine = new PeerMachine(this, machines.size(), addresses);
     machines.add(machine);
-    network.join(machine.place(), (from, packet) -> arrive(machine, from, packet));
+    network.join(machine.slot(), (from, packet) -> arrive(machine, from, packet));
   }
 
   private void arrive(PeerMachine machine, int from, Packet packet) {
@@ -67,7 +67,7 @@ final class BootstrapCluster {
     } else if (packet.query()) {
       // The operating system refuses the connection; a machine without power does not answer.
       if (random.nextBoolean()) {
-        send(machine.place(), from, new Packet(packet.run(), packet.address(), false, null));
+        send(machine.slot(), from, new Packet(packet.run(), packet.address(), false, null));
       }
     }
   }
@@ -91,11 +91,11 @@ final class BootstrapCluster {
     }
   }
 
-  static String address(int place) {
-    return "m" + place + ":8300";
+  static String address(int slot) {
+    return "m" + slot + ":8300";
   }
 
-  static int place(String address) {
+  static int slot(String address) {
     return Integer.parseInt(address.substring(1, address.indexOf(':')));
   }
 

@@ -101,16 +101,15 @@ final class BootstrapFaults {
   }
 
   private void cause(Fault what, PeerMachine machine) {
-    world.log(() -> "fault " + what + " m" + machine.place());
+    world.log(() -> "fault " + what + " m" + machine.slot());
     switch (what) {
       case KILL -> end(machine, false);
       case POWER_LOSS -> end(machine, true);
       case POWER_LOSS_OF_ALL -> testbed.machines().forEach(each -> end(each, true));
       case KILL_AT_AN_EFFECT -> machine.disk().countdown().start(random.below(MAX_EFFECTS));
       case GROUPS -> groups(testbed.expect());
-      case ISOLATE -> cut(() -> network.isolate(Set.of(machine.place())));
-      case ONE_WAY ->
-          cut(() -> network.cut(machine.place(), random.of(testbed.machines()).place()));
+      case ISOLATE -> cut(() -> network.isolate(Set.of(machine.slot())));
+      case ONE_WAY -> cut(() -> network.cut(machine.slot(), random.of(testbed.machines()).slot()));
       case HEAL -> network.heal();
       case BAD_NETWORK -> network.conditions(random.nextBoolean() ? SLOW : NetworkConditions.BAD);
       case GOOD_NETWORK -> network.conditions(NetworkConditions.GOOD);
@@ -141,20 +140,20 @@ final class BootstrapFaults {
   void groups(int size) {
     testbed.coverage().add(BootstrapCoverage.Counter.CUTS);
     network.heal();
-    List<Integer> places = testbed.machines().stream().map(PeerMachine::place).toList();
+    List<Integer> slots = testbed.machines().stream().map(PeerMachine::slot).toList();
     Set<Long> together = new HashSet<>();
     int groups = 2 + random.below(2);
     StringBuilder text = new StringBuilder("groups");
     for (int i = 0; i < groups; i++) {
-      List<Integer> group = random.shuffled(places).subList(0, Math.min(size, places.size()));
+      List<Integer> group = random.shuffled(slots).subList(0, Math.min(size, slots.size()));
       text.append(' ').append(group);
       for (int one : group) {
         group.forEach(other -> together.add(link(one, other)));
       }
     }
     world.log(text::toString);
-    for (int from : places) {
-      for (int to : places) {
+    for (int from : slots) {
+      for (int to : slots) {
         if (from != to && !together.contains(link(from, to))) {
           network.cut(from, to);
         }
@@ -163,7 +162,7 @@ final class BootstrapFaults {
   }
 
   private static long link(int from, int to) {
-    return from * (long) Network.MAX_PLACES + to;
+    return from * (long) Network.MAX_SLOTS + to;
   }
 
   private void wipe(PeerMachine machine) {

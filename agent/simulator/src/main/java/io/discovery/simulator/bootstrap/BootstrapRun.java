@@ -60,7 +60,7 @@ final class BootstrapRun {
         new BootstrapChecker(coverage, wipes != BootstrapFaults.Wipes.ANY && 2 * size[1] > size[0]);
     testbed = new BootstrapCluster(world, seams, coverage, checker, size[1]);
     List<String> addresses = addresses(size[0]);
-    known = BootstrapCluster.place(addresses.getFirst());
+    known = BootstrapCluster.slot(addresses.getFirst());
     for (int i = 0; i < size[0]; i++) {
       testbed.addMachine(addresses);
     }
@@ -69,10 +69,10 @@ final class BootstrapRun {
   }
 
   private BootstrapFaults.Wipes wipes() {
-    int lot = random.below(10);
-    return lot < 6
+    int draw = random.below(10);
+    return draw < 6
         ? BootstrapFaults.Wipes.NONE
-        : lot < 9 ? BootstrapFaults.Wipes.FREE : BootstrapFaults.Wipes.ANY;
+        : draw < 9 ? BootstrapFaults.Wipes.FREE : BootstrapFaults.Wipes.ANY;
   }
 
   /** Every machine has the addresses of all, or that of one machine. */
@@ -88,8 +88,8 @@ final class BootstrapRun {
   }
 
   private long lastStart() {
-    int lot = random.below(20);
-    return lot < 12 ? 5 * SECOND : lot < 19 ? 120 * SECOND : 1800 * SECOND;
+    int draw = random.below(20);
+    return draw < 12 ? 5 * SECOND : draw < 19 ? 120 * SECOND : 1800 * SECOND;
   }
 
   /**
@@ -120,7 +120,7 @@ final class BootstrapRun {
     }
     if (checker.clusters() == 1 && random.oneIn(ONE_IN_IS_RECOVERED) && missing().isEmpty()) {
       ClusterRebuild rebuilding = new ClusterRebuild(testbed, testbed.machines().get(known));
-      rebuilding.carryOut();
+      rebuilding.execute();
       converge(rebuilding::missing);
     }
     coverage.add(BootstrapCoverage.Counter.EVENTS, world.happened());
@@ -161,11 +161,13 @@ final class BootstrapRun {
     for (PeerMachine each : testbed.machines()) {
       BootstrapState memory = memory(each);
       UUID cluster = memory.cluster();
-      if (cluster == null && checker.clusters() > 1 && standing(each).contains(" clusters: ")) {
+      if (cluster == null
+          && checker.clusters() > 1
+          && describeState(each).contains(" clusters: ")) {
         continue;
       }
       if (cluster == null || !each.isUp()) {
-        return "m%d has no cluster: %s".formatted(each.place(), standing(each));
+        return "m%d has no cluster: %s".formatted(each.slot(), describeState(each));
       }
       clusters.add(cluster);
     }
@@ -181,9 +183,9 @@ final class BootstrapRun {
     return memory == null ? BootstrapState.fresh(new UUID(0, 0)) : memory;
   }
 
-  private static String standing(PeerMachine machine) {
+  private static String describeState(PeerMachine machine) {
     PeerProcess run = machine.process();
-    return run == null ? "down" : run.core().standing();
+    return run == null ? "down" : run.core().statusText();
   }
 
   /**
@@ -198,9 +200,10 @@ final class BootstrapRun {
     }
     coverage.add(BootstrapCoverage.Counter.BLOCKED);
     Violation.unless(
-        standing(machine).contains("was created again"),
+        describeState(machine).contains("was created again"),
         () ->
-            "m%d does not report what blocks it: %s".formatted(machine.place(), standing(machine)));
+            "m%d does not report what blocks it: %s"
+                .formatted(machine.slot(), describeState(machine)));
     return true;
   }
 

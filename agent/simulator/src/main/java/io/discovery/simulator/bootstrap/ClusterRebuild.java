@@ -41,7 +41,7 @@ final class ClusterRebuild {
    * Carries out the recovery; returns when all faults have ended and all machines are up or
    * starting.
    */
-  void carryOut() {
+  void execute() {
     List<PeerMachine> others = new ArrayList<>(random.shuffled(testbed.machines()));
     others.remove(left);
     // As many empty machines as a cluster expects would legitimately form a new one.
@@ -51,7 +51,7 @@ final class ClusterRebuild {
     others.subList(0, joining).forEach(PeerMachine::wipe);
     for (PeerMachine absent : others.subList(joining, others.size())) {
       if (random.oneIn(3)) {
-        testbed.network().isolate(Set.of(absent.place()));
+        testbed.network().isolate(Set.of(absent.slot()));
       }
       world.after(random.between(0, MAX_ABSENCE_NANOS), absent::start);
     }
@@ -70,11 +70,11 @@ final class ClusterRebuild {
       boolean belongs = memory != null && successor.equals(memory.cluster());
       boolean gaveUp = memory != null && successor.equals(memory.replacedBy());
       if (!belongs && !gaveUp) {
-        return "m%d ignores the recovered cluster: %s".formatted(each.place(), memory);
+        return "m%d ignores the recovered cluster: %s".formatted(each.slot(), memory);
       }
       Violation.unless(
           !gaveUp || !each.isUp(),
-          () -> "m%d continues, although its cluster was replaced".formatted(each.place()));
+          () -> "m%d continues, although its cluster was replaced".formatted(each.slot()));
     }
     return "";
   }

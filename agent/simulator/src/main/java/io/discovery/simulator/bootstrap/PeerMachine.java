@@ -30,7 +30,7 @@ final class PeerMachine {
   }
 
   private final BootstrapCluster testbed;
-  private final int place;
+  private final int slot;
   private final RandomSource random;
   private final List<String> addresses;
   private SimulatedDisk disk;
@@ -40,16 +40,16 @@ final class PeerMachine {
   private @Nullable BootstrapState inFlight;
   private @Nullable UUID id;
 
-  PeerMachine(BootstrapCluster testbed, int place, List<String> addresses) {
+  PeerMachine(BootstrapCluster testbed, int slot, List<String> addresses) {
     this.testbed = testbed;
-    this.place = place;
+    this.slot = slot;
     this.addresses = addresses;
     random = testbed.world().random();
     disk = new SimulatedDisk(random.fork());
   }
 
-  int place() {
-    return place;
+  int slot() {
+    return slot;
   }
 
   BootstrapCluster testbed() {
@@ -65,7 +65,7 @@ final class PeerMachine {
   }
 
   String address() {
-    return BootstrapCluster.address(place);
+    return BootstrapCluster.address(slot);
   }
 
   @Nullable PeerProcess process() {
@@ -113,7 +113,7 @@ final class PeerMachine {
         new PeerProcess(
             this, new Bootstrap(settings, testbed.seams().found(found)), ++starts, seed);
     process = next;
-    testbed.world().log(() -> "start m%d %s".formatted(place, testbed.describe(found)));
+    testbed.world().log(() -> "start m%d %s".formatted(slot, testbed.describe(found)));
     next.begin();
   }
 
@@ -126,7 +126,7 @@ final class PeerMachine {
     BootstrapState last = known == null ? null : testbed.checker().durable(known);
     Violation.unless(
         last == null || last.equals(found) || found.equals(inFlight),
-        () -> "m%d reads %s, but %s was durable".formatted(place, found, last));
+        () -> "m%d reads %s, but %s was durable".formatted(slot, found, last));
     id = found.self();
     inFlight = null;
     testbed.checker().durable(found);
@@ -150,7 +150,7 @@ final class PeerMachine {
       testbed.coverage().add(BootstrapCoverage.Counter.CRASHES_IN_AN_EFFECT);
       end(random.nextBoolean());
     } catch (IOException e) {
-      testbed.world().log(() -> "m%d stops: %s".formatted(place, e.getMessage()));
+      testbed.world().log(() -> "m%d stops: %s".formatted(slot, e.getMessage()));
       Violation.unless(
           SimulatedDisk.SYNC_FAILED.equals(e.getMessage()), () -> String.valueOf(e.getMessage()));
       end(false);
@@ -167,7 +167,7 @@ final class PeerMachine {
       testbed.coverage().add(BootstrapCoverage.Counter.KILLS);
       disk.killed();
     }
-    testbed.world().log(() -> "end m%d%s".formatted(place, power ? " power" : ""));
+    testbed.world().log(() -> "end m%d%s".formatted(slot, power ? " power" : ""));
     startLater();
   }
 
@@ -187,7 +187,7 @@ final class PeerMachine {
 
   /** Deletes the machine's data. It returns as another server. */
   void wipe() {
-    testbed.world().log(() -> "wipe m" + place);
+    testbed.world().log(() -> "wipe m" + slot);
     testbed.coverage().add(BootstrapCoverage.Counter.WIPES);
     process = null;
     if (id != null) {
@@ -201,7 +201,7 @@ final class PeerMachine {
 
   /** Turns the machine off until it is started explicitly. */
   void off() {
-    testbed.world().log(() -> "off m" + place);
+    testbed.world().log(() -> "off m" + slot);
     process = null;
     startAsked++;
     disk.killed();
@@ -215,7 +215,7 @@ final class PeerMachine {
     UUID known = id;
     BootstrapState before = known == null ? null : testbed.checker().durable(known);
     if (before == null) {
-      throw new IllegalStateException("there is no data on m" + place);
+      throw new IllegalStateException("there is no data on m" + slot);
     }
     off();
     UUID self =

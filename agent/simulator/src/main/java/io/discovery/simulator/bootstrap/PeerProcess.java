@@ -90,26 +90,26 @@ final class PeerProcess {
   }
 
   private void answer(int from, Packet packet, PeerStatus query) throws IOException {
-    PeerStatus reply = step(new Input.Asked(query)).reply();
+    PeerStatus reply = step(new Input.Queried(query)).reply();
     if (reply != null && !isOver()) {
       machine.disk().countdown().countEffect();
       testbed.checker().sent(reply);
-      testbed.send(machine.place(), from, new Packet(packet.run(), packet.address(), false, reply));
+      testbed.send(machine.slot(), from, new Packet(packet.run(), packet.address(), false, reply));
     }
   }
 
   private Output step(Input input) throws IOException {
     Output output = core.step(world.now(), input);
-    BootstrapState memory = output.remember();
+    BootstrapState memory = output.persist();
     boolean storeFirst = machine.random().nextBoolean();
     if (memory != null && storeFirst) {
-      remember(memory);
+      persist(memory);
     }
-    for (PeerQuery each : output.asks()) {
+    for (PeerQuery each : output.queries()) {
       ask(each);
     }
     if (memory != null && !storeFirst) {
-      remember(memory);
+      persist(memory);
     }
     if (output.replacedBy() != null) {
       machine.off();
@@ -128,15 +128,15 @@ final class PeerProcess {
 
   private void ask(PeerQuery ask) {
     machine.disk().countdown().countEffect();
-    testbed.checker().sent(ask.greeting());
+    testbed.checker().sent(ask.peerStatus());
     testbed.send(
-        machine.place(),
-        BootstrapCluster.place(ask.address()),
-        new Packet(seed, ask.address(), true, ask.greeting()));
+        machine.slot(),
+        BootstrapCluster.slot(ask.address()),
+        new Packet(seed, ask.address(), true, ask.peerStatus()));
   }
 
-  private void remember(BootstrapState memory) throws IOException {
-    world.log(() -> "m%d writes %s".formatted(machine.place(), testbed.describe(memory)));
+  private void persist(BootstrapState memory) throws IOException {
+    world.log(() -> "m%d writes %s".formatted(machine.slot(), testbed.describe(memory)));
     if (testbed.hasFaults() && machine.random().oneIn(ONE_IN_CRASHES)) {
       machine.disk().countdown().start(machine.random().below(MAX_EFFECTS));
     }
@@ -149,7 +149,7 @@ final class PeerProcess {
           0,
           () -> {
             if (!isOver()) {
-              machine.during(() -> step(new Input.Remembered()));
+              machine.during(() -> step(new Input.Persisted()));
             }
           });
     }
@@ -166,14 +166,14 @@ final class PeerProcess {
 
   private void store(BootstrapState memory) throws IOException {
     machine.storing(memory);
-    Input answer = new Input.Remembered();
+    Input answer = new Input.Persisted();
     try {
       BootstrapFile.write(machine.disk(), memory);
       machine.stored(memory);
-      world.log(() -> "m%d has stored %s".formatted(machine.place(), testbed.describe(memory)));
+      world.log(() -> "m%d has stored %s".formatted(machine.slot(), testbed.describe(memory)));
     } catch (StorageFull e) {
       testbed.coverage().add(BootstrapCoverage.Counter.REFUSED_BY_FULL_DISK);
-      answer = new Input.NotRemembered(String.valueOf(e.getMessage()));
+      answer = new Input.NotPersisted(String.valueOf(e.getMessage()));
     }
     if (testbed.seams().waits()) {
       var _ = step(answer);
@@ -181,14 +181,14 @@ final class PeerProcess {
   }
 
   private void formed(FormedCluster formed) throws IOException {
-    UUID id = core.memory().self();
-    world.log(() -> "m%d starts in cluster %s".formatted(machine.place(), formed.cluster()));
+    UUID id = core.durableState().self();
+    world.log(() -> "m%d starts in cluster %s".formatted(machine.slot(), formed.cluster()));
     testbed.checker().formed(id, formed);
     if (testbed.makesLogs()) {
       try {
         LogStore.open(machine.disk(), new ServerIdentity(id, formed.cluster()), SIZES).close();
       } catch (StorageFull e) {
-        world.log(() -> "disk is full, no log at m" + machine.place());
+        world.log(() -> "disk is full, no log at m" + machine.slot());
       }
     }
   }
@@ -229,6 +229,6 @@ final class PeerProcess {
 
   @Override
   public String toString() {
-    return "m" + machine.place() + " run " + number;
+    return "m" + machine.slot() + " run " + number;
   }
 }

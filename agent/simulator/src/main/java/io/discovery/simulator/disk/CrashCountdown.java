@@ -4,9 +4,9 @@ package io.discovery.simulator.disk;
  * Ends a process after a number of effects, such as writes, messages, applied entries and answers.
  */
 public final class CrashCountdown {
-  private static final int NOT_LIT = -1;
+  private static final int DISARMED = -1;
 
-  private int left = NOT_LIT;
+  private int left = DISARMED;
 
   /** Ends the process after so many effects. */
   public void start(int effects) {
@@ -15,7 +15,7 @@ public final class CrashCountdown {
 
   /** Cancels the countdown. */
   public void cancel() {
-    left = NOT_LIT;
+    left = DISARMED;
   }
 
   /** Whether the next effect ends the process. That effect is not carried out, or only in part. */

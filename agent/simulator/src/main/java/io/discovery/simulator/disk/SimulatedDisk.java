@@ -123,7 +123,7 @@ public final class SimulatedDisk implements Disk {
     int upTo = random.below(pendingNames.size() + 1);
     for (int i = 0; i < pendingNames.size(); i++) {
       if (inOrder ? i < upTo : random.nextBoolean()) {
-        pendingNames.get(i).forEach(each -> carryOut(durable, each));
+        pendingNames.get(i).forEach(each -> execute(durable, each));
       }
     }
     pendingNames.clear();
@@ -230,12 +230,12 @@ public final class SimulatedDisk implements Disk {
   private void change(NameChange... changes) {
     countdown.countEffect();
     for (NameChange each : changes) {
-      carryOut(seen, each);
+      execute(seen, each);
     }
     pendingNames.add(List.of(changes));
   }
 
-  private static void carryOut(Map<String, FileContent> names, NameChange change) {
+  private static void execute(Map<String, FileContent> names, NameChange change) {
     if (change.content() == null) {
       names.remove(change.name());
     } else {
@@ -295,7 +295,7 @@ public final class SimulatedDisk implements Disk {
   @Override
   public void syncNames() {
     countdown.countEffect();
-    pendingNames.forEach(change -> change.forEach(each -> carryOut(durable, each)));
+    pendingNames.forEach(change -> change.forEach(each -> execute(durable, each)));
     pendingNames.clear();
   }
 

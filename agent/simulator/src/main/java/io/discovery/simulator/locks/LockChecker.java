@@ -163,7 +163,7 @@ public final class LockChecker {
   public void checkExclusivity() {
     tenures.forEach(
         (key, history) -> {
-          List<String> wrong = LockExclusivity.judge(history);
+          List<String> wrong = LockExclusivity.check(history);
           Violation.unless(wrong.isEmpty(), () -> key + ": " + wrong.getFirst());
         });
   }

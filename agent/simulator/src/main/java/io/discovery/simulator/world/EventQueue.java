@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
  * binary heap in plain arrays, because simulations spend much of their time here.
  */
 final class EventQueue {
-  private static final int FIRST_ROOM = 256;
+  private static final int INITIAL_CAPACITY = 256;
 
-  private long[] times = new long[FIRST_ROOM];
-  private long[] numbers = new long[FIRST_ROOM];
-  private @Nullable Runnable[] actions = new @Nullable Runnable[FIRST_ROOM];
+  private long[] times = new long[INITIAL_CAPACITY];
+  private long[] numbers = new long[INITIAL_CAPACITY];
+  private @Nullable Runnable[] actions = new @Nullable Runnable[INITIAL_CAPACITY];
   private int size;
   private long asked;
 

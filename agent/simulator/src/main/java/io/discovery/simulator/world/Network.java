@@ -22,7 +22,7 @@ public final class Network<M> {
    * The number of places, which are numbered from 0. The connections that are cut are the bits of
    * one long for each place.
    */
-  public static final int MAX_PLACES = Long.SIZE;
+  public static final int MAX_SLOTS = Long.SIZE;
 
   /** Receives the messages to a place. */
   @FunctionalInterface
@@ -34,10 +34,10 @@ public final class Network<M> {
   private final World world;
   private final RandomSource random;
   private final UnaryOperator<Object> shown;
-  private final List<@Nullable Receiver<M>> places = new ArrayList<>();
+  private final List<@Nullable Receiver<M>> slots = new ArrayList<>();
 
   /** For each place, a bit for each other place that does not receive its messages. */
-  private final long[] cuts = new long[MAX_PLACES];
+  private final long[] cuts = new long[MAX_SLOTS];
 
   private NetworkConditions conditions = NetworkConditions.GOOD;
   private int inFlight;
@@ -59,14 +59,14 @@ public final class Network<M> {
   }
 
   /** Adds a place. */
-  public void join(int place, Receiver<M> receiver) {
-    if (place >= MAX_PLACES) {
-      throw new IllegalArgumentException("place " + place + " of " + MAX_PLACES);
+  public void join(int slot, Receiver<M> receiver) {
+    if (slot >= MAX_SLOTS) {
+      throw new IllegalArgumentException("place " + slot + " of " + MAX_SLOTS);
     }
-    while (places.size() <= place) {
-      places.add(null);
+    while (slots.size() <= slot) {
+      slots.add(null);
     }
-    places.set(place, receiver);
+    slots.set(slot, receiver);
   }
 
   /** Sets the conditions for messages that are sent from now on. */
@@ -90,8 +90,8 @@ public final class Network<M> {
 
   /** Cuts the connections between these places and all others, in both directions. */
   public void isolate(Set<Integer> side) {
-    for (int one = 0; one < places.size(); one++) {
-      for (int other = 0; other < places.size(); other++) {
+    for (int one = 0; one < slots.size(); one++) {
+      for (int other = 0; other < slots.size(); other++) {
         if (side.contains(one) != side.contains(other)) {
           cut(one, other);
         }
@@ -122,7 +122,7 @@ public final class Network<M> {
   }
 
   private long delay() {
-    long nanos = random.between(conditions.leastNanos(), conditions.mostNanos());
+    long nanos = random.between(conditions.minNanos(), conditions.maxNanos());
     return random.permille(conditions.latePermille())
         ? nanos * (random.below(NetworkConditions.LATE_FACTOR) + 1)
         : nanos;
@@ -139,7 +139,7 @@ public final class Network<M> {
 
   private void arrive(int from, int to, M message) {
     inFlight--;
-    Receiver<M> receiver = to < places.size() ? places.get(to) : null;
+    Receiver<M> receiver = to < slots.size() ? slots.get(to) : null;
     if (receiver != null && !isCut(from, to)) {
       receiver.receive(from, message);
     }

@@ -6,11 +6,11 @@ package io.discovery.simulator.world;
  * @param lossPermille lost messages per thousand
  * @param duplicatePermille duplicated messages per thousand
  * @param latePermille messages per thousand that take up to {@link #LATE_FACTOR} times as long
- * @param leastNanos the shortest delay
- * @param mostNanos the longest delay of a message that is not late; a wide range reorders messages
+ * @param minNanos the shortest delay
+ * @param maxNanos the longest delay of a message that is not late; a wide range reorders messages
  */
 public record NetworkConditions(
-    int lossPermille, int duplicatePermille, int latePermille, long leastNanos, long mostNanos) {
+    int lossPermille, int duplicatePermille, int latePermille, long minNanos, long maxNanos) {
   /** The delay of a message that the transport had to send several times. */
   static final int LATE_FACTOR = 50;
 
@@ -22,6 +22,6 @@ public record NetworkConditions(
 
   /** The same conditions without duplicates, as on TCP connections. */
   public NetworkConditions ofConnections() {
-    return new NetworkConditions(lossPermille, 0, latePermille, leastNanos, mostNanos);
+    return new NetworkConditions(lossPermille, 0, latePermille, minNanos, maxNanos);
   }
 }

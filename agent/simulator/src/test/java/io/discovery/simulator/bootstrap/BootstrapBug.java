@@ -69,7 +69,7 @@ enum BootstrapBug implements BootstrapBugSeams {
     public BootstrapRules rules() {
       return new BootstrapRules() {
         @Override
-        protected boolean mayLetGo(BootstrapPlan promise, boolean buried) {
+        protected boolean mayWithdraw(BootstrapPlan promise, boolean refusedByMember) {
           return true;
         }
       };

@@ -16,7 +16,7 @@ class BootstrapBugTest {
   private static final int RUNS = 300;
 
   private static final long FIRST = 1_000_000;
-  private static final int LONGEST_SHOWN = 100;
+  private static final int MAX_SHOWN = 100;
 
   @Test
   void everyPlantedBugIsDetected() {
@@ -39,7 +39,7 @@ class BootstrapBugTest {
         .formatted(
             bug.toString().toLowerCase(Locale.ROOT).replace('_', ' '),
             found.seeds(),
-            how.substring(0, Math.min(how.length(), LONGEST_SHOWN)));
+            how.substring(0, Math.min(how.length(), MAX_SHOWN)));
   }
 
   @Test

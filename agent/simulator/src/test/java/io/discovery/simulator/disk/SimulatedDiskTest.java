@@ -60,7 +60,7 @@ class SimulatedDiskTest {
 
   @Test
   void unsyncedDataIsKeptLostOrTornAtSectorBoundaries() throws IOException {
-    Set<String> fates = new HashSet<>();
+    Set<String> outcomes = new HashSet<>();
     for (int seed = 0; seed < SEEDS; seed++) {
       SimulatedDisk disk = disk(seed);
       disk.open("a").write(ByteBuffer.wrap(bytes(1024, 2)), 0);
@@ -69,9 +69,9 @@ class SimulatedDiskTest {
       assertArrayEquals(bytes(512, left[0]), Arrays.copyOf(left, 512));
       assertArrayEquals(bytes(512, left[600]), Arrays.copyOfRange(left, 512, 1024));
       assertEquals(torn, left[0] != left[600]);
-      fates.add(left[0] + " " + left[600]);
+      outcomes.add(left[0] + " " + left[600]);
     }
-    assertEquals(Set.of("1 1", "2 2", "1 2", "2 1"), fates);
+    assertEquals(Set.of("1 1", "2 2", "1 2", "2 1"), outcomes);
   }
 
   @Test

@@ -32,7 +32,7 @@ class BootstrapFileTest {
           SELF,
           1,
           Logs.IDENTITY.cluster(),
-          List.of(new Member(SELF, "a:8300", Member.Standing.VOTER)));
+          List.of(new Member(SELF, "a:8300", Member.Suffrage.VOTER)));
   private static final BootstrapState PROMISED = new BootstrapState(SELF, null, PLAN, Map.of());
   private static final BootstrapState BEGUN =
       new BootstrapState(SELF, PLAN.cluster(), PLAN, Map.of());

@@ -30,7 +30,7 @@ class LogTasksTest {
 
   private final SimulatedDisk disk = Logs.disk(1);
   private final List<Input> answers = new ArrayList<>();
-  private final List<String> troubles = new ArrayList<>();
+  private final List<String> problems = new ArrayList<>();
   private byte @Nullable [] state;
   private boolean unreadable;
   private final LogTasks work = work();
@@ -38,7 +38,7 @@ class LogTasksTest {
   private LogTasks work() {
     try {
       return new LogTasks(
-          Logs.open(disk), this::restore, answers::add, (what, why) -> troubles.add(what));
+          Logs.open(disk), this::restore, answers::add, (what, why) -> problems.add(what));
     } catch (IOException e) {
       throw new IllegalStateException(e);
     }
@@ -80,9 +80,9 @@ class LogTasksTest {
   }
 
   private void saveAll(long index, long term, int bytes) throws IOException {
-    work.carryOut(List.of(save(index, term, random(bytes))));
+    work.execute(List.of(save(index, term, random(bytes))));
     while (work.isSaving()) {
-      work.carryOn();
+      work.continueSnapshot();
     }
   }
 
@@ -104,27 +104,27 @@ class LogTasksTest {
   @Test
   void pendingWritesAreCombinedAndAnsweredOnce() throws IOException {
     long before = disk.syncs();
-    work.carryOut(List.of(write(1, 3, 1), write(4, 4, 1), write(5, 9, 1)));
+    work.execute(List.of(write(1, 3, 1), write(4, 4, 1), write(5, 9, 1)));
     expect(new Input.Persisted(1, 9));
     assertEquals(2, disk.syncs() - before, "one sync for the term, one for the log");
   }
 
   @Test
   void writesAreRefusedUntilAProbeFindsFreeSpace() throws IOException {
-    work.carryOut(List.of(write(1, 3, 1)));
+    work.execute(List.of(write(1, 3, 1)));
     answers.clear();
     disk.limitFreeSpace(0);
-    work.carryOut(List.of(new LogTasks.Job.Write(entries(4, 30))));
+    work.execute(List.of(new LogTasks.Job.Write(entries(4, 30))));
     Input.NotPersisted refused = assertInstanceOf(Input.NotPersisted.class, answers.getFirst());
     answers.clear();
     disk.removeSpaceLimit();
-    work.carryOut(List.of(new LogTasks.Job.Write(entries(31, 32))));
+    work.execute(List.of(new LogTasks.Job.Write(entries(31, 32))));
     expect(new Input.NotPersisted(1, refused.why()));
     disk.limitFreeSpace(0);
-    work.carryOut(List.of(new LogTasks.Job.Probe(), new LogTasks.Job.Write(entries(4, 5))));
+    work.execute(List.of(new LogTasks.Job.Probe(), new LogTasks.Job.Write(entries(4, 5))));
     expect(new Input.StorageProbed(false), new Input.NotPersisted(1, refused.why()));
     disk.removeSpaceLimit();
-    work.carryOut(List.of(new LogTasks.Job.Probe(), new LogTasks.Job.Write(entries(4, 5))));
+    work.execute(List.of(new LogTasks.Job.Probe(), new LogTasks.Job.Write(entries(4, 5))));
     expect(new Input.StorageProbed(true), new Input.Persisted(1, 5));
     work.close();
     Logs.assertSame(Logs.entries(1, 5, 1, 100), Logs.open(disk).takeRestored().entries());
@@ -137,14 +137,14 @@ class LogTasksTest {
   @Test
   void aSnapshotIsWrittenInPartsBetweenOtherTasks() throws IOException {
     byte[] bytes = random(3500);
-    work.carryOut(List.of(write(1, 10, 1), save(10, 1, bytes)));
+    work.execute(List.of(write(1, 10, 1), save(10, 1, bytes)));
     expect(new Input.Persisted(1, 10));
-    work.carryOn();
-    work.carryOut(List.of(write(11, 12, 1)));
+    work.continueSnapshot();
+    work.execute(List.of(write(11, 12, 1)));
     expect(new Input.Persisted(1, 12));
     for (int i = 0; i < 3; i++) {
       assertTrue(work.isSaving());
-      work.carryOn();
+      work.continueSnapshot();
     }
     assertFalse(work.isSaving());
     assertInstanceOf(Input.SnapshotTaken.class, answers.removeFirst());
@@ -155,23 +155,23 @@ class LogTasksTest {
 
   @Test
   void aSnapshotThatDoesNotFitIsRemoved() throws IOException {
-    work.carryOut(List.of(write(1, 10, 1)));
+    work.execute(List.of(write(1, 10, 1)));
     answers.clear();
     disk.limitFreeSpace(2000);
     saveAll(10, 1, 100_000);
     expect(new Input.SnapshotFailed());
     assertTrue(Logs.snapshots(disk).isEmpty());
-    assertEquals(1, troubles.size());
+    assertEquals(1, problems.size());
   }
 
   @Test
   void aLeadersSnapshotIsStoredInPartsAndReplacesTheLog() throws IOException {
     byte[] all = random(150_000);
-    work.carryOut(List.of(write(1, 10, 1)));
+    work.execute(List.of(write(1, 10, 1)));
     answers.clear();
-    work.carryOut(List.of(part(60, all, 0, 70_000)));
-    work.carryOut(List.of(write(11, 12, 1), part(60, all, 70_000, 149_999)));
-    work.carryOut(List.of(part(60, all, 149_999, 150_000), write(61, 65, 5)));
+    work.execute(List.of(part(60, all, 0, 70_000)));
+    work.execute(List.of(write(11, 12, 1), part(60, all, 70_000, 149_999)));
+    work.execute(List.of(part(60, all, 149_999, 150_000), write(61, 65, 5)));
     expect(
         new Input.ChunkStored(60, 70_000),
         new Input.Persisted(1, 12),
@@ -187,10 +187,10 @@ class LogTasksTest {
   @Test
   void aPartThatDoesNotContinueTheSnapshotIsRefused() throws IOException {
     byte[] all = random(3000);
-    work.carryOut(List.of(part(60, all, 1000, 2000)));
-    work.carryOut(List.of(part(60, all, 0, 1000), part(60, all, 1500, 2000)));
-    work.carryOut(List.of(part(60, all, 1000, 2000)));
-    work.carryOut(List.of(part(60, all, 0, 1000), part(61, all, 1000, 2000)));
+    work.execute(List.of(part(60, all, 1000, 2000)));
+    work.execute(List.of(part(60, all, 0, 1000), part(60, all, 1500, 2000)));
+    work.execute(List.of(part(60, all, 1000, 2000)));
+    work.execute(List.of(part(60, all, 0, 1000), part(61, all, 1000, 2000)));
     expect(
         new Input.ChunkNotStored(60),
         new Input.ChunkStored(60, 1000),
@@ -204,9 +204,9 @@ class LogTasksTest {
   @Test
   void aNewSnapshotReplacesAnUnfinishedOne() throws IOException {
     byte[] all = random(3000);
-    work.carryOut(List.of(part(60, all, 0, 1000), part(70, all, 0, 1000)));
+    work.execute(List.of(part(60, all, 0, 1000), part(70, all, 0, 1000)));
     assertEquals(1, Logs.snapshots(disk).size());
-    work.carryOut(List.of(part(70, all, 1000, 3000)));
+    work.execute(List.of(part(70, all, 1000, 3000)));
     expect(
         new Input.ChunkStored(60, 1000),
         new Input.ChunkStored(70, 1000),
@@ -216,23 +216,23 @@ class LogTasksTest {
   @Test
   void aLeadersSnapshotThatDoesNotFitIsRemoved() throws IOException {
     byte[] all = random(100_000);
-    work.carryOut(List.of(part(60, all, 0, 1000)));
+    work.execute(List.of(part(60, all, 0, 1000)));
     disk.limitFreeSpace(2000);
-    work.carryOut(List.of(part(60, all, 1000, 90_000)));
+    work.execute(List.of(part(60, all, 1000, 90_000)));
     expect(new Input.ChunkStored(60, 1000), new Input.ChunkNotStored(60));
     assertTrue(Logs.snapshots(disk).isEmpty());
     disk.removeSpaceLimit();
-    work.carryOut(List.of(part(60, all, 0, 90_000), part(60, all, 90_000, 100_000)));
+    work.execute(List.of(part(60, all, 0, 90_000), part(60, all, 90_000, 100_000)));
     expect(new Input.ChunkStored(60, 90_000), new Input.ChunkStored(60, 100_000));
   }
 
   @Test
   void anUnreadableSnapshotOfTheLeaderDoesNotReplaceTheLog() throws IOException {
     byte[] all = random(2000);
-    work.carryOut(List.of(write(1, 10, 1)));
+    work.execute(List.of(write(1, 10, 1)));
     answers.clear();
     unreadable = true;
-    work.carryOut(List.of(part(60, all, 0, 2000)));
+    work.execute(List.of(part(60, all, 0, 2000)));
     expect(new Input.ChunkNotStored(60));
     work.close();
     Logs.expect(disk, 0, "", Logs.entries(1, 10, 1, 100)).close();
@@ -241,8 +241,8 @@ class LogTasksTest {
   @Test
   void installingALeadersSnapshotCancelsAnOlderOneInProgress() throws IOException {
     byte[] all = random(2000);
-    work.carryOut(List.of(write(1, 10, 1), save(10, 1, random(5000))));
-    work.carryOut(List.of(part(60, all, 0, 2000), save(12, 1, random(100))));
+    work.execute(List.of(write(1, 10, 1), save(10, 1, random(5000))));
+    work.execute(List.of(part(60, all, 0, 2000), save(12, 1, random(100))));
     assertFalse(work.isSaving());
     expect(
         new Input.Persisted(1, 10),
@@ -257,7 +257,7 @@ class LogTasksTest {
     int index = 0;
     for (int size : new int[] {0, 1, 65_535, 65_536, 65_537, 200_000}) {
       index++;
-      work.carryOut(List.of(write(index, index, 1)));
+      work.execute(List.of(write(index, index, 1)));
       saveAll(index, 1, size);
       for (int bytes : new int[] {777, 65_536, 100_000, 1 << 20}) {
         assertArrayEquals(random(size), readAll(index, bytes));
@@ -270,7 +270,7 @@ class LogTasksTest {
     boolean last = false;
     while (!last) {
       answers.clear();
-      work.carryOut(List.of(read(index, all.size(), bytes)));
+      work.execute(List.of(read(index, all.size(), bytes)));
       Input.ChunkRead part = assertInstanceOf(Input.ChunkRead.class, answers.getFirst());
       assertEquals(FOLLOWER, part.to());
       assertEquals(all.size(), part.offset());
@@ -285,33 +285,33 @@ class LogTasksTest {
 
   @Test
   void aSnapshotStaysReadableUntilItIsSentCompletely() throws IOException {
-    work.carryOut(List.of(write(1, 40, 1)));
+    work.execute(List.of(write(1, 40, 1)));
     saveAll(10, 1, 1000);
     answers.clear();
-    work.carryOut(List.of(read(10, 0, 400)));
+    work.execute(List.of(read(10, 0, 400)));
     for (int index = 20; index <= 40; index += 10) {
       saveAll(index, 1, 1000);
     }
     assertEquals(2, Logs.snapshots(disk).size());
     answers.clear();
-    work.carryOut(List.of(read(10, 400, 600)));
+    work.execute(List.of(read(10, 400, 600)));
     Input.ChunkRead part = assertInstanceOf(Input.ChunkRead.class, answers.getFirst());
     assertArrayEquals(Arrays.copyOfRange(random(1000), 400, 1000), part.bytes());
     answers.clear();
-    work.carryOut(List.of(read(10, 0, 400), read(99, 0, 400)));
+    work.execute(List.of(read(10, 0, 400), read(99, 0, 400)));
     expect(new Input.ChunkUnreadable(FOLLOWER, 10), new Input.ChunkUnreadable(FOLLOWER, 99));
   }
 
   @Test
   void aDamagedSnapshotIsReplacedByOneOfTheSameEntry() throws IOException {
-    work.carryOut(List.of(write(1, 10, 1)));
+    work.execute(List.of(write(1, 10, 1)));
     saveAll(10, 1, 5000);
     String name = Logs.snapshots(disk).getFirst();
     byte[] bytes = disk.bytes(name);
     bytes[3000] ^= 1;
     disk.put(name, bytes);
     answers.clear();
-    work.carryOut(List.of(read(10, 0, 5000)));
+    work.execute(List.of(read(10, 0, 5000)));
     expect(new Input.ChunkUnreadable(FOLLOWER, 10));
     saveAll(10, 1, 5000);
     assertArrayEquals(random(5000), readAll(10, 1024));
@@ -320,14 +320,14 @@ class LogTasksTest {
 
   @Test
   void aDamagedPartIsNotSent() throws IOException {
-    work.carryOut(List.of(write(1, 10, 1)));
+    work.execute(List.of(write(1, 10, 1)));
     saveAll(10, 1, 200_000);
     String name = Logs.snapshots(disk).getFirst();
     byte[] bytes = disk.bytes(name);
     bytes[100_000] ^= 1;
     disk.put(name, bytes);
     answers.clear();
-    work.carryOut(List.of(read(10, 0, 65_536), read(10, 65_536, 65_536)));
+    work.execute(List.of(read(10, 0, 65_536), read(10, 65_536, 65_536)));
     assertInstanceOf(Input.ChunkRead.class, answers.removeFirst());
     expect(new Input.ChunkUnreadable(FOLLOWER, 10));
   }

@@ -140,8 +140,8 @@ final class SingleServerLog {
     while (!jobs.isEmpty() || work.isSaving()) {
       List<LogTasks.Job> group = List.copyOf(jobs);
       jobs.clear();
-      work.carryOut(group);
-      work.carryOn();
+      work.execute(group);
+      work.continueSnapshot();
       while (!answers.isEmpty()) {
         Input answer = answers.remove();
         snapshots += answer instanceof Input.SnapshotTaken ? 1 : 0;

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /** Reads the logs of surviving servers and starts a recovered cluster from them. */
 class SurvivingLogTest {
-  private static SurvivingServer remnant(SimulatedDisk disk) throws IOException {
-    return SurvivingLog.read(disk).remnant("here");
+  private static SurvivingServer survivor(SimulatedDisk disk) throws IOException {
+    return SurvivingLog.read(disk).survivor("here");
   }
 
   private static SimulatedDisk written() throws IOException {
@@ -42,13 +42,13 @@ class SurvivingLogTest {
   void anIntactLogIsReadCompletelyAndNotChanged() throws IOException {
     SimulatedDisk disk = written();
     SurvivingLog remains = SurvivingLog.read(disk);
-    SurvivingServer remnant = remains.remnant("here");
+    SurvivingServer survivor = remains.survivor("here");
     assertEquals(List.of(), remains.findings());
-    assertTrue(remnant.whole());
-    assertEquals(60, remnant.lastIndex());
-    assertEquals(2, remnant.lastTerm());
-    assertEquals(Logs.IDENTITY.cluster(), remnant.cluster());
-    assertEquals(Logs.THREE, remnant.members());
+    assertTrue(survivor.whole());
+    assertEquals(60, survivor.lastIndex());
+    assertEquals(2, survivor.lastTerm());
+    assertEquals(Logs.IDENTITY.cluster(), survivor.cluster());
+    assertEquals(Logs.THREE, survivor.members());
     Logs.expect(disk, 20, "after 20", remains.entries()).close();
   }
 
@@ -62,8 +62,8 @@ class SurvivingLogTest {
     }
     assertThrows(IOException.class, () -> Logs.open(disk).close());
     SurvivingLog remains = SurvivingLog.read(disk);
-    assertFalse(remains.remnant("here").whole());
-    assertEquals(Logs.index(last) - 1, remains.remnant("here").lastIndex());
+    assertFalse(remains.survivor("here").whole());
+    assertEquals(Logs.index(last) - 1, remains.survivor("here").lastIndex());
     assertTrue(remains.findings().getFirst().contains(last), remains.findings()::toString);
   }
 
@@ -76,16 +76,16 @@ class SurvivingLogTest {
   void aRecoveryFromAnEmptyNewMemberIsNotLossless() throws IOException {
     SimulatedDisk disk = Logs.disk(1);
     Logs.open(disk).close();
-    SurvivingServer remnant = remnant(disk);
-    assertTrue(remnant.whole());
-    assertEquals(Configuration.NONE, remnant.members());
-    assertFalse(ClusterRecovery.of(List.of(remnant)).lossless());
+    SurvivingServer survivor = survivor(disk);
+    assertTrue(survivor.whole());
+    assertEquals(Configuration.NONE, survivor.members());
+    assertFalse(ClusterRecovery.of(List.of(survivor)).lossless());
   }
 
   @Test
   void aRecoveredClusterStartsWithTheSurvivingState() throws IOException {
     SurvivingLog remains = SurvivingLog.read(written());
-    ClusterRecovery recovery = ClusterRecovery.of(List.of(remains.remnant("here")));
+    ClusterRecovery recovery = ClusterRecovery.of(List.of(remains.survivor("here")));
     ServerIdentity identity = new ServerIdentity(new UUID(21, 22), new UUID(23, 24));
     Configuration alone = recovery.configuration(identity.server(), "a:8300");
     SimulatedDisk disk = Logs.disk(2);
@@ -105,7 +105,7 @@ class SurvivingLogTest {
       assertEquals(
           Set.of(Logs.IDENTITY.cluster()), BootstrapFile.open(disk, UUID.randomUUID()).replaces());
     }
-    SurvivingServer again = remnant(disk);
+    SurvivingServer again = survivor(disk);
     assertTrue(again.whole(), "the recovered cluster can be recovered again");
     assertEquals(alone, again.members());
   }

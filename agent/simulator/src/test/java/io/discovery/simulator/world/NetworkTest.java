@@ -19,10 +19,10 @@ class NetworkTest {
   private final List<List<Integer>> received = new ArrayList<>();
 
   NetworkTest() {
-    for (int place = 0; place < 3; place++) {
+    for (int slot = 0; slot < 3; slot++) {
       List<Integer> here = new ArrayList<>();
       received.add(here);
-      network.join(place, (_, message) -> here.add(message));
+      network.join(slot, (_, message) -> here.add(message));
     }
   }
 

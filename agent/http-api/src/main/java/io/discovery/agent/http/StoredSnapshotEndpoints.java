@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * takes automatically. The server that receives a request forwards it to the other servers with the
  * parameter {@code local}, with which a server answers for itself alone.
  */
-final class KeptSnapshots {
+final class StoredSnapshotEndpoints {
   private static final String LOCAL = "local";
   private static final int OK = 200;
   private static final int NOT_FOUND = 404;
@@ -46,7 +46,7 @@ final class KeptSnapshots {
   /**
    * @param kept the snapshots of this server; null if it takes none
    */
-  KeptSnapshots(
+  StoredSnapshotEndpoints(
       @Nullable AutomaticSnapshots kept, ServerView servers, AgentInfo info, Snapshots snapshots) {
     this.kept = kept;
     this.servers = servers;
@@ -100,7 +100,7 @@ final class KeptSnapshots {
   }
 
   private void write(JsonText out, AutomaticSnapshots.@Nullable Status status) throws IOException {
-    begin(out, info.identity().nodeName(), status == null ? DISABLED : status.trouble());
+    begin(out, info.identity().nodeName(), status == null ? DISABLED : status.problem());
     if (status != null) {
       out.text("Directory", status.directory().toString())
           .text("Every", Durations.format(status.every()))
@@ -122,8 +122,8 @@ final class KeptSnapshots {
     out.endList().end();
   }
 
-  private static void begin(JsonText out, String server, String trouble) throws IOException {
-    out.object().text("Server", server).text("Trouble", trouble);
+  private static void begin(JsonText out, String server, String problem) throws IOException {
+    out.object().text("Server", server).text("Trouble", problem);
   }
 
   private CompletionStage<byte[]> listOf(ServerView.Server server, String target) {

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 /** Commands for automatic snapshots, with recorded responses. */
-class KeptSnapshotsVerbsTest extends FakeAgent {
+class StoredSnapshotVerbsTest extends FakeAgent {
   private static final String LIST =
       """
       [{"Server": "a", "Trouble": "", "Directory": "/d", "Every": "24h0m0s",
@@ -33,7 +33,7 @@ class KeptSnapshotsVerbsTest extends FakeAgent {
   private String asked = "";
   private int status = 200;
 
-  KeptSnapshotsVerbsTest() throws IOException {}
+  StoredSnapshotVerbsTest() throws IOException {}
 
   @Override
   void answer(HttpExchange exchange) throws IOException {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The automatic snapshots of all servers, listed and restored by name. */
 @Timeout(120)
-class KeptSnapshotsTest {
+class StoredSnapshotEndpointsTest {
   private static final String NAME = "20270115T080000Z-4.snap";
 
   private final RunningApi api = new RunningApi();
@@ -147,7 +147,7 @@ class KeptSnapshotsTest {
   @Test
   void theExplanationOfTheServersNamesAnOverdueSnapshot() {
     assertFalse(api.get("/v1/agent/why/consul").body().contains("snapshot"));
-    api.serversTrouble = "no snapshot can be kept in /d: full; free some";
+    api.serverProblem = "no snapshot can be kept in /d: full; free some";
     String why = api.get("/v1/agent/why/consul").body();
     assertTrue(why.contains("no snapshot can be kept in /d: full; free some"), why);
     assertFalse(api.get("/v1/agent/why/web").body().contains("snapshot"));
