@@ -110,7 +110,7 @@ public final class SocketOwners {
           ? sent
           : (long) RECV.invokeExact(STATE, descriptor, MESSAGE, (long) REPLY_BYTES, MSG_DONTWAIT);
     } catch (Throwable e) {
-      throw CLibrary.impossible(e);
+      throw CLibrary.unexpected(e);
     }
   }
 }
