@@ -80,18 +80,21 @@ need_package_lists() {
     as_root apt-get update -qq || fail "apt-get update failed; check the network and /etc/apt."
 }
 
-# Debian 12 has no package of the JDK: prints the commands that install one from its archive.
+# Debian 12 has no package of the JDK: prints the commands that install Eclipse Temurin where
+# jdk_home finds it. Source of the URL: https://adoptium.net/installation/ci-scripts
 fail_without_jdk() {
-    local sudo='sudo '
+    local sudo='sudo ' arch
     [ "$(id -u)" != 0 ] || sudo=
+    arch=$(uname -m)
     cat >&2 <<T
 The build needs a JDK $JDK, and the package sources of this host have none.
 (Debian 13 has one, Debian 12 does not.)
 
-Download the archive of a JDK $JDK for Linux, such as Eclipse Temurin's, and install it:
+These commands install Eclipse Temurin $JDK in ~/.jdks:
 
-  ${sudo}mkdir -p /usr/lib/jvm
-  ${sudo}tar -C /usr/lib/jvm -xzf OpenJDK${JDK}U-jdk_*_linux_hotspot_*.tar.gz
+  ${sudo}apt-get install -y curl ca-certificates
+  mkdir -p ~/.jdks
+  curl -fL https://api.adoptium.net/v3/binary/latest/$JDK/ga/linux/${arch/x86_64/x64}/jdk/hotspot/normal/eclipse | tar -xzC ~/.jdks
 
 T
     fail "Then run this again. If you already have a JDK $JDK, set JAVA_HOME to its directory instead."
@@ -118,7 +121,7 @@ need_build_tools() {
 # built in parallel, with 1.5 threads for each core, because tests often wait.
 maven() {
     local quiet=-Dorg.slf4j.simpleLogger.defaultLogLevel=warn
-    local figures=-Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire=info
+    local results=-Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire=info
     # The build takes seconds: too short to benefit from the optimising compiler of the JVM.
     local short='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
     # Allow what Maven's libraries do, to avoid warnings of this JDK.
@@ -126,7 +129,7 @@ maven() {
     # If Maven runs on the same JDK as the code, it compiles within its own process, and its plugins
     # use the right java command.
     JAVA_HOME=$JAVA25_HOME PATH=$JAVA25_HOME/bin:$PATH \
-        MAVEN_OPTS="$short $libraries ${MAVEN_OPTS:-} $quiet $figures" mvn -B -ntp -T 1.5C "$@"
+        MAVEN_OPTS="$short $libraries ${MAVEN_OPTS:-} $quiet $results" mvn -B -ntp -T 1.5C "$@"
 }
 
 # Returns whether the distribution is newer than all of its sources. Source directories are compared
