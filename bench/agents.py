@@ -10,7 +10,7 @@ import tempfile
 import time
 
 TYPES = {"A": 1, "SRV": 33}
-PATIENCE_S = 30
+TIMEOUT_S = 30
 
 
 def free_port():
@@ -42,8 +42,8 @@ def dns(server, name, kind="A", timeout=0.5):
 
 
 def until(server, name, answers, pause=0.001):
-    """Queries DNS until there are so many answers; returns the time of that."""
-    end = time.monotonic() + PATIENCE_S
+    """Queries DNS until it returns this number of answers; returns that time."""
+    end = time.monotonic() + TIMEOUT_S
     while time.monotonic() < end:
         if dns(server, name) == answers:
             return time.monotonic()
@@ -90,7 +90,7 @@ class Agent:
         """Stops the agent as an operator would; returns how long that took."""
         begun = time.monotonic()
         self.process.send_signal(signal.SIGINT)
-        self.process.wait(PATIENCE_S)
+        self.process.wait(TIMEOUT_S)
         return time.monotonic() - begun
 
     def http(self, method, path, body=None, timeout=2.0):
@@ -110,13 +110,17 @@ class Agent:
             raise RuntimeError(f"{path}: {status} {text}")
         return text
 
+    def dns(self, name, timeout=0.5):
+        """Returns the number of A records, or None without a reply."""
+        return dns(("127.0.0.1", self.ports["dns"]), name, timeout=timeout)
+
     def until(self, name, answers):
-        """Queries DNS until there are so many answers; returns the time of that."""
+        """Queries DNS until it returns this number of answers; returns that time."""
         return until(("127.0.0.1", self.ports["dns"]), name, answers)
 
     def ready(self):
         """Waits until the agent accepts writes."""
-        end = time.monotonic() + PATIENCE_S
+        end = time.monotonic() + TIMEOUT_S
         while time.monotonic() < end:
             try:
                 if self.http("PUT", "/v1/kv/ready", "yes") == (200, "true"):

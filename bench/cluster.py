@@ -22,7 +22,7 @@ from members import Member, free_ports  # noqa: E402
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 SERVERS = 3
 WARM_S = 2
-PATIENCE_S = 60
+TIMEOUT_S = 60
 WRITERS = 8
 AFTER_DEATH_S = 6
 UNITS = {"us": 0.001, "ms": 1, "s": 1000}
@@ -62,7 +62,7 @@ class Cluster:
     @staticmethod
     def elected(members):
         """Returns the leader on which all servers agree."""
-        end = time.monotonic() + PATIENCE_S
+        end = time.monotonic() + TIMEOUT_S
         while time.monotonic() < end:
             named = {each.get("/v1/status/leader") for each in members}
             found = [each for each in members if named == {f"{each.address}:{each.ports['server']}"}]
@@ -71,23 +71,23 @@ class Cluster:
             time.sleep(0.02)
         raise RuntimeError("no leader")
 
-    def load(self, where, connections, asked, seconds):
+    def load(self, where, connections, request, seconds):
         """Returns requests per second, the 99th percentile in ms, and the CPU time of all servers per request, µs. The target is a path or a script."""
         target = getattr(self, where)
         with tempfile.NamedTemporaryFile("w", suffix=".lua") as script:
-            path = asked if asked.startswith("/") else "/"
-            script.write("" if path == asked else asked)
+            path = request if request.startswith("/") else "/"
+            script.write("" if path == request else request)
             script.flush()
-            words = ["wrk", "-t1", f"-c{connections}", f"-d{seconds}", "--latency", "-s", script.name,
+            command = ["wrk", "-t1", f"-c{connections}", f"-d{seconds}", "--latency", "-s", script.name,
                      f"http://{target.address}:{target.ports['http']}{path}"]
             before = sum(each.cpu() for each in self.members)
-            told = subprocess.run(words, check=True, capture_output=True, text=True).stdout
+            output = subprocess.run(command, check=True, capture_output=True, text=True).stdout
             used = sum(each.cpu() for each in self.members) - before
-        if "Non-2xx" in told:
-            raise RuntimeError(told)
-        requests = int(re.search(r"(\d+) requests in", told)[1])
-        late, unit = re.search(r"99%\s+([\d.]+)(us|ms|s)", told).groups()
-        return float(re.search(r"Requests/sec:\s+([\d.]+)", told)[1]), float(late) * UNITS[unit], 1e6 * used / requests
+        if "Non-2xx" in output:
+            raise RuntimeError(output)
+        requests = int(re.search(r"(\d+) requests in", output)[1])
+        late, unit = re.search(r"99%\s+([\d.]+)(us|ms|s)", output).groups()
+        return float(re.search(r"Requests/sec:\s+([\d.]+)", output)[1]), float(late) * UNITS[unit], 1e6 * used / requests
 
     def checked(self, changes):
         """Returns the milliseconds from a check's result on one server until another server's DNS shows it."""
@@ -154,9 +154,9 @@ def under_load(command, options):
     with tempfile.TemporaryDirectory(prefix="cluster-", ignore_cleanup_errors=True) as home:
         cluster = Cluster(command, home)
         try:
-            for name, where, connections, asked in LOADS:
-                cluster.load(where, connections, asked, WARM_S)
-                rate, late, cost = cluster.load(where, connections, asked, options.seconds)
+            for name, where, connections, request in LOADS:
+                cluster.load(where, connections, request, WARM_S)
+                rate, late, cost = cluster.load(where, connections, request, options.seconds)
                 figures |= {f"{name}: per s": rate, f"{name}: p99, ms": late, f"{name}: CPU, µs": cost}
             late = cluster.checked(options.changes)
             figures |= {"check to DNS of another server: median, ms": statistics.median(late),
@@ -191,9 +191,9 @@ def main():
     """Measures discovery and Consul and prints a table."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--only-kills", action="store_true", help="leave out everything but the killed leaders")
-    parser.add_argument("--seconds", type=int, default=6, help="of each load")
-    parser.add_argument("--changes", type=int, default=100, help="of a check")
-    parser.add_argument("--kills", type=int, default=3, help="leaders")
+    parser.add_argument("--seconds", type=int, default=6, help="duration of each load")
+    parser.add_argument("--changes", type=int, default=100, help="number of status changes of a check")
+    parser.add_argument("--kills", type=int, default=3, help="number of leaders to kill")
     parser.add_argument("--ours", default=os.path.join(ROOT, "agent/dist/target/discovery/bin/discovery"))
     parser.add_argument("--peer", default=os.path.join(ROOT, "target/peer/usr/bin/consul"))
     options = parser.parse_args()

@@ -13,7 +13,7 @@ import sys
 import tempfile
 import time
 
-from agents import PATIENCE_S, Agent
+from agents import TIMEOUT_S, Agent
 from targets import Targets, address
 
 CHECK_INTERVAL_S = 10
@@ -28,7 +28,7 @@ def start(command, _):
     agent = Agent(command)
     begun = agent.start()
     seen = {}
-    while len(seen) < 3 and time.monotonic() - begun < PATIENCE_S:
+    while len(seen) < 3 and time.monotonic() - begun < TIMEOUT_S:
         try:
             if "exec to HTTP, ms" not in seen:
                 agent.http("GET", "/v1/status/leader")
@@ -112,15 +112,15 @@ def load(command, options):
         line = ["dnsperf", "-s", "127.0.0.1", "-p", str(agent.ports["dns"]), "-d", queries.name,
                 "-c", "8", "-q", "200"]
         subprocess.run(line + ["-l", "2"], capture_output=True, check=True)
-        said = subprocess.run(line + ["-l", str(options.load)], capture_output=True, check=True, text=True).stdout
+        output = subprocess.run(line + ["-l", str(options.load)], capture_output=True, check=True, text=True).stdout
     rss = agent.rss_mib()
     agent.stop()
     shutil.rmtree(agent.home)
-    if "NOERROR" not in said:
-        raise RuntimeError(said)
-    lost = re.search(r"Queries lost:\s+\d+ \(([\d.]+)%\)", said)
+    if "NOERROR" not in output:
+        raise RuntimeError(output)
+    lost = re.search(r"Queries lost:\s+\d+ \(([\d.]+)%\)", output)
     return {
-        "DNS A 3 instances, q/s": float(re.search(r"Queries per second:\s+([\d.]+)", said).group(1)),
+        "DNS A 3 instances, q/s": float(re.search(r"Queries per second:\s+([\d.]+)", output).group(1)),
         "DNS A 3 instances, lost %": float(lost.group(1)) if lost else 0.0,
         "RSS after DNS load, MiB": rss,
     }
@@ -160,7 +160,7 @@ def checks(command, options):
     agent.stop()
     shutil.rmtree(agent.home)
     if critical or len(late) < options.services // 2:
-        raise RuntimeError(f"{critical} checks are critical, {len(late)} came again")
+        raise RuntimeError(f"{critical} checks are critical, {len(late)} ran more than once")
     return {
         "2 checks each: CPU, % of a core": 100 * used / passed,
         "2 checks each: lateness p50, ms": 1000 * late[len(late) // 2],
@@ -171,7 +171,7 @@ def checks(command, options):
 
 def report(agent, reports, seconds):
     """Reports every TTL check as passing once an interval."""
-    connection = http.client.HTTPConnection("127.0.0.1", agent.ports["http"], timeout=PATIENCE_S)
+    connection = http.client.HTTPConnection("127.0.0.1", agent.ports["http"], timeout=TIMEOUT_S)
     pause = CHECK_INTERVAL_S / len(reports)
     end = time.monotonic() + seconds
     due = time.monotonic()
@@ -200,23 +200,23 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--ours", default=OURS)
     parser.add_argument("--peer", default=PEER)
-    parser.add_argument("--rounds", type=int, default=5, help="of each, taking turns (default 5)")
+    parser.add_argument("--rounds", type=int, default=5, help="rounds for each product, alternating (default 5)")
     parser.add_argument("--scenario", default=",".join(SCENARIOS), help="a comma list of " + " ".join(SCENARIOS))
     parser.add_argument("--idle", type=float, default=5, help="seconds of rest before memory is read")
-    parser.add_argument("--changes", type=int, default=20, help="how many of each change a round")
+    parser.add_argument("--changes", type=int, default=20, help="changes of each kind per round")
     parser.add_argument("--load", type=int, default=5, help="seconds of DNS load a round")
     parser.add_argument("--checks", type=int, default=60, help="seconds for which checks are watched a round")
-    parser.add_argument("--services", type=int, default=1000, help="with two checks each, for the scenario checks")
+    parser.add_argument("--services", type=int, default=1000, help="number of services, with two checks each, for the scenario checks")
     options = parser.parse_args()
     peers = [command for command in (options.peer, options.ours) if os.access(command, os.X_OK)]
     if options.ours not in peers:
         sys.exit(f"There is no {options.ours}; ./run --build makes it.")
     if options.peer not in peers:
-        print(f"There is no {options.peer}; bench/get-peer.sh brings it. Going on without.", file=sys.stderr)
+        print(f"There is no {options.peer}; bench/get-peer.sh downloads it. Continuing without Consul.", file=sys.stderr)
     figures = {}
     for name in options.scenario.split(","):
         if name == "load" and shutil.which("dnsperf") is None:
-            print("There is no dnsperf: apt-get install dnsperf. Going on without.", file=sys.stderr)
+            print("There is no dnsperf: apt-get install dnsperf. Skipping the DNS load.", file=sys.stderr)
             continue
         for _ in range(options.rounds):
             for command in peers:

@@ -14,7 +14,7 @@ sys.dont_write_bytecode = True
 from members import Member, free_ports  # noqa: E402
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-PATIENCE_S = 120
+TIMEOUT_S = 120
 REST_S = 10
 
 
@@ -30,13 +30,13 @@ def measure(command, agents, idle):
             members += [Member(command, home, number + 1, ports) for number in range(agents)]
             up, seeing = {}, {}
             while len(seeing) < len(members):
-                if time.monotonic() - begun > PATIENCE_S:
-                    raise RuntimeError("they do not find each other")
+                if time.monotonic() - begun > TIMEOUT_S:
+                    raise RuntimeError("membership did not converge")
                 for each in members:
-                    living = None if each in seeing else each.living()
-                    if living is not None:
+                    alive = None if each in seeing else each.alive()
+                    if alive is not None:
                         up.setdefault(each, time.monotonic())
-                    if living == len(members):
+                    if alive == len(members):
                         seeing[each] = time.monotonic()
                 time.sleep(0.05)
             clients = members[1:]
@@ -48,7 +48,7 @@ def measure(command, agents, idle):
             last = max(up.values())
             return {
                 "last agent up, s": last - begun,
-                "then all see all, s": max(seeing.values()) - last,
+                "then membership converges, s": max(seeing.values()) - last,
                 "CPU of a start, s": start,
                 "idle CPU, % of a core": statistics.median(used[1:]),
                 "resident, MiB": statistics.median(each.rss_mib() for each in clients),

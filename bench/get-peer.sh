@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Brings the agent we are compared with: Consul 1.8.7, as Debian 11 packaged it. It is unpacked, not
+# Downloads the baseline of the benchmarks: Consul 1.8.7, as Debian 11 packaged it. It is unpacked, not
 # installed:    bench/get-peer.sh [DIRECTORY]    leaves DIRECTORY/usr/bin/consul
 #
-# The archive is the one this machine's apt already uses; only the suite's name is another. apt checks
+# The archive is the one this machine's apt already uses; only the suite differs. apt checks
 # the signatures, with a state of its own that leaves the machine's lists alone.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -12,7 +12,7 @@ suite=bullseye
 archive=$({ cat /etc/apt/sources.list /etc/apt/sources.list.d/*.list /etc/apt/sources.list.d/*.sources 2>/dev/null || :; } |
     grep -oE 'https?://[^] ]+/debian/?( |$)' | head -n 1 | tr -d ' ')
 [ -n "$archive" ] || {
-    echo "This machine's apt knows no Debian archive; bring a consul 1.8.7 and name it with --peer." >&2
+    echo "This machine's apt knows no Debian archive; install Consul 1.8.7 and name it with --peer." >&2
     exit 1
 }
 state=$(mktemp -d)

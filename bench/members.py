@@ -84,7 +84,7 @@ class Member:
             os.kill(self.process.pid, signal.SIGKILL)
             self.process.wait()
 
-    def living(self):
+    def alive(self):
         """Returns the number of members that the agent lists as alive; None while it does not answer."""
         members = self.get("/v1/agent/members")
         return None if members is None else sum(each["Status"] == 1 for each in members)

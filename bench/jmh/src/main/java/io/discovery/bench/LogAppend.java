@@ -47,7 +47,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class LogAppend {
   private static final byte[] PAYLOAD = new byte[300];
 
-  /** What one sync covered. */
+  /** Counters of writes and syncs. */
   @State(Scope.Thread)
   @AuxCounters(AuxCounters.Type.EVENTS)
   public static class Syncs {
@@ -63,7 +63,7 @@ public class LogAppend {
     }
   }
 
-  /** How many wait at the same time. */
+  /** Number of concurrent writers. */
   @Param({"1", "32", "128"})
   public int writers;
 
@@ -77,7 +77,7 @@ public class LogAppend {
   private long upTo;
   private long counted;
 
-  /** A new log. */
+  /** Creates the log. */
   @Setup(Level.Trial)
   public void open() throws IOException {
     directory = Files.createTempDirectory(Path.of("").toAbsolutePath(), "log-append-");
@@ -98,7 +98,7 @@ public class LogAppend {
     }
   }
 
-  /** Removes it. */
+  /** Deletes the log. */
   @TearDown(Level.Trial)
   public void close() throws Exception {
     writer.close(5_000);
@@ -111,7 +111,7 @@ public class LogAppend {
     }
   }
 
-  /** Whoever has its answer writes again; waits until one has. */
+  /** Starts the next write of each acknowledged writer and waits for an acknowledgement. */
   @Benchmark
   public long acknowledged(Syncs counters) throws InterruptedException {
     while (asked - acknowledged < writers) {
