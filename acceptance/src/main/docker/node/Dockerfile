@@ -1,4 +1,4 @@
-# A bare machine of a Puppet shop: systemd, Puppet's agent, what an administrator has at hand, and
+# A bare Puppet node: systemd, the Puppet agent, common administration tools, and
 # nothing of this project. BASE is a minimal Debian that engine.bash makes on this machine; its
 # package sources are those of this machine.
 ARG BASE
@@ -16,7 +16,7 @@ RUN apt-get update -qq \
         systemd-timesyncd.service getty.target console-getty.service apt-daily.timer \
         apt-daily-upgrade.timer e2scrub_all.timer fstrim.timer dpkg-db-backup.timer \
     && : > /etc/machine-id && rm -f /var/lib/dbus/machine-id
-# The package source of the machines is a directory, because the tests' network ends at its switch.
+# The package source of the machines is a directory, because the tests' network is isolated.
 # The tests add this project's package to it; nginx is the daemon of the example role.
 RUN mkdir -p /srv/packages/partial \
     && apt-get install -y -qq --no-install-recommends --download-only \

@@ -10,7 +10,7 @@ RUN echo "${SOURCES}" > /etc/apt/sources.list.d/build.list \
     && rm -rf /etc/apt/sources.list.d/build.list /var/lib/apt/lists/* /var/cache/apt/*.bin \
         /var/cache/apt/archives/*.deb \
     && apt-get update -qq
-# Debian brings the server as sources, which it compiles at every start: half a minute of a processor.
+# Debian ships the server as sources, which take 30 s of CPU time to compile at every start.
 COPY compile.clj /tmp/compile.clj
 RUN cd /usr/share/puppetserver && mkdir /tmp/classes \
     && java -cp /tmp/classes:puppetserver.jar clojure.main /tmp/compile.clj \
@@ -20,7 +20,7 @@ RUN cd /usr/share/puppetserver && mkdir /tmp/classes \
     && ln -sf compiled.jar puppetserver.jar \
     && rm -r /tmp/classes /tmp/manifest /tmp/compile.clj
 COPY puppet.conf /etc/puppet/puppet.conf
-# A short life: it starts sooner when nothing is compiled for the long run.
+# The server is short-lived, and starts faster without the optimising JIT compiler.
 RUN sed -i 's/-Xms1g -Xmx1g/-Xms512m -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC/' \
         /etc/default/puppetserver \
     && puppetserver ca setup

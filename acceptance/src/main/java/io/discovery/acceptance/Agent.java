@@ -41,7 +41,7 @@ public final class Agent implements AutoCloseable {
     this.process = launch();
   }
 
-  /** Starts a single server with the seed's datacenter and waits until it is ready. */
+  /** Starts a single server in the datacenter {@code home} and waits until it is ready. */
   public static Agent server(String name) {
     return server(Distribution.BUILT, Distribution.directory(name), List.of()).ready();
   }

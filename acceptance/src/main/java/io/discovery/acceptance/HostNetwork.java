@@ -1,6 +1,6 @@
 package io.discovery.acceptance;
 
-/** The network of a cluster's agents. Servers come first; places are counted from 1. */
+/** The network of a cluster's agents. Servers come first; slots are counted from 1. */
 public interface HostNetwork {
   /** This machine's loopback, with one address for each agent: 127.0.0.1, 127.0.0.2 … */
   HostNetwork LOOPBACK = slot -> "127.0.0." + slot;
@@ -20,7 +20,7 @@ public interface HostNetwork {
     };
   }
 
-  /** Returns the IP address at which other agents reach the agent of that place. */
+  /** Returns the IP address at which other agents reach the agent of that slot. */
   String address(int slot);
 
   /** Returns the agent's own IP address. */

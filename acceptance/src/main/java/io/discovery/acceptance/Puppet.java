@@ -29,7 +29,7 @@ public final class Puppet {
   }
 
   /**
-   * Applies a manifest as the node {@code puppetmaster} with the seed's host name.
+   * Applies a manifest as the node {@code puppetmaster} with a fixed host name.
    *
    * @return whether anything was changed
    */

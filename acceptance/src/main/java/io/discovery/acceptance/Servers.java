@@ -38,7 +38,7 @@ public final class Servers implements AutoCloseable {
   /**
    * Creates a cluster with further configuration.
    *
-   * @param more further configuration keys by place, from 1 on
+   * @param more further configuration keys by slot, from 1 on
    * @param options command-line options of each agent
    */
   public Servers(String name, int slots, int expect, IntFunction<String> more, String... options) {
@@ -188,12 +188,12 @@ public final class Servers implements AutoCloseable {
     return serverPort;
   }
 
-  /** Returns the data directory of the server at that place, counted from 0. */
+  /** Returns the data directory of the server at that slot, counted from 0. */
   public Path data(int slot) {
     return directory.resolve("server" + (slot + 1)).resolve("data");
   }
 
-  /** Deletes all data of the stopped server at that place. */
+  /** Deletes all data of the stopped server at that slot. */
   public void wipe(int slot) {
     try (Stream<Path> all = Files.walk(data(slot))) {
       for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {

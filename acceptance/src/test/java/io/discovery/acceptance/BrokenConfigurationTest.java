@@ -132,7 +132,7 @@ class BrokenConfigurationTest {
       Command.Finished restart = agent.command("restart").run();
       assertNotEquals(0, restart.status());
       assertTrue(restart.err().contains("did you mean datacenter?"), restart.err());
-      assertTrue(agent.process().isAlive(), "it goes on as it was");
+      assertTrue(agent.process().isAlive(), "the agent still runs unchanged");
       stop(agent);
     }
     for (String[] words :

@@ -228,25 +228,25 @@ class ChecksTest {
 
   @Test
   void aTtlCheckIsCriticalWithoutReports() throws Exception {
-    try (Agent agent = Agent.server("told")) {
+    try (Agent agent = Agent.server("ttl")) {
       agent.drop(
           "job.json",
           """
           {"service": {"name": "job", "port": 1, "check": {"id": "job", "ttl": "5s"}}}
           """);
       awaits(agent, "job", "critical", "");
-      for (String[] told :
+      for (String[] report :
           new String[][] {{"pass", "passing"}, {"warn", "warning"}, {"fail", "critical"}}) {
         Eventually.await(
-            "job is " + told[1],
+            "job is " + report[1],
             () -> {
               agent
                   .http()
-                  .put("/v1/agent/check/" + told[0] + "/job?note=said", "")
+                  .put("/v1/agent/check/" + report[0] + "/job?note=said", "")
                   .requireSuccess();
               return agent.http().get("/v1/agent/checks").requireSuccess().json().get("job");
             },
-            check -> check.get("Status").text().equals(told[1]));
+            check -> check.get("Status").text().equals(report[1]));
       }
       answeredWhileItIsReported(agent);
       awaits(agent, "job", "critical", "TTL expired (last output before timeout follows): done");

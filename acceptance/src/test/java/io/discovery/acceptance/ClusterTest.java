@@ -24,7 +24,7 @@ class ClusterTest {
   private final List<Integer> acknowledged = Collections.synchronizedList(new ArrayList<>());
 
   @Test
-  void formsOnce_survivesEveryKill_takesOneInAndPutsOneOut() throws Exception {
+  void clusterFormsOnce_survivesEveryKill_addsAndRemovesAServer() throws Exception {
     try (Servers servers = new Servers("cluster", SERVERS + 1, SERVERS)) {
       for (int i = 0; i < SERVERS; i++) {
         servers.start();

@@ -29,16 +29,16 @@ class CrashTest {
       agent.drop(
           "stable.json",
           """
-          {"service": {"name": "stable", "port": 1, "check": {"id": "told", "ttl": "3600s"}}}
+          {"service": {"name": "stable", "port": 1, "check": {"id": "heartbeat", "ttl": "3600s"}}}
           """);
       Eventually.awaitTrue(
           "the check is registered",
-          () -> agent.http().put("/v1/agent/check/pass/told", "").status() == 200);
+          () -> agent.http().put("/v1/agent/check/pass/heartbeat", "").status() == 200);
       Eventually.awaitTrue("passing", () -> passing("stable") == 1);
       for (int crash = 0; crash < CRASHES; crash++) {
         writeUntilKilledAfter(10 + 25 * crash);
         agent.start().ready();
-        everythingIsThere();
+        assertNothingIsLost();
         assertEquals(1, passing("stable"), "the state of the check continues");
       }
     }
@@ -83,7 +83,7 @@ class CrashTest {
     }
   }
 
-  private void everythingIsThere() throws IOException {
+  private void assertNothingIsLost() throws IOException {
     Http.Reply keys = agent.http().get("/v1/kv/crash/?keys").requireSuccess();
     assertTrue(keys.index() >= highestIndex.get(), keys.index() + " after " + highestIndex.get());
     List<String> there = keys.json().elements().stream().map(Json::text).toList();

@@ -12,7 +12,7 @@ class EventuallyTest {
     AtomicInteger looks = new AtomicInteger();
     Command.Finished seen =
         Eventually.await(
-            "it ends well",
+            "the probe succeeds",
             () ->
                 new Command.Finished(looks.getAndIncrement() == 0 ? 9 : 0, "", "").requireSuccess(),
             _ -> true);
@@ -22,10 +22,10 @@ class EventuallyTest {
         AssertionError.class,
         () ->
             Eventually.awaitTrue(
-                "it is right",
+                "the condition holds",
                 () -> {
                   looks.incrementAndGet();
-                  throw new AssertionError("it never will be");
+                  throw new AssertionError("permanent failure");
                 }));
     assertEquals(3, looks.get());
   }

@@ -127,7 +127,7 @@ class HostileTest {
         flood(port, FIRST_FLOODS + round);
       }
       Eventually.await(
-          "KiB are no more than before, " + before,
+          "the resident memory in KiB is at most as before, " + before,
           () -> memory(agent),
           after -> after - before < NOTHING);
       assertEquals(200, agent.http().put("/v1/kv/alive", "yes").status());

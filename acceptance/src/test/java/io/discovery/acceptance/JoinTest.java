@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The seed's cluster: three servers without any addresses of others, joined by one command. */
+/** Three servers without any addresses of others, joined by one command. */
 @Tag("system")
 class JoinTest {
   private static final int SERVERS = 3;
@@ -33,7 +33,7 @@ class JoinTest {
           "Successfully joined cluster by contacting 3 nodes.\n", joined.requireSuccess().out());
       servers.all().forEach(Agent::ready);
       for (Agent each : servers.all()) {
-        looksAsInTheSeed(each, servers);
+        assertMembersAndDns(each, servers);
       }
       Agent last = servers.all().getLast();
       last.kill();
@@ -45,7 +45,7 @@ class JoinTest {
     }
   }
 
-  private static void looksAsInTheSeed(Agent agent, Servers servers) throws Exception {
+  private static void assertMembersAndDns(Agent agent, Servers servers) throws Exception {
     List<String> lines =
         Eventually.await(
             "the agent lists all members",

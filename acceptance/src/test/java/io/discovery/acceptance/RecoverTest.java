@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("system")
 class RecoverTest {
-  /** Elections are not what is tested, and the machine may do a dozen things beside. */
+  /** Longer timeouts avoid elections on a busy machine; this test is not about elections. */
   private static final int RAFT_MULTIPLIER = 3;
 
   @Test

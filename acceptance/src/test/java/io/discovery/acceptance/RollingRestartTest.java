@@ -62,7 +62,7 @@ class RollingRestartTest {
       assertEquals(503, early.status(), early.body());
 
       dnsAnswersDuring(servers.all(), client, () -> restartAllAtOnce(servers.all()));
-      assertEquals(503, any.http().put(AUTOPILOT, "{}").status(), "it is the older version still");
+      assertEquals(503, any.http().put(AUTOPILOT, "{}").status(), "the older version still runs");
 
       install(home, "");
       restartAllAtOnce(servers.all());

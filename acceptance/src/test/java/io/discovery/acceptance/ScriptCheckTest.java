@@ -19,9 +19,9 @@ class ScriptCheckTest {
       for (String[] expected :
           new String[][] {
             {"c0", "passing", "fine"},
-            {"c1", "warning", "so so"},
+            {"c1", "warning", "degraded"},
             {"c2", "critical", "bad"},
-            {"c3", "critical", "who knows"}
+            {"c3", "critical", "unknown"}
           }) {
         Json check =
             Eventually.await(
@@ -102,7 +102,7 @@ class ScriptCheckTest {
 
   private static String codes() {
     StringBuilder checks = new StringBuilder("{\"checks\": [");
-    String[] outputs = {"fine", "so so", "bad", "who knows"};
+    String[] outputs = {"fine", "degraded", "bad", "unknown"};
     for (int code = 0; code < outputs.length; code++) {
       checks.append(code == 0 ? "" : ",");
       checks.append(

@@ -89,7 +89,8 @@ class SerfTest {
           Serf _ = Serf.start("plain", SERF, slot)) {
         bothSeeEachOther(peer, one, two);
         Eventually.awaitTrue(
-            "members with other keys are refused", () -> one.logged().contains("compare encrypt"));
+            "members with other keys are refused",
+            () -> one.logged().contains("compare its encrypt key"));
         String members = one.command("members").run().requireSuccess().out();
         assertFalse(members.contains("stranger") || members.contains("plain"), members);
         keysAreReplaced(one, peer);

@@ -252,7 +252,7 @@ class WhyTest {
     first.command("drain", "-service=drained", "-for=30m", "-author=al").run().requireSuccess();
     explained("drained", "intervention", "it is drained by al until 2", "discovery drain -disable");
     first.http().put("/v1/agent/service/maintenance/out?enable=false", "").requireSuccess();
-    Eventually.awaitTrue("it is back", () -> dig("out").equals(List.of("1")));
+    Eventually.awaitTrue("the service is in DNS again", () -> dig("out").equals(List.of("1")));
   }
 
   @Test
@@ -261,7 +261,7 @@ class WhyTest {
     first.http().put("/v1/agent/service/deregister/gone", "").requireSuccess();
     explained("gone", "definition", "it was deregistered over the API", "discovery reload");
     first.http().put("/v1/agent/reload", "").requireSuccess();
-    Eventually.awaitTrue("it is back", () -> dig("gone").equals(List.of("1")));
+    Eventually.awaitTrue("the service is in DNS again", () -> dig("gone").equals(List.of("1")));
   }
 
   @Test

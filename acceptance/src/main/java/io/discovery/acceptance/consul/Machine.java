@@ -110,7 +110,7 @@ public final class Machine implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     if (command && !file.toFile().setExecutable(true)) {
-      throw new IllegalStateException(file + " cannot be made a command");
+      throw new IllegalStateException(file + " cannot be made executable");
     }
   }
 

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Servers and client agents with methods that inject faults. Places are counted from 1, servers
+ * Servers and client agents with methods that inject faults. Slots are counted from 1, servers
  * first.
  */
 final class Cluster implements AutoCloseable {
@@ -78,7 +78,7 @@ final class Cluster implements AutoCloseable {
     return slot > size ? clients.get(slot - size - 1) : servers.all().get(slot - 1);
   }
 
-  /** Returns the place of the leader; waits for an election. */
+  /** Returns the slot of the leader; waits for an election. */
   int leader() {
     return servers.all().indexOf(servers.leader()) + 1;
   }

@@ -19,7 +19,7 @@ enum Fault {
   /**
    * Injects the fault in addition to active faults; {@link Cluster#heal} ends it.
    *
-   * @param leader place of the current leader, or of the last leader before the faults
+   * @param leader slot of the current leader, or of the last leader before the faults
    */
   void inject(Cluster cluster, int leader) {
     switch (this) {

@@ -89,12 +89,12 @@ final class LockClient implements Client {
 
   private boolean acquire(String own) throws IOException {
     Http.Reply reply = server.put(KEY + "?acquire=" + own, own);
-    long told = System.nanoTime();
+    long confirmedAt = System.nanoTime();
     if (reply.status() == 200 && Boolean.TRUE.equals(reply.json().value())) {
       Http.Reply shown = server.get(KEY + "?consistent");
       Json entry = shown.status() == 200 ? shown.json().get(0) : new Json(null);
       if (entry.get("Session").text().equals(own)) {
-        held = new Held(entry.get("LockIndex").number(), told);
+        held = new Held(entry.get("LockIndex").number(), confirmedAt);
       }
     }
     return reply.status() == 200;

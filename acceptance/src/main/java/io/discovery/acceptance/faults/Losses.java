@@ -15,7 +15,7 @@ record Losses(Map<Link, Integer> percent) {
 
   static final Losses NONE = new Losses(Map.of());
 
-  /** The direction from the agent of one place to that of another. */
+  /** The direction from the agent of one slot to that of another. */
   record Link(int from, int to) {}
 
   Losses {

@@ -29,7 +29,7 @@ public final class Namespaces implements Network {
   private final List<Namespace> slots = new ArrayList<>();
   private final List<Relay> relays = new ArrayList<>();
 
-  /** Creates this number of places, each with an address in one network. */
+  /** Creates this number of slots, each with an address in one network. */
   public Namespaces(int count) {
     String run = System.getProperty("acceptance.run", "by-hand");
     String name =
@@ -63,12 +63,12 @@ public final class Namespaces implements Network {
     return "10.0.0." + slot;
   }
 
-  /** Returns the name of a place's namespace for ip-netns(8). */
+  /** Returns the name of a slot's namespace for ip-netns(8). */
   public String name(int slot) {
     return slots.get(slot - 1).name();
   }
 
-  /** Opens a UDP socket inside a place's namespace. */
+  /** Opens a UDP socket inside a slot's namespace. */
   public DatagramSocket datagrams(int slot) {
     return slots.get(slot - 1).datagrams();
   }

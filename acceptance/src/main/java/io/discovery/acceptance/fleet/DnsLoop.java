@@ -58,7 +58,7 @@ public final class DnsLoop {
                 .formatted(service, PROGRAM, name, port, file))
         .requireSuccess();
     DnsLoop loop = new DnsLoop(machine, file);
-    Eventually.awaitTrue("the loop asks", () -> loop.result().size() > 1);
+    Eventually.awaitTrue("the loop sends queries", () -> loop.result().size() > 1);
     return loop;
   }
 

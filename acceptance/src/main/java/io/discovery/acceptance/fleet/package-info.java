@@ -9,7 +9,7 @@
  *
  * <p>The server takes a minute to boot, so there is one for the whole run ({@link Fleet}); each
  * test edits its own environment there. A node boots in seconds, so every scenario has new ones.
- * The network between them ends at its switch: no tested program reaches the outside.
+ * The network between them is isolated: no tested program reaches the outside.
  *
  * <p>Invariants: tests query agents inside the node, so no port is published; every container has
  * the label of its run, by which {@code ./test} removes the containers of a killed JVM; journals

@@ -1,8 +1,8 @@
 # Asks the agent of this machine for a service every 10 ms and writes a line for each answer:
 #
-#   MILLISECONDS HEARD PORT
+#   MILLISECONDS RESULT PORT
 #
-# HEARD is the number of SRV records, or the code of a refusal (rcode3), or `silent` after four
+# RESULT is the number of SRV records, or the code of a refusal (rcode3), or `silent` after four
 # seconds (resolvers ask again after five), or `refused` when nothing listens. PORT says of every
 # answer with records whether the port of the service took a connection at that moment: `open`,
 # `shut`; else `-`.
@@ -13,16 +13,16 @@ require 'socket'
 
 name, port, path = ARGV
 interval = 0.010
-patience = 4
+timeout = 4
 
 clock = -> { Process.clock_gettime(Process::CLOCK_MONOTONIC) }
 socket = UDPSocket.new
 socket.connect('127.0.0.1', 8600)
 
-hear = lambda do |id|
+receive = lambda do |id|
   question = Resolv::DNS::Message.new(id)
   question.add_question(name, Resolv::DNS::Resource::IN::SRV)
-  deadline = clock.call + patience
+  deadline = clock.call + timeout
   socket.send(question.encode, 0)
   loop do
     left = deadline - clock.call
@@ -54,9 +54,9 @@ File.open(path, 'w') do |file|
   while going
     turn = clock.call
     id = (id + 1) & 0xffff
-    heard = hear.call(id)
-    state = heard.to_i.positive? ? listening.call : '-'
-    file.puts("#{((turn - begun) * 1000).round} #{heard} #{state}")
+    result = receive.call(id)
+    state = result.to_i.positive? ? listening.call : '-'
+    file.puts("#{((turn - begun) * 1000).round} #{result} #{state}")
     rest = turn + interval - clock.call
     sleep(rest) if rest.positive?
   end

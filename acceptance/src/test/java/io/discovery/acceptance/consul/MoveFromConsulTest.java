@@ -203,7 +203,7 @@ class MoveFromConsulTest {
     Eventually.await(
         at.name() + " resolves " + services,
         () -> ask(at, server, port, services),
-        told -> told.size() == instances);
+        actual -> actual.size() == instances);
   }
 
   private static List<String> ask(Machine at, String server, int port, List<String> services) {
@@ -223,7 +223,7 @@ class MoveFromConsulTest {
     Eventually.await(
         "the service is in DNS again",
         () -> ask(asking, "127.0.0.1", 53, List.of("frail")),
-        told -> told.equals(List.of(unhealthy.address())));
+        actual -> actual.equals(List.of(unhealthy.address())));
   }
 
   /**

@@ -99,7 +99,7 @@ class FaultsTest {
   private static void startAsOverlappingGroups(Cluster cluster) {
     cluster.split(List.of(1, 2, 3), List.of(3, 4, 5));
     cluster.start();
-    assertTrue(cluster.leader() > 0, "three are enough");
+    assertTrue(cluster.leader() > 0, "three servers form a cluster");
     cluster.heal();
     for (Agent each : cluster.servers()) {
       Eventually.await("all five are one cluster", () -> members(each), all -> all.size() == 5);

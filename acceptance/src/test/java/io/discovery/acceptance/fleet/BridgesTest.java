@@ -121,7 +121,7 @@ class BridgesTest {
                 () ->
                     Json.of(node.run("puppet", "facts", "show", "discovery").requireSuccess().out())
                         .get("discovery"),
-                told -> told.get("running").text().equals("true"));
+                actual -> actual.get("running").text().equals("true"));
         assertEquals("home", fact.get("datacenter").text());
         assertEquals("server", fact.get("role").text());
         assertEquals(node.fqdn(), fact.get("node").text());

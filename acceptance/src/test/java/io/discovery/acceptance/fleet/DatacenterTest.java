@@ -34,7 +34,8 @@ class DatacenterTest {
   private final Fleet fleet = Fleet.shared();
 
   @Test
-  void itFormsRunByRun_isReconfiguredAllAtOnce_andPutsOutWhoIsRevoked() throws Exception {
+  void clusterFormsRunByRun_isReconfiguredAllAtOnce_andDisconnectsARevokedServer()
+      throws Exception {
     Environment environment = fleet.server().environment("datacenter");
     environment.replace(
         COMMON,
@@ -111,13 +112,13 @@ class DatacenterTest {
   }
 
   /** The client agent restarts for the same change, and its services must stay registered. */
-  private static void restartsWithoutLeaving(Node shop, Node elsewhere) {
+  private static void restartsWithoutLeaving(Node shop, Node observer) {
     assertTrue(shop.puppet().changed());
-    Eventually.awaitTrue("it has the new configuration", () -> reconfigured(elsewhere) == 4);
+    Eventually.awaitTrue("it has the new configuration", () -> reconfigured(observer) == 4);
     String member = "member " + shop.fqdn();
     assertEquals(
         List.of(),
-        elsewhere
+        observer
             .journal("discovery")
             .lines()
             .filter(line -> line.contains(member) && line.endsWith(" left"))

@@ -35,13 +35,12 @@ class NoGapTest {
   void aServiceIsInDnsFromItsFirstRunOnAndWhileItsDefinitionMoves() {
     Environment environment = fleet.server().environment("no_gap");
     try (Node node = fleet.node("mover", environment)) {
-      isNotAnsweredBeforeItListensOnTheRunThatInstallsTheAgent(environment, node);
-      isAnsweredAllTheTimeWhileItsDefinitionMovesToAnotherTitleAndFile(environment, node);
+      assertNoEarlyAnswerOnFirstRun(environment, node);
+      assertNoGapWhileDefinitionMoves(environment, node);
     }
   }
 
-  private static void isNotAnsweredBeforeItListensOnTheRunThatInstallsTheAgent(
-      Environment environment, Node node) {
+  private static void assertNoEarlyAnswerOnFirstRun(Environment environment, Node node) {
     environment.webServer("mover");
     DnsLoop loop = node.ask("web", 80);
     assertTrue(node.puppet().changed());
@@ -51,8 +50,7 @@ class NoGapTest {
     assertEquals(List.of(), result.stream().filter(DnsLoop.Answer::wrong).toList());
   }
 
-  private static void isAnsweredAllTheTimeWhileItsDefinitionMovesToAnotherTitleAndFile(
-      Environment environment, Node node) {
+  private static void assertNoGapWhileDefinitionMoves(Environment environment, Node node) {
     DnsLoop loop = node.ask("web", 80);
     environment.replace(
         PROFILE,
@@ -83,12 +81,11 @@ class NoGapTest {
     environment.data("early", "role: role::machine\n");
     try (Node node = fleet.node("early", environment)) {
       assertTrue(node.puppet().changed());
-      isNotAnsweredBeforeItListensWhereItsPackageComesAfterItsDefinition(environment, node);
+      assertNoEarlyAnswerWithLatePackage(environment, node);
     }
   }
 
-  private static void isNotAnsweredBeforeItListensWhereItsPackageComesAfterItsDefinition(
-      Environment environment, Node node) {
+  private static void assertNoEarlyAnswerWithLatePackage(Environment environment, Node node) {
     DnsLoop loop = node.ask("web", 80);
     // The worst order, without a check that would delay the announcement.
     environment.write(

@@ -52,7 +52,7 @@ class PackageTest {
     Command.Finished refused = node.run("discovery", "restart");
     assertEquals(1, refused.status());
     assertTrue(refused.err().contains("did you mean datacenter?"), refused.err());
-    assertEquals(process, node.property("discovery", "MainPID"), "it was left alone");
+    assertEquals(process, node.property("discovery", "MainPID"), "the agent was not restarted");
 
     node.run("systemctl", "restart", "discovery").requireSuccess();
     assertNotEquals(process, node.property("discovery", "MainPID"));

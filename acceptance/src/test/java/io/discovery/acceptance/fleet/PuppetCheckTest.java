@@ -31,14 +31,15 @@ class PuppetCheckTest {
           node.shell("stat -c '%U:%G %a' \"$(puppet config print lastrunfile)\"")
               .requireSuccess()
               .out(),
-          "Puppet's own summary is not for the agent's user");
+          "the agent's user cannot read Puppet's own summary");
 
       environment.write(PROFILE, good.stripTrailing().replaceAll("}$", "") + FAILING);
       assertEquals(4, node.puppet().status() & 4);
       String output = node.check("puppet", "critical");
       assertTrue(output.contains("1 of "), output);
       node.dig("puppet-agent.service.discovery.", "SRV", "gone", List::isEmpty);
-      assertEquals(1, node.dig("web.service.discovery.", "SRV").size(), "what works stays in DNS");
+      assertEquals(
+          1, node.dig("web.service.discovery.", "SRV").size(), "healthy services stay in DNS");
 
       environment.write(PROFILE, good);
       node.puppet().requireSuccess();

@@ -70,7 +70,7 @@ final class KeyringCommand implements Callable<Integer> {
       names = "-force",
       arity = "0..1",
       fallbackValue = "true",
-      description = "With -use: also if some members do not have the key. These are cut off.")
+      description = "With -use: proceeds even if some members lack the key; they are disconnected.")
   private boolean force;
 
   @Option(

@@ -51,7 +51,7 @@ final class KvPutCommand implements Callable<Integer> {
   @Option(
       names = "-flags",
       defaultValue = "0",
-      description = "Number of 64 bits that is stored with the value, for your own use.")
+      description = "64-bit number that is stored with the value, for your own use.")
   private String flags;
 
   @Option(

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
     name = "lock",
     description = {
       "Runs a command while holding a lock of the cluster.",
-      "So the command runs on one machine at a time, or with -n on several.",
+      "The command runs on one machine at a time, or with -n on several.",
       "If the lock is lost, the command gets SIGTERM, and SIGKILL 5 s later."
     })
 final class LockCommand implements Callable<Integer> {

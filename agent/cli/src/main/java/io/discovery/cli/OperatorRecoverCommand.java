@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "recover",
     description = {
-      "Rebuilds the cluster with one server after most servers are lost for good.",
+      "Rebuilds the cluster with one server after most servers are permanently lost.",
       "Stop the agent on this machine, then name its data directory, followed by copies of the data"
           + " directories of other servers, if there are any. The command shows the state of each,"
           + " selects the most complete one, and asks before it changes anything.",

@@ -40,8 +40,7 @@ final class RestartCommand implements Callable<Integer> {
       converter = DurationConverter.class,
       description = {
         "How long to wait for the restart, default 2m.",
-        "With -safe and systemd, a server that still has to wait then is restarted in the"
-            + " background."
+        "With -safe and systemd, the restart continues in the background after this time."
       })
   private Duration wait;
 

@@ -230,7 +230,7 @@ class ValidateTest {
         old:1:1: is a directory, and subdirectories are not read; name it with -config-dir
         web.jsn:1:1: is not read because of its extension; rename it to end in .json, .yaml or .yml\
          if it holds definitions
-        web.json~:1:1: is a backup by its name, so it is not read; remove it, or rename it
+        web.json~:1:1: has the name of a backup file, so it is not read; remove it, or rename it
         Valid: 2 services, 0 checks
         """;
     assertEquals(reasons, out.toString().replace(directory + "/", ""));

@@ -17,7 +17,7 @@
  *
  * <p><b>Elections.</b> A {@code Follower} that receives nothing from a leader for a random timeout
  * becomes a {@code Candidate}. It first asks whether it would win (pre-vote), then votes for itself
- * in a new term and requests votes; {@code VoteHandler} decides who gets one. With a majority it
+ * in a new term and requests votes; {@code VoteHandler} grants or refuses them. With a majority it
  * becomes {@code Leader}. A leader that gets no messages from a majority for one timeout steps down
  * (check-quorum). A leader can transfer leadership to another voter.
  *
@@ -89,13 +89,13 @@
  *
  * <p><b>A log whose tail was cut.</b> A server that lost power during a write may find the end of
  * its log torn. The entries that it cuts off were most likely never acknowledged, but they cannot
- * be told from acknowledged entries that were damaged. So the server begins another term, in which
- * a leader counts its acknowledgements anew ({@link io.discovery.raft.HardState#tailCut}). Until a
- * leader of its term has replicated everything to it, its vote counts only if every voter consents.
- * If it is the candidate, every member must consent, because an entry that it lacks may have made a
- * member a voter. If all servers lost the ends of their logs, the most complete log wins. The
- * price: where a majority needs such a server and a member is missing, no leader is elected until
- * the member returns or an operator recovers the cluster.
+ * be distinguished from acknowledged entries that were damaged. So the server begins another term,
+ * in which a leader counts its acknowledgements anew ({@link io.discovery.raft.HardState#tailCut}).
+ * Until a leader of its term has replicated everything to it, its vote counts only if every voter
+ * consents. If it is the candidate, every member must consent, because an entry that it lacks may
+ * have made a member a voter. If all servers lost the ends of their logs, the most complete log
+ * wins. The price: where a majority needs such a server and a member is missing, no leader is
+ * elected until the member returns or an operator recovers the cluster.
  *
  * <p><b>Which voters must consent.</b> Those of the newest configuration known to be committed, and
  * of every later one in the log. Otherwise a write could be lost: a leader that is cut off appends

@@ -8,7 +8,7 @@ public interface LeaderConnection {
   /** For a cluster of one server, which never sends commands. */
   LeaderConnection NONE =
       (_, _, _) -> {
-        throw new IllegalStateException("this server is its cluster's only one");
+        throw new IllegalStateException("this is the only server of the cluster");
       };
 
   /**

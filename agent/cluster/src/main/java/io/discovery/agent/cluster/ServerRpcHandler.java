@@ -93,7 +93,7 @@ final class ServerRpcHandler implements RpcHandler {
     try {
       peerStatus = PeerStatus.decode(body);
     } catch (IllegalArgumentException e) {
-      return refused("invalid greeting: " + e.getMessage());
+      return refused("invalid bootstrap status: " + e.getMessage());
     }
     return bootstrap
         .answer(peerStatus)

@@ -39,7 +39,7 @@ public final class ForwardingCodec {
     }
   }
 
-  /** Encodes the body of ASK. */
+  /** Encodes the body of FORWARD_HTTP. */
   public static byte[] encode(ForwardedRequest request) {
     return HttpRequest.newBuilder()
         .setMethod(request.method())
@@ -52,7 +52,7 @@ public final class ForwardingCodec {
         .toByteArray();
   }
 
-  /** Decodes the body of ASK. */
+  /** Decodes the body of FORWARD_HTTP. */
   public static ForwardedRequest decodeRequest(byte[] body) {
     HttpRequest m = read("request", () -> HttpRequest.parseFrom(body));
     return new ForwardedRequest(
@@ -77,7 +77,7 @@ public final class ForwardingCodec {
   }
 
   /**
-   * Encodes the reply to ASK.
+   * Encodes the reply to FORWARD_HTTP.
    *
    * @param tickets keeps the rest of the body and returns its number, which is not 0
    */
@@ -93,7 +93,7 @@ public final class ForwardingCodec {
   }
 
   /**
-   * Decodes the reply to ASK.
+   * Decodes the reply to FORWARD_HTTP.
    *
    * @param rests returns the access to the rest of the body with a number
    */
@@ -115,13 +115,13 @@ public final class ForwardingCodec {
         String.valueOf(cause instanceof CommandFailure known ? known.getMessage() : cause));
   }
 
-  /** Encodes the reply to REST. */
+  /** Encodes the reply to NEXT_PART. */
   public static byte[] encode(
       ResponsePart piece, ToLongFunction<ResponsePart.Continuation> tickets) {
     return wire(piece, tickets).toByteArray();
   }
 
-  /** Decodes the reply to REST. */
+  /** Decodes the reply to NEXT_PART. */
   public static ResponsePart decodePart(
       byte[] body, LongFunction<ResponsePart.Continuation> rests) {
     return decodePart(read("part", () -> io.discovery.agent.rpc.wire.Piece.parseFrom(body)), rests);
@@ -143,7 +143,7 @@ public final class ForwardingCodec {
   }
 
   /**
-   * Encodes the body of REST.
+   * Encodes the body of NEXT_PART.
    *
    * @param drop whether the rest is no longer needed
    */
@@ -151,12 +151,12 @@ public final class ForwardingCodec {
     return NextPartRequest.newBuilder().setRest(ticket).setDrop(drop).build().toByteArray();
   }
 
-  /** Returns the number in the body of REST. */
+  /** Returns the number in the body of NEXT_PART. */
   public static long ticket(byte[] body) {
     return read("number", () -> NextPartRequest.parseFrom(body)).getRest();
   }
 
-  /** Returns whether the body of REST says that the rest is no longer needed. */
+  /** Returns whether the body of NEXT_PART says that the rest is no longer needed. */
   public static boolean isDropped(byte[] body) {
     return read("number", () -> NextPartRequest.parseFrom(body)).getDrop();
   }
@@ -223,7 +223,7 @@ public final class ForwardingCodec {
         m.hasContent() ? decodePart(m.getContent(), rests) : null);
   }
 
-  /** Encodes the reply to STANDING. */
+  /** Encodes the reply to SERVER_STATE. */
   public static byte[] encode(ServerState serverState) {
     return io.discovery.agent.rpc.wire.ServerStatus.newBuilder()
         .setCluster(cluster(serverState.cluster()))
@@ -235,7 +235,7 @@ public final class ForwardingCodec {
         .toByteArray();
   }
 
-  /** Decodes the reply to STANDING. */
+  /** Decodes the reply to SERVER_STATE. */
   public static ServerState decodeState(byte[] body) {
     var m = read("server state", () -> io.discovery.agent.rpc.wire.ServerStatus.parseFrom(body));
     return new ServerState(

@@ -86,7 +86,7 @@ class ReverseCallTest {
         call ->
             CompletableFuture.completedStage(Reply.of(Reply.Status.DONE, "for " + call.method())));
     Object _ = get(connections.call("127.0.0.1:" + port, IDENTIFY));
-    assertEquals("for ASK", get(server.call("web1", IDENTIFY)).text());
+    assertEquals("for FORWARD_HTTP", get(server.call("web1", IDENTIFY)).text());
     assertEquals("it is not connected", failure(server.call("web2", IDENTIFY)).getMessage());
   }
 

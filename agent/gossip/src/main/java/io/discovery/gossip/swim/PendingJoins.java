@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 /**
  * Members that have to answer before they are added, because the table already contains many that
  * have never answered. Otherwise an attacker could fill the table with invented members, and there
- * would be no room for real ones. A living member answers within a round trip.
+ * would be no room for real ones. A live member answers within a round trip.
  */
 final class PendingJoins {
   /**

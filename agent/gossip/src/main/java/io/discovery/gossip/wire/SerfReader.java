@@ -42,7 +42,7 @@ final class SerfReader {
               (fields.get("Flags").number(ValueLimits.UNSIGNED_32) & SerfWriter.ACK) != 0,
               payload(fields));
       case SerfType.RELAY -> relay(fields, bytes, end);
-      default -> throw new MalformedMessage("Serf has no message of type " + type + " for all");
+      default -> throw new MalformedMessage("Serf has no broadcast of type " + type);
     };
   }
 

@@ -148,7 +148,7 @@ final class Routes {
         Permission.NODE_READ,
         scope,
         interventions::list,
-        "Decisions of operators.");
+        "Maintenance modes and drains.");
     call("PUT", at + "maintenance", node, scope, interventions::ofNode, "Node maintenance.");
     at += "service/";
     call("PUT", at + "maintenance/", service, scope, interventions::ofService, "Maintenance.");
@@ -319,7 +319,7 @@ final class Routes {
         "Restores an archive.");
     String at = "/v1/snapshot/";
     call("GET", at + "list", all, scope, kept::list, "Automatic snapshots.");
-    call("PUT", at + "restore/", all, scope, kept::restore, "Restores one of them.");
+    call("PUT", at + "restore/", all, scope, kept::restore, "Restores a stored snapshot.");
   }
 
   /** Endpoints of Consul that do not exist in this product; the answer gives the reason. */

@@ -22,9 +22,9 @@ class HttpProblemTest {
   @Test
   void aKnownCauseIsAnsweredWithItsStatus() {
     assertAnswered(503, new RejectedExecutionException("the agent is stopping"));
-    assertAnswered(507, new StorageFull("no room on disk"));
+    assertAnswered(507, new StorageFull("no disk space"));
     assertAnswered(
-        507, new LocalAgent.NotPersisted("not stored", new StorageFull("no room on disk")));
+        507, new LocalAgent.NotPersisted("not stored", new StorageFull("no disk space")));
     assertAnswered(500, new LocalAgent.NotPersisted("not stored", new IOException("read-only")));
   }
 

@@ -8,7 +8,7 @@ final class CheckKeys {
       DefinitionKey.of(
           "id",
           new ValueForm.Text(NameRules.LONGEST, ValueForm.Shape.ANY),
-          "`name`, or `service:` and the id of the service around it",
+          "`name`, or `service:` and the id of the enclosing service",
           "The id of the check; it must be unique on this machine.",
           "check_id");
 
@@ -25,7 +25,7 @@ final class CheckKeys {
       DefinitionKey.of(
           "service_id",
           new ValueForm.Text(NameRules.LONGEST, ValueForm.Shape.ANY),
-          "the service around it, or none",
+          "the enclosing service, or none",
           "The id of the service that the check applies to; without it, the check applies to the"
               + " node and all services on it.");
 

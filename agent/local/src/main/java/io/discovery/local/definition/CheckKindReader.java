@@ -38,7 +38,7 @@ final class CheckKindReader {
       if (!unavailable) {
         fields.refuse(
             "",
-            "the check does not say what to check",
+            "the check has no key that selects its kind",
             "write one of " + CheckKinds.selectorKeyNames());
       }
       return null;
@@ -85,7 +85,9 @@ final class CheckKindReader {
         if (!own && !others.contains(key) && key.given(fields)) {
           others.add(key);
           fields.notice(
-              key.name(), "has no effect on a check of the kind " + row.name(), "it may stay");
+              key.name(),
+              "has no effect on a check of the kind " + row.name(),
+              "no change is needed");
         }
       }
     }

@@ -150,7 +150,7 @@ final class CheckReader {
   static void noticeWithoutEffect(Fields fields, String key, String reason) {
     Value value = fields.raw(key);
     if (value != null && !isEmptyOrZero(value)) {
-      fields.notice(key, reason, "it may stay");
+      fields.notice(key, reason, "no change is needed");
     }
   }
 

@@ -32,7 +32,7 @@ final class DockerKeys {
           "write \"args\": [\"/bin/check\"], a program in the container");
     }
     if (!SHELL.text(fields).isEmpty()) {
-      fields.notice(SHELL.name(), "has no effect together with args", "it may stay");
+      fields.notice(SHELL.name(), "has no effect together with args", "no change is needed");
     }
     return new CheckKind.Docker(CONTAINER.text(fields), ScriptKeys.command(fields, trust));
   }

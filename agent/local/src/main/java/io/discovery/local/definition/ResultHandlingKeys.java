@@ -99,7 +99,7 @@ final class ResultHandlingKeys {
     int output = OUTPUT.whole(fields, 0);
     if (output > ResultHandling.MAX_OUTPUT) {
       fields.notice(
-          OUTPUT.name(), "is more than the maximum, so 4096 bytes are kept", "it may stay");
+          OUTPUT.name(), "is more than the maximum, so 4096 bytes are kept", "no change is needed");
     }
     return new ResultHandling(
         SUCCESSES.whole(fields, 0),
@@ -133,7 +133,7 @@ final class ResultHandlingKeys {
       if (key.whole(fields, 0) > 1) {
         String reason =
             "has no effect on a check of the kind " + kind + ", which does not count results";
-        fields.notice(key.name(), reason, "it may stay");
+        fields.notice(key.name(), reason, "no change is needed");
       }
     }
     if (kind.equals(AliasKeys.KIND.name()) && HOLD.bool(fields)) {
@@ -148,7 +148,8 @@ final class ResultHandlingKeys {
       return end;
     }
     if (serviceId.isEmpty()) {
-      fields.notice(DEREGISTER.name(), "has no effect on a check without a service", "it may stay");
+      fields.notice(
+          DEREGISTER.name(), "has no effect on a check without a service", "no change is needed");
       return Duration.ZERO;
     }
     if (end.compareTo(MIN_DEREGISTER_AFTER) < 0) {

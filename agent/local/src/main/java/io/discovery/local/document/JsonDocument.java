@@ -147,7 +147,7 @@ public final class JsonDocument {
           at,
           "",
           "nested deeper than " + MAX_DEPTH + " levels",
-          "no key needs that; check for brackets that are never closed");
+          "check for brackets that are never closed");
     }
     return depth + 1;
   }

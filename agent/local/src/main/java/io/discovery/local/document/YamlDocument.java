@@ -178,7 +178,7 @@ final class YamlDocument {
           start,
           "",
           "nested deeper than " + JsonDocument.MAX_DEPTH + " levels",
-          "no key needs that; check the indentation");
+          "check the indentation");
     }
     refuseTag(start, start.getTag(), start instanceof MappingStartEvent ? "map" : "seq");
     return depth + 1;

@@ -63,7 +63,7 @@ final class CheckSteps {
     String text = "the agent on " + node + " cannot be reached by the other agents";
     String remedy =
         "check that the machine and its agent are running: systemctl status discovery; if the node"
-            + " was removed for good: discovery force-leave -prune "
+            + " was removed permanently: discovery force-leave -prune "
             + node;
     return protectedNow
         ? ExplanationStep.note(ExplanationStep.Link.NODE, text, remedy)

@@ -100,7 +100,7 @@ final class DefinitionLocations {
                   + ", although "
                   + file.path()
                   + " declares it",
-              "to restore it, run discovery reload; to remove it for good, remove the file");
+              "to restore it, run discovery reload; to remove it permanently, remove the file");
       case Owner.File file ->
           ExplanationStep.stops(
               ExplanationStep.Link.DEFINITION,

@@ -301,7 +301,8 @@ final class Checks {
    * long.
    */
   String serviceToDeregister(String id, StepContext step) {
-    CheckState state = Objects.requireNonNull(states.get(id), "an active check gives up");
+    CheckState state =
+        Objects.requireNonNull(states.get(id), "only an active check deregisters its service");
     String serviceId = state.definition.serviceId();
     step.warn(
         "service deregistered id="

@@ -273,7 +273,7 @@ final class Ownership {
           false,
           "check \""
               + id
-              + "\" represents an operator's decision; end it with"
+              + "\" represents a maintenance mode or drain; end it with"
               + " \"discovery maint -disable\" or \"discovery drain -disable\"");
     } else if (ownChecks.containsKey(id) || id.equals(Check.SERF_HEALTH)) {
       step.refuse(false, "check \"" + id + "\" is this agent's own and cannot be deregistered");

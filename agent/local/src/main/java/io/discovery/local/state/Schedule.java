@@ -173,7 +173,8 @@ final class Schedule {
 
   /** Handles a run that takes long: its slot is free for another one. */
   void markSlow(long run, long now) {
-    Running slow = Objects.requireNonNull(running.get(run), "only a run under way lingers");
+    Running slow =
+        Objects.requireNonNull(running.get(run), "only a run in progress can become slow");
     CheckDefinition check = slow.check();
     queueOf(check).markSlow();
     running.put(run, new Running(check, true));

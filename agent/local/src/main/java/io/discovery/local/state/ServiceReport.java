@@ -64,7 +64,7 @@ public record ServiceReport(List<Declared> declared, List<Gone> gone) {
   /**
    * An instance that is no longer declared.
    *
-   * @param owner who declared it
+   * @param owner the source that declared it
    * @param overridden whether it was removed over the API although its file still declares it
    */
   public record Gone(Service service, Owner owner, boolean overridden, long age) {}

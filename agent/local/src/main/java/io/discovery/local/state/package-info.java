@@ -13,11 +13,11 @@
  * catalog must end up with exactly what this machine declares and measures.
  *
  * <p><b>Design.</b> An event never triggers an effect directly. Every input only updates the state
- * (who declares what, the last result of a check, the content of the catalog) and marks the
+ * (the owner of each id, the last result of a check, the content of the catalog) and marks the
  * affected items. Then the marked items are compared with the desired state, and the differences
  * become effects. So a lost, repeated or reordered event costs at most one comparison.
  *
- * <p><b>Classes.</b> {@code Ownership}: who declares an id (agent, file, API). {@code Checks} and
+ * <p><b>Classes.</b> {@code Ownership}: the owner of an id (agent, file, API). {@code Checks} and
  * {@code CheckState}: the status of each check. {@code Confirmation} and {@code Flapping}: how
  * results change the status. {@code Schedule}: when a check runs. {@code AntiEntropy}: commands for
  * the differences to the catalog. {@code Undeclared}: entries of other writers. {@code

@@ -174,11 +174,11 @@ class DefinitionParserTest {
         List.of(
             "f:1:22: service.name: cannot be looked up in DNS, because it is not a valid DNS label"
                 + " (\"my_web\"); use my-web",
-            "f:1:41: service.token: tokens have no effect in this version; it may stay",
+            "f:1:41: service.token: tokens have no effect in this version; no change is needed",
             "f:2:72: service.check.output_max_size: is more than the maximum, so 4096 bytes are"
-                + " kept (5000); it may stay",
+                + " kept (5000); no change is needed",
             "f:3:13: service.check.method: has no effect on a check of the kind script (\"GET\");"
-                + " it may stay",
+                + " no change is needed",
             "f:2:15: service.check.interval: is less than the minimum and is raised to 1s"
                 + " (\"100ms\"); write 1s or more"),
         notices);

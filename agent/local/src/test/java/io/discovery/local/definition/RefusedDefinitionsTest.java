@@ -112,7 +112,7 @@ class RefusedDefinitionsTest {
               "check.id: is the id of the cluster's own check (\"serfHealth\"); choose another id"),
           new Refused(
               check("\"notes\": \"\""),
-              "check: the check does not say what to check; write one of alias_service, args,"
+              "check: the check has no key that selects its kind; write one of alias_service, args,"
                   + " docker_container_id, grpc, http, os_service, puppet, tcp, ttl or udp"),
           new Refused(
               check("\"http\": \"http://x/\", \"tcp\": \"x:1\", \"interval\": 5"),

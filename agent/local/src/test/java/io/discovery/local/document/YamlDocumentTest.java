@@ -51,8 +51,7 @@ class YamlDocumentTest {
           new Refused("[x]: 1\n", "f.yaml:1:1: a key must be a plain string; write it as one"),
           new Refused(
               "a: " + "[".repeat(40) + "]".repeat(40) + "\n",
-              "f.yaml:1:35: nested deeper than 32 levels; no key needs that; check the"
-                  + " indentation"));
+              "f.yaml:1:35: nested deeper than 32 levels; check the" + " indentation"));
 
   @TestFactory
   List<DynamicTest> whatIsNoDocumentIsRefusedAtItsPlace() {

@@ -274,7 +274,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
     CompletionStage<KeyReport> report = ask(request, relayFactor);
     return request instanceof KeyRequest.List
         ? report
-        : report.thenCombine(report.thenCompose(_ -> writer.stored()), (told, _) -> told);
+        : report.thenCombine(report.thenCompose(_ -> writer.stored()), (result, _) -> result);
   }
 
   private CompletionStage<KeyReport> ask(KeyRequest request, int relayFactor) {

@@ -57,7 +57,7 @@ final class PuppetVerdict {
       case Found.Unusable unusable ->
           critical(
               state,
-              "the last Puppet run cannot be judged: "
+              "the result of the last Puppet run is unknown: "
                   + state.directory()
                   + "/"
                   + SUMMARY
@@ -70,7 +70,7 @@ final class PuppetVerdict {
 
   private static String withoutSummary(Seen state) {
     return (state.inProgress()
-            ? "the first Puppet run is under way"
+            ? "the first Puppet run is in progress"
             : "no Puppet run has been seen")
         + ": there is no "
         + state.directory()
@@ -98,7 +98,7 @@ final class PuppetVerdict {
               ? "; see systemctl status puppet, or run puppet agent -t"
               : "; see the log of that run, or run puppet agent -t";
       return critical(
-          state, text + (state.inProgress() && stale ? "; a run is under way" : "") + remedy);
+          state, text + (state.inProgress() && stale ? "; a run is in progress" : "") + remedy);
     }
     if (age < -CLOCK_SKEW) {
       return warning(when + " is in the future, so its age is unknown; correct this host's clock");

@@ -124,7 +124,7 @@ record RunSummary(
     private void section(String path, int depth) throws Malformed {
       for (Event key = next(); !key.is(Event.ID.MappingEnd); key = next()) {
         if (!(key instanceof ScalarEvent name)) {
-          throw new Malformed("a key is not a word");
+          throw new Malformed("a key is not a scalar");
         }
         String at = path.isEmpty() ? name.getValue() : path + "." + name.getValue();
         switch (next()) {
@@ -139,7 +139,7 @@ record RunSummary(
             }
             section(at, depth + 1);
           }
-          default -> throw new Malformed("a section has something other than words and numbers");
+          default -> throw new Malformed("a section contains a value that is not a scalar");
         }
       }
     }

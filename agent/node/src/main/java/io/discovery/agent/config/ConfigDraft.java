@@ -179,7 +179,8 @@ final class ConfigDraft {
     }
     for (String limit : List.of("a_record_limit", "udp_answer_limit")) {
       if (dns.has(limit)) {
-        dns.notice(limit, "is not acted on: an answer has all records that fit", "it may stay");
+        dns.notice(
+            limit, "has no effect: an answer has all records that fit", "no change is needed");
       }
     }
     dns.known(
@@ -254,7 +255,7 @@ final class ConfigDraft {
           "enables protection that this version does not provide",
           "remove it, and protect the agent's ports by other means, such as a firewall");
     } else if (noticed.add(Keys.fold(name))) {
-      fields.notice(name, "is known but not acted on in this version", "it may stay");
+      fields.notice(name, "is accepted but has no effect in this version", "no change is needed");
     }
   }
 

@@ -125,7 +125,7 @@ final class GossipDraft {
   static Duration positive(Fields fields, String key, Duration before) {
     Duration given = fields.duration(key, before);
     if (given.isZero() || given.isNegative()) {
-      fields.refuse(key, "is not longer than 0", "write one such as 30s");
+      fields.refuse(key, "must be greater than zero", "write one such as 30s");
       return before;
     }
     return given;

@@ -43,7 +43,11 @@ final class UnreadFiles {
       try (DirectoryStream<Path> entries = Files.newDirectoryStream(root.path())) {
         for (Path entry : entries) {
           if (found.size() == MAX_FILES) {
-            put(root.path(), "has more files that are not read", "move them elsewhere", found);
+            put(
+                root.path(),
+                "has more files that are not read",
+                "move them to another directory",
+                found);
             return found;
           }
           if (roots.stream().noneMatch(each -> each.path().equals(entry))) {
@@ -76,7 +80,11 @@ final class UnreadFiles {
     } else if (hidden) {
       put(path, "is hidden, so no definitions are read from it", "rename it if it has any", found);
     } else if (name.endsWith("~")) {
-      put(path, "is a backup by its name, so it is not read", "remove it, or rename it", found);
+      put(
+          path,
+          "has the name of a backup file, so it is not read",
+          "remove it, or rename it",
+          found);
     } else {
       put(
           path,

@@ -108,7 +108,7 @@ class PuppetChecksTest {
   void theLockOfAnExistingProcessShowsThatARunIsInProgress() throws Exception {
     Path lock = defaultDirectory.resolve("agent_catalog_run.lock");
     Files.writeString(lock, Long.toString(ProcessHandle.current().pid()));
-    assertTrue(run("").output().startsWith("the first Puppet run is under way"));
+    assertTrue(run("").output().startsWith("the first Puppet run is in progress"));
     for (String stale : new String[] {"4194304999", "", "x", "-1", "0"}) {
       Files.writeString(lock, stale);
       assertTrue(run("").output().startsWith("no Puppet run has been seen"), stale);

@@ -146,7 +146,7 @@ class PuppetVerdictTest {
         PuppetVerdict.evaluate(new PuppetVerdict.Seen("/d", none, null, false), HOUR, RUN));
     assertEquals(
         CheckResult.critical(
-            "the first Puppet run is under way: there is no /d/last_run_summary.yaml; run puppet"
+            "the first Puppet run is in progress: there is no /d/last_run_summary.yaml; run puppet"
                 + " agent -t, see systemctl status discovery-puppet.path, or set state_dir"),
         PuppetVerdict.evaluate(new PuppetVerdict.Seen("/d", none, null, true), HOUR, RUN));
   }
@@ -155,8 +155,8 @@ class PuppetVerdictTest {
   void aSummaryThatCannotBeReadIsCriticalAndNamesTheFile() {
     assertEquals(
         CheckResult.critical(
-            "the last Puppet run cannot be judged: /d/last_run_summary.yaml: it is empty; run"
-                + " puppet agent -t to write it again, and see systemctl status"
+            "the result of the last Puppet run is unknown: /d/last_run_summary.yaml: it is empty;"
+                + " run puppet agent -t to write it again, and see systemctl status"
                 + " discovery-puppet.service"),
         PuppetVerdict.evaluate(
             new PuppetVerdict.Seen(
@@ -179,12 +179,12 @@ class PuppetVerdictTest {
         "`time: {last_run: 1}\ntime: {}\n`| a section occurs twice",
         "`a: 1\na: 2\n`                   | a key occurs twice",
         "`time: {last_run: 1}\n---\nx: 1` | it contains more than one document",
-        "`x: [1, 2]\n`                    | a section has something other than words and numbers",
-        "`{a: {b: {c: {d: {e: {f: {g: {h: {i: 1}}}}}}}}}` | a section has something other than"
-            + " words and numbers",
-        "`? [a]\n: 1\n`                   | a key is not a word",
+        "`x: [1, 2]\n`                    | a section contains a value that is not a scalar",
+        "`{a: {b: {c: {d: {e: {f: {g: {h: {i: 1}}}}}}}}}` | a section contains a value that is not"
+            + " a scalar",
+        "`? [a]\n: 1\n`                   | a key is not a scalar",
         "`a: &x 1\nb: *x\n`               | it has tags, anchors or aliases",
-        "`a: !!java.net.URL [x]\n`        | a section has something other than words and numbers",
+        "`a: !!java.net.URL [x]\n`        | a section contains a value that is not a scalar",
         "`a: !ruby/object:Gem {}\n`        | it has tags, anchors or aliases",
         "`time:\n  last_run: 1\n bad: [`  | it is not YAML",
         "`a: \u0007\n`                    | it is not YAML",

@@ -231,7 +231,7 @@ class ConfigReaderTest {
         "\"log_level\": \"loud\" | log_level \"loud\"",
         "\"node_id\": \"1\" | node_id \"1\" is not a UUID",
         "\"settle_new\": \"soon\" | settle_new: is not a duration",
-        "\"retry_interval\": \"0s\" | retry_interval: is not longer than 0",
+        "\"retry_interval\": \"0s\" | retry_interval: must be greater than zero",
         "\"gossip_lan\": {\"probe_timeout\": \"2s\"} | probe_timeout: is not shorter than",
         "\"settle_run\": \"6m\" | write at most 5m",
         "\"puppet_state_dir\": \"state\" | puppet_state_dir: is not an absolute path",

@@ -110,7 +110,7 @@ public final class DataDirectory implements Closeable {
       try {
         Files.writeString(file, FORMAT + "\n");
       } catch (IOException e) {
-        LOG.log(System.Logger.Level.DEBUG, "format not written, the next start does it", e);
+        LOG.log(System.Logger.Level.DEBUG, "format file not written; the next start retries", e);
       }
       return;
     }

@@ -28,7 +28,7 @@ public final class StorageFull extends IOException {
     String text = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
     return text.contains("no space left") || text.contains("quota exceeded") || isFull(file)
         ? new StorageFull(
-            "no room on disk for %s (%s); free some space on that disk"
+            "no disk space for %s (%s); free some space on that disk"
                 .formatted(file, failure.getMessage()))
         : failure;
   }

@@ -205,9 +205,9 @@ class BootstrapTest {
     Bootstrap server = server(BootstrapState.fresh(SELF), 2);
     PeerStatus peerStatus = peerStatus(A, null, plan(A, 1, "self:1"));
     assertNotNull(server.step(0, new Input.Queried(peerStatus)).persist());
-    Output output = server.step(1, new Input.NotPersisted("no room"));
+    Output output = server.step(1, new Input.NotPersisted("disk full"));
     assertNull(output.persist());
-    assertTrue(server.statusText().contains("no plan can be accepted: no room"));
+    assertTrue(server.statusText().contains("no plan can be accepted: disk full"));
     assertEquals(SECOND + 1, output.wakeAt());
     assertNotNull(server.step(output.wakeAt(), new Input.TimePassed()).persist());
   }

@@ -73,7 +73,7 @@ class FullDiskTest {
       answer = next(log, acknowledged);
     }
     Input.NotPersisted refused = assertInstanceOf(Input.NotPersisted.class, answer);
-    assertTrue(refused.why().contains("no room on disk"), refused.why());
+    assertTrue(refused.why().contains("no disk space"), refused.why());
     assertTrue(acknowledged > 10, "acknowledged: " + acknowledged);
     log.writer.probe();
     log.expect(new Input.StorageProbed(false));

@@ -6,8 +6,8 @@
  * <p><b>Purpose.</b> A session holds a lock, and a client must renew the session; a crashed client
  * does not. Three parties must follow the rules: the client, which can be certain of its lock only
  * for a limited time; the leader, whose timers end sessions; and the replicated state, which
- * decides who holds a key. {@link io.discovery.simulator.locks.LockChecker} observes all three and
- * reports a violation at once:
+ * decides which session holds a key. {@link io.discovery.simulator.locks.LockChecker} observes all
+ * three and reports a violation at once:
  *
  * <ul>
  *   <li>No two clients can be certain of the same lock at the same time, whether a session ends by

@@ -265,7 +265,7 @@ class InstalledSnapshotTest {
         disk.limitFreeSpace(freeBytes);
         refused = !installed(store);
         disk.removeSpaceLimit();
-        String what = before + " room " + freeBytes;
+        String what = before + " free " + freeBytes;
         assertEquals(
             !refused, checkEither(before, disk.copy(new RandomSource(1)), old, what), what);
         // The log continues to work.

@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The article that started this project, command by command: the role of a puppetmaster, the output
- * of {@code dig} and {@code curl}, and a stopped and restarted master.
+ * The basic use case, command by command: the role of a puppetmaster, the output of {@code dig} and
+ * {@code curl}, and a stopped and restarted master.
  */
 @Tag("system")
-class SeedTest {
+class PuppetRoleTest {
   private static final int MASTER_PORT = 8140;
   private static final String NAME = "puppetmaster.service.home.consul.";
   private static final String ANSWER = "1 1 8140 puppetmaster.example.lan.node.home.consul.";
@@ -89,7 +89,7 @@ class SeedTest {
     String output = tcp.get("Output").text();
     assertTrue(output.contains(inOutput), output);
     Json alive = instance.get("Checks").get(0);
-    assertEquals("serfHealth", alive.get("CheckID").text(), "the node's come first");
+    assertEquals("serfHealth", alive.get("CheckID").text(), "the node's checks come first");
     assertEquals("passing", alive.get("Status").text());
     assertEquals("Agent alive and reachable", alive.get("Output").text());
   }
