@@ -64,6 +64,7 @@ public final class Apply {
       case Command.KvAcquire c -> Locking.acquire(before.at(index, time), c);
       case Command.KvRelease c -> Locking.release(before.at(index, time), c);
       case Command.AutopilotSet c -> autopilot(before.at(index, time), c);
+      case Command.Acl c -> AclChange.apply(before.at(index, time), c);
       case Command.Transaction c -> TransactionApplier.apply(before.at(index, time), c);
       case Command.RestoreBegin c -> Restore.begin(before, index, time, c);
       case Command.RestorePart c -> Restore.part(before, index, time, c);

@@ -190,6 +190,122 @@ public sealed interface Command {
     }
   }
 
+  /** A change of {@link AclState}. No such command contains a secret. */
+  sealed interface Acl extends Command {
+    /** What is changed, such as "token ACCESSOR", for the audit log. */
+    String subject();
+  }
+
+  /**
+   * Creates the management token of a server's configuration, unless a token has this secret, and
+   * ends bootstrapping.
+   *
+   * @param now ms since the epoch
+   */
+  static Acl initialManagement(String accessorId, String secret, long now) {
+    return new AclBootstrap(
+        AclToken.management(accessorId, secret, "Initial Management Token", now), true);
+  }
+
+  /**
+   * Creates a management token and ends bootstrapping.
+   *
+   * @param configured see {@link #initialManagement}; if false, the result is a conflict once
+   *     bootstrapping has ended
+   */
+  record AclBootstrap(AclToken token, boolean configured) implements Acl {
+
+    @Override
+    public String subject() {
+      return "token " + token.accessorId();
+    }
+  }
+
+  /** Creates a token, and removes those that had expired at its creation time. */
+  record TokenCreate(AclToken token) implements Acl {
+
+    @Override
+    public String subject() {
+      return "token " + token.accessorId();
+    }
+  }
+
+  /** Changes an existing token. */
+  record TokenUpdate(String accessorId, String description, AclGrants grants) implements Acl {
+
+    @Override
+    public String subject() {
+      return "token " + accessorId;
+    }
+  }
+
+  /** Deletes a token if it exists. */
+  record TokenDelete(String accessorId) implements Acl {
+
+    @Override
+    public String subject() {
+      return "token " + accessorId;
+    }
+  }
+
+  /** Creates a policy, or replaces an existing one that is not from a file. */
+  record PolicySet(AclPolicy policy, boolean create) implements Acl {
+
+    @Override
+    public String subject() {
+      return "policy " + policy.id();
+    }
+  }
+
+  /**
+   * Deletes a policy if it exists. One from a file returns when a server declares a change of it.
+   */
+  record PolicyDelete(String id) implements Acl {
+
+    @Override
+    public String subject() {
+      return "policy " + id;
+    }
+  }
+
+  /** Creates a role, or replaces an existing one. */
+  record RoleSet(AclRole role, boolean create) implements Acl {
+
+    @Override
+    public String subject() {
+      return "role " + role.id();
+    }
+  }
+
+  /** Deletes a role if it exists. */
+  record RoleDelete(String id) implements Acl {
+
+    @Override
+    public String subject() {
+      return "role " + id;
+    }
+  }
+
+  /**
+   * Declares all policies in the files of one server. Only the differences from that server's
+   * previous declaration are applied. So a change on any server takes effect at once, and servers
+   * with older files do not undo it.
+   *
+   * @param brokenFiles files whose previous policies stay as they are
+   */
+  record DeclarePolicies(String server, List<AclPolicy> policies, List<String> brokenFiles)
+      implements Acl {
+    public DeclarePolicies {
+      policies = List.copyOf(policies);
+      brokenFiles = List.copyOf(brokenFiles);
+    }
+
+    @Override
+    public String subject() {
+      return "policy files of " + server;
+    }
+  }
+
   /** The result of a command, for its caller. */
   sealed interface Result {
     /**

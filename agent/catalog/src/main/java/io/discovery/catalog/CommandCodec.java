@@ -60,6 +60,7 @@ public final class CommandCodec {
         c.cas().ifPresent(set::setCas);
         entry.setAutopilotSet(set);
       }
+      case Command.Acl c -> entry.setAcl(AclCodec.encode(c));
       case Command.Transaction c -> entry.setTransaction(TransactionCodec.encode(c));
       case Command.RestoreBegin c -> entry.setRestoreBegin(RestoreCodec.encode(c));
       case Command.RestorePart c -> entry.setRestorePart(RestoreCodec.encode(c));
@@ -167,6 +168,7 @@ public final class CommandCodec {
         yield new Command.AutopilotSet(
             ModelCodec.decode(m.getSettings()), cas(m.hasCas(), m.getCas()));
       }
+      case ACL -> AclCodec.decode(entry.getAcl());
       case TRANSACTION -> TransactionCodec.decode(entry.getTransaction());
       case RESTORE_BEGIN -> RestoreCodec.decode(entry.getRestoreBegin());
       case RESTORE_PART -> RestoreCodec.decode(entry.getRestorePart());

@@ -15,9 +15,13 @@ public final class FeatureLevel {
    * The highest level that this program can apply. 0: the first builds; 1: replicated autopilot
    * settings ({@link Command.AutopilotSet}); 2: coordinates of nodes without an agent ({@link
    * Command.UpdateCoordinate}); 3: transactions ({@link Command.Transaction}); 4: a restore may end
-   * the restored sessions ({@link Command.RestoreEnd#endSessions}).
+   * the restored sessions ({@link Command.RestoreEnd#endSessions}); 5: access control ({@link
+   * Command.Acl}).
    */
-  public static final int SUPPORTED = 4;
+  public static final int SUPPORTED = 5;
+
+  /** The first level with access control. */
+  public static final int ACCESS_CONTROL = 5;
 
   private FeatureLevel() {}
 
@@ -43,6 +47,7 @@ public final class FeatureLevel {
       case Command.AutopilotSet _ -> 1;
       case Command.UpdateCoordinate _ -> 2;
       case Command.Transaction _ -> 3;
+      case Command.Acl _ -> ACCESS_CONTROL;
     };
   }
 

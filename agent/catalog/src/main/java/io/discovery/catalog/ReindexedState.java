@@ -71,7 +71,7 @@ final class ReindexedState {
     return TreePMap.fromSortedMap(all);
   }
 
-  private static <T> Versioned<T> reindexed(Versioned<T> value, long index) {
+  static <T> Versioned<T> reindexed(Versioned<T> value, long index) {
     return new Versioned<>(value.value(), index, index);
   }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Cluster time continues from the later of the two states' times. The feature level remains that
  * of the cluster. The start of the leader's term remains as well: what the leader decides from its
  * own memory stays valid, but never applies to a restored session ({@link Command.SessionExpire}).
- * {@link RestoredLocks} contains the rules for locks.
+ * {@link RestoredLocks} contains the rules for locks, {@link RestoredAcls} those for ACLs.
  */
 final class Restore {
   /** The year 9999. A later time is invalid, and would leave the clock no range to count. */
@@ -99,6 +99,7 @@ final class Restore {
                 .at(index, now)
                 .with((PendingRestore) null)
                 .with(ReindexedState.at(index, restored.registry()))
+                .with(RestoredAcls.at(index, before.acl(), restored.acl()))
                 .with(
                     ReindexedState.at(index, locks.keys()),
                     ReindexedState.at(index, restored.sessions()),

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param sessions the same object until a session changes
  * @param lockDelays keys that cannot be locked yet
  * @param autopilot how the leader manages the servers; null: never set
+ * @param acl policies, roles and tokens; the same object until one of them changes
+ * @param upgraded whether the cluster reached {@link FeatureLevel#ACCESS_CONTROL} from an older
+ *     level; see {@link #isUpgraded}
  * @param restoring a restore in progress; readers do not see it
  */
 public record Snapshot(
@@ -27,11 +30,24 @@ public record Snapshot(
     Sessions sessions,
     LockDelays lockDelays,
     @Nullable Versioned<AutopilotSettings> autopilot,
+    AclState acl,
+    boolean upgraded,
     @Nullable PendingRestore restoring) {
   /** The state before the first entry. */
   public static final Snapshot EMPTY =
       new Snapshot(
-          0, 0, 0, 0, Registry.EMPTY, KvStore.EMPTY, Sessions.EMPTY, LockDelays.EMPTY, null, null);
+          0,
+          0,
+          0,
+          0,
+          Registry.EMPTY,
+          KvStore.EMPTY,
+          Sessions.EMPTY,
+          LockDelays.EMPTY,
+          null,
+          AclState.EMPTY,
+          false,
+          null);
 
   /** Sets index and time, and removes the lock delays that have expired by then. */
   Snapshot at(long newIndex, long newTime) {
@@ -45,6 +61,8 @@ public record Snapshot(
         sessions,
         lockDelays.at(newTime),
         autopilot,
+        acl,
+        upgraded,
         restoring);
   }
 
@@ -59,6 +77,8 @@ public record Snapshot(
         sessions,
         lockDelays,
         autopilot,
+        acl,
+        upgraded,
         restoring);
   }
 
@@ -77,6 +97,8 @@ public record Snapshot(
         others,
         delays,
         autopilot,
+        acl,
+        upgraded,
         restoring);
   }
 
@@ -91,6 +113,8 @@ public record Snapshot(
         sessions,
         lockDelays,
         autopilot,
+        acl,
+        upgraded,
         another);
   }
 
@@ -106,6 +130,24 @@ public record Snapshot(
         sessions,
         lockDelays,
         new Versioned<>(settings, created, index),
+        acl,
+        upgraded,
+        restoring);
+  }
+
+  Snapshot with(AclState another) {
+    return new Snapshot(
+        index,
+        clusterTime,
+        featureLevel,
+        termStart,
+        registry,
+        kv,
+        sessions,
+        lockDelays,
+        autopilot,
+        another,
+        upgraded,
         restoring);
   }
 
@@ -121,6 +163,8 @@ public record Snapshot(
         sessions,
         lockDelays,
         autopilot,
+        acl,
+        upgraded,
         restoring);
   }
 
@@ -135,7 +179,16 @@ public record Snapshot(
         sessions,
         lockDelays,
         autopilot,
+        acl,
+        level >= FeatureLevel.ACCESS_CONTROL && isUpgraded(),
         restoring);
+  }
+
+  /**
+   * Whether a version without access control set up the cluster. A restore does not change this.
+   */
+  public boolean isUpgraded() {
+    return upgraded || (featureLevel > 0 && featureLevel < FeatureLevel.ACCESS_CONTROL);
   }
 
   /** The same state without a restore in progress, as it is saved in backups. */
@@ -161,6 +214,7 @@ public record Snapshot(
           case Topic.KeyPrefix t -> kv.indexOfPrefix(t.prefix());
           case Topic.AllSessions _, Topic.SessionsOf _ -> sessions.index();
           case Topic.OfSession t -> sessions.indexOf(t.id());
+          case Topic.Acls _ -> acl.index();
           case Topic.Leader _ -> termStart;
         };
     return Math.max(1, changed);

@@ -7,10 +7,8 @@ import io.discovery.catalog.wire.NodeScoped;
 import io.discovery.catalog.wire.ServiceIndex;
 import io.discovery.catalog.wire.SnapshotHeader;
 import io.discovery.catalog.wire.SnapshotRecord;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
@@ -49,7 +47,7 @@ public final class SnapshotCodec {
                         .setLockDelay(
                             LockDelay.newBuilder().setKey(d.getKey()).setUntil(d.getValue()))
                         .build());
-    return new Concatenation(
+    return new RecordIterator(
         List.of(
             Stream.of(header(snapshot)),
             nodes,
@@ -57,35 +55,8 @@ public final class SnapshotCodec {
             keys,
             sessions,
             delays,
+            AclCodec.records(snapshot.acl()),
             RestoreCodec.records(snapshot)));
-  }
-
-  /**
-   * Concatenates streams. {@code flatMap} would create all records of a stream at the first one.
-   */
-  private static final class Concatenation implements Iterator<byte[]> {
-    private final Iterator<Stream<SnapshotRecord>> parts;
-    private Iterator<SnapshotRecord> part = Collections.emptyIterator();
-
-    Concatenation(List<Stream<SnapshotRecord>> parts) {
-      this.parts = parts.iterator();
-    }
-
-    @Override
-    public boolean hasNext() {
-      while (!part.hasNext() && parts.hasNext()) {
-        part = parts.next().iterator();
-      }
-      return part.hasNext();
-    }
-
-    @Override
-    public byte[] next() {
-      if (!hasNext()) {
-        throw new NoSuchElementException();
-      }
-      return part.next().toByteArray();
-    }
   }
 
   private static SnapshotRecord header(Snapshot s) {
@@ -116,6 +87,9 @@ public final class SnapshotCodec {
         .setSessionsIndex(s.sessions().index())
         .setSessionFloor(s.sessions().floor())
         .setTermStart(s.termStart())
+        .setAclIndex(s.acl().index())
+        .setAclBootstrapIndex(s.acl().bootstrapIndex())
+        .setUpgraded(s.upgraded())
         .build();
   }
 
@@ -123,6 +97,7 @@ public final class SnapshotCodec {
   private static long afterHeader(Snapshot s) {
     long records = (long) s.registry().services().size() + s.kv().entries().size();
     records += (long) s.sessions().all().size() + s.lockDelays().until().size();
+    records += AclCodec.recordCount(s.acl());
     for (NodeEntry entry : s.registry().nodes().values()) {
       records += 1L + entry.services().size() + entry.checks().size();
     }
@@ -165,7 +140,7 @@ public final class SnapshotCodec {
     return Stream.of(Stream.of(node), services, checks).flatMap(part -> part);
   }
 
-  private static SnapshotRecord.Builder versioned(Versioned<?> value) {
+  static SnapshotRecord.Builder versioned(Versioned<?> value) {
     return SnapshotRecord.newBuilder()
         .setCreateIndex(value.createIndex())
         .setModifyIndex(value.modifyIndex());
@@ -181,6 +156,7 @@ public final class SnapshotCodec {
     private KvStore keys = KvStore.EMPTY;
     private Sessions sessions = Sessions.EMPTY;
     private LockDelays delays = LockDelays.EMPTY;
+    private AclState acl = AclState.EMPTY;
     private final boolean mayRestore;
     private RestoreCodec.@Nullable Decoder restoring;
 
@@ -211,6 +187,7 @@ public final class SnapshotCodec {
       keys = stopped.partial().kv();
       sessions = stopped.partial().sessions();
       delays = stopped.partial().lockDelays();
+      acl = stopped.partial().acl();
     }
 
     /**
@@ -230,7 +207,11 @@ public final class SnapshotCodec {
         throw new IllegalArgumentException("a snapshot has exactly one header, at its beginning");
       }
       switch (record.getContentCase()) {
-        case HEADER -> header = record.getHeader();
+        case HEADER -> {
+          header = record.getHeader();
+          acl = AclCodec.begin(header);
+        }
+        case ACL -> acl = AclCodec.plus(acl, record);
         case NODE -> node(record);
         case SERVICE -> service(record);
         case CHECK -> check(record);
@@ -313,7 +294,7 @@ public final class SnapshotCodec {
       return entry;
     }
 
-    private static <T> Versioned<T> versioned(SnapshotRecord record, T value) {
+    static <T> Versioned<T> versioned(SnapshotRecord record, T value) {
       return new Versioned<>(value, record.getCreateIndex(), record.getModifyIndex());
     }
 
@@ -376,6 +357,8 @@ public final class SnapshotCodec {
           sessions.withIndexes(h.getSessionsIndex(), h.getSessionFloor()),
           delays,
           autopilot(h),
+          acl,
+          h.getUpgraded(),
           restoring == null ? null : restoring.finish());
     }
   }

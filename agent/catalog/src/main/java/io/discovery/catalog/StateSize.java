@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param keys bytes of keys and values
  * @param registry bytes of nodes, services and checks
  * @param sessions bytes of sessions
+ * @param acls bytes of policies, roles and tokens
  */
-public record StateSize(long keys, long registry, long sessions) {
+public record StateSize(long keys, long registry, long sessions, long acls) {
   /** The size of an empty state. */
-  public static final StateSize NONE = new StateSize(0, 0, 0);
+  public static final StateSize NONE = new StateSize(0, 0, 0, 0);
 
   /**
    * Approximate cost of an entry with its version, the string of its key and its tree nodes, bytes.
@@ -41,7 +42,7 @@ public record StateSize(long keys, long registry, long sessions) {
     for (Versioned<Session> each : snapshot.sessions().all().values()) {
       sessions += bytes(each);
     }
-    return new StateSize(keys, registry, sessions);
+    return new StateSize(keys, registry, sessions, snapshot.acl().bytes());
   }
 
   /**
@@ -69,12 +70,12 @@ public record StateSize(long keys, long registry, long sessions) {
             bytes(next.sessions().find(session.id())) - bytes(before.sessions().find(session.id()));
       }
     }
-    return new StateSize(keysNow, registryNow, sessionsNow);
+    return new StateSize(keysNow, registryNow, sessionsNow, next.acl().bytes());
   }
 
   /** The total in bytes. */
   public long total() {
-    return keys + registry + sessions;
+    return keys + registry + sessions + acls;
   }
 
   private static long bytes(@Nullable NodeEntry node) {

@@ -30,7 +30,8 @@ public record StateSizeLimit(long bytes) {
       return null;
     }
     return ("write refused: the state of the cluster takes %d MiB, and state_max_mb allows %d: keys"
-            + " and values %d MiB, nodes, services and checks %d MiB, sessions %d MiB; delete"
+            + " and values %d MiB, nodes, services and checks %d MiB, sessions %d MiB,"
+            + " ACLs %d MiB; delete"
             + " unused entries, or raise state_max_mb on all servers. Deletions and updates of the"
             + " health are still accepted")
         .formatted(
@@ -38,15 +39,17 @@ public record StateSizeLimit(long bytes) {
             bytes / MIB,
             size.keys() / MIB,
             size.registry() / MIB,
-            size.sessions() / MIB);
+            size.sessions() / MIB,
+            size.acls() / MIB);
   }
 
   /**
-   * Sessions and small locks, with which operators and programs coordinate, also to reduce the
-   * state.
+   * Tokens, sessions and small locks, with which operators and programs coordinate, also to reduce
+   * the state.
    */
   private static boolean helpsToReduce(Command command) {
     return command instanceof Command.SessionCreate
+        || command instanceof Command.Acl
         || (command instanceof Command.KvAcquire lock && lock.value().length <= SMALL_BYTES);
   }
 
@@ -55,7 +58,11 @@ public record StateSizeLimit(long bytes) {
       case Command.KvPut c -> isLarger(c.key(), c.value(), state);
       case Command.KvAcquire c -> isLarger(c.key(), c.value(), state);
       case Command.Register c -> !isUpdate(c, state);
-      case Command.SessionCreate _ -> true;
+      case Command.SessionCreate _, Command.TokenCreate _ -> true;
+      case Command.PolicySet c -> c.create();
+      case Command.RoleSet c -> c.create();
+      // A full state must not prevent revoking access. AclLimits bounds these commands.
+      case Command.Acl _ -> false;
       case Command.Transaction c ->
           c.operations().stream()
               .map(Operation::change)

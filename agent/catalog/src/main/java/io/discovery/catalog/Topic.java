@@ -60,6 +60,9 @@ public sealed interface Topic {
   /** One session. */
   record OfSession(String id) implements Topic {}
 
+  /** All policies, roles and tokens. */
+  record Acls() implements Topic {}
+
   /** The leader. The topic changes when the first entry of a leader's term is applied. */
   record Leader() implements Topic {}
 }

@@ -116,6 +116,8 @@ public final class TopicView {
         Sessions.EMPTY,
         LockDelays.EMPTY,
         null,
+        AclState.EMPTY,
+        of.upgraded(),
         null);
   }
 

@@ -188,6 +188,8 @@ enum LockBug implements BugSeams {
             sessions,
             delays,
             now.autopilot(),
+            now.acl(),
+            now.upgraded(),
             now.restoring());
     return new ApplyResult(next, applied.result(), applied.changed());
   }
@@ -203,6 +205,8 @@ enum LockBug implements BugSeams {
         state.sessions(),
         state.lockDelays(),
         state.autopilot(),
+        state.acl(),
+        state.upgraded(),
         state.restoring());
   }
 }

@@ -119,6 +119,8 @@ enum ServerBug implements BugSeams {
           beforeLastEntry.sessions(),
           beforeLastEntry.lockDelays(),
           beforeLastEntry.autopilot(),
+          beforeLastEntry.acl(),
+          beforeLastEntry.upgraded(),
           beforeLastEntry.restoring());
     }
   },
@@ -150,6 +152,8 @@ enum ServerBug implements BugSeams {
               applied.next().sessions(),
               applied.next().lockDelays(),
               applied.next().autopilot(),
+              applied.next().acl(),
+              applied.next().upgraded(),
               null);
       return new ApplyResult(next, applied.result(), applied.changed());
     }
@@ -176,6 +180,8 @@ enum ServerBug implements BugSeams {
               applied.next().sessions(),
               applied.next().lockDelays(),
               applied.next().autopilot(),
+              applied.next().acl(),
+              applied.next().upgraded(),
               pending);
       return new ApplyResult(next, applied.result(), applied.changed());
     }
