@@ -3,6 +3,8 @@ package io.discovery.agent.config;
 import io.discovery.agent.tls.TlsFiles;
 import io.discovery.agent.tls.TlsSettings;
 import io.discovery.local.document.Fields;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,6 +62,8 @@ final class TlsDraft {
   private final Section https = new Section();
   private final Set<String> serverNames = new LinkedHashSet<>();
   private boolean verifyServerName;
+  private boolean negotiate;
+  private String crlUrl = "";
 
   void read(Fields fields) {
     defaults.read(fields);
@@ -72,6 +76,13 @@ final class TlsDraft {
     }
     verifyServerName = fields.bool("verify_server_hostname", verifyServerName);
     fields.textList("server_certnames").forEach(n -> serverNames.add(n.toLowerCase(Locale.ROOT)));
+    crlUrl = fields.text("crl_url", crlUrl);
+    if (fields.has("crl_url") && !crlUrl.isEmpty() && !isHttpsUrl(crlUrl)) {
+      fields.refuse(
+          "crl_url",
+          "is not an HTTPS address",
+          "write one such as https://puppet:8140/puppet-ca/v1/certificate_revocation_list/ca");
+    }
     Fields tls = fields.child("tls");
     if (tls == null) {
       return;
@@ -81,9 +92,19 @@ final class TlsDraft {
     Fields rpc = tls.child("internal_rpc");
     read(rpc, servers);
     if (rpc != null) {
+      negotiate = rpc.bool("negotiate", negotiate);
       verifyServerName = rpc.bool("verify_server_hostname", verifyServerName);
     }
     tls.known(List.of("grpc"));
+  }
+
+  private static boolean isHttpsUrl(String text) {
+    try {
+      URI url = new URI(text);
+      return "https".equals(url.getScheme()) && url.getHost() != null && url.getUserInfo() == null;
+    } catch (URISyntaxException e) {
+      return false;
+    }
   }
 
   private static void read(@Nullable Fields from, Section to) {
@@ -121,6 +142,17 @@ final class TlsDraft {
     }
     if (outgoing) {
       check(verifyServerName ? "verify_server_hostname" : "verify_outgoing", files);
+    }
+    if (negotiate) {
+      check("tls.internal_rpc.negotiate", files);
+    }
+    if (!crlUrl.isEmpty()
+        && files.authorities().isEmpty()
+        && files(https).authorities().isEmpty()) {
+      throw new ConfigException(
+          "crl_url is "
+              + crlUrl
+              + ", but ca_file is not set; write the file of the authority that issues the list");
     }
     if (incoming && !outgoing && !alone) {
       throw new ConfigException(
@@ -214,6 +246,8 @@ final class TlsDraft {
         outgoing,
         names,
         OLDEST_FIRST.subList(Math.max(0, OLDEST_FIRST.indexOf(oldest)), OLDEST_FIRST.size()),
-        suites);
+        suites,
+        negotiate && !required,
+        files.authorities().isEmpty() ? "" : crlUrl);
   }
 }

@@ -15,6 +15,7 @@ import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedSet;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -49,12 +50,18 @@ public final class Credentials {
   private final SSLContext context;
   private final @Nullable PeerVerifier verifier;
   private final String description;
+  private final List<X509Certificate> authorities;
+  private final String revokedDigest;
 
   private Credentials(
       TlsSettings settings,
       SSLContext context,
       @Nullable PeerVerifier verifier,
-      String description) {
+      String description,
+      List<X509Certificate> authorities,
+      String revokedDigest) {
+    this.authorities = List.copyOf(authorities);
+    this.revokedDigest = revokedDigest;
     this.settings = settings;
     this.context = context;
     this.verifier = verifier;
@@ -67,10 +74,12 @@ public final class Credentials {
    * @throws IOException with the problem and its remedy
    */
   public static Credentials read(TlsSettings settings) throws IOException {
-    return of(settings, settings.files().read());
+    return of(settings, settings.files().read(), RevocationLists.NONE);
   }
 
-  static Credentials of(TlsSettings settings, TlsFiles.Contents contents) throws IOException {
+  static Credentials of(
+      TlsSettings settings, TlsFiles.Contents contents, RevocationLists downloaded)
+      throws IOException {
     TlsFiles files = settings.files();
     try {
       List<X509Certificate> own =
@@ -83,6 +92,7 @@ public final class Credentials {
         authorities.addAll(certificates("ca_file", files.authorities(), each));
       }
       List<X509CRL> revocations = revocations(files, contents.revocations(), authorities);
+      revocations.addAll(downloaded.signedBy(authorities));
       authorities.removeIf(one -> revocations.stream().anyMatch(list -> list.isRevoked(one)));
       PeerVerifier verifier =
           files.authorities().isEmpty()
@@ -94,7 +104,14 @@ public final class Credentials {
       context.init(
           keys, verifier == null ? new TrustManager[0] : new TrustManager[] {verifier}, null);
       checkSuites(settings.cipherSuites(), context);
-      return new Credentials(settings, context, verifier, describe(own, authorities, revocations));
+      SortedSet<String> revoked = RevocationLists.revoked(revocations);
+      return new Credentials(
+          settings,
+          context,
+          verifier,
+          describe(own, authorities, revoked.size()),
+          authorities,
+          RevocationLists.digest(revoked));
     } catch (GeneralSecurityException e) {
       throw new IOException("certificates cannot be used: " + e.getMessage(), e);
     }
@@ -239,11 +256,7 @@ public final class Credentials {
   }
 
   private static String describe(
-      List<X509Certificate> own, List<X509Certificate> authorities, List<X509CRL> revocations) {
-    int revoked = 0;
-    for (X509CRL list : revocations) {
-      revoked += list.getRevokedCertificates() == null ? 0 : list.getRevokedCertificates().size();
-    }
+      List<X509Certificate> own, List<X509Certificate> authorities, int revoked) {
     return "name=%s until=%s authorities=%d revoked=%d"
         .formatted(
             own.isEmpty() ? "none" : CertificateNames.principal(own.getFirst()),
@@ -267,11 +280,19 @@ public final class Credentials {
       if (settings.verifyIncoming()) {
         parameters.setNeedClientAuth(true);
       } else {
-        parameters.setWantClientAuth(settings.outgoing());
+        parameters.setWantClientAuth(settings.requestsCertificates());
       }
     }
     engine.setSSLParameters(parameters);
     return engine;
+  }
+
+  List<X509Certificate> authorities() {
+    return authorities;
+  }
+
+  String revokedDigest() {
+    return revokedDigest;
   }
 
   /** Returns a factory for client connections. */

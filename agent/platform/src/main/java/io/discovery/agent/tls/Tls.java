@@ -13,6 +13,7 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -58,17 +59,22 @@ public final class Tls {
   private final Set<Channel> open = ConcurrentHashMap.newKeySet();
   private volatile Credentials inForce;
 
-  /**
-   * The files as last read, whether their content is in force or not. Used only by the thread that
-   * renews certificates.
-   */
+  /** The files as last read, whether their content is in force or not. Guarded by this. */
   private TlsFiles.Contents lastRead;
+
+  /** The files and the downloaded lists that are in force. Guarded by this. */
+  private TlsFiles.Contents lastValid;
+
+  private RevocationLists downloaded = RevocationLists.NONE;
+  private volatile String revokedDigest;
 
   private Tls(String port, TlsSettings settings, TlsFiles.Contents lastRead, Credentials inForce) {
     this.port = port;
     this.settings = settings;
     this.lastRead = lastRead;
     this.inForce = inForce;
+    lastValid = lastRead;
+    revokedDigest = inForce.revokedDigest();
   }
 
   /**
@@ -79,7 +85,8 @@ public final class Tls {
    */
   public static Tls read(String port, TlsSettings settings) throws IOException {
     TlsFiles.Contents contents = settings.files().read();
-    return new Tls(port, settings, contents, Credentials.of(settings, contents));
+    return new Tls(
+        port, settings, contents, Credentials.of(settings, contents, RevocationLists.NONE));
   }
 
   /** Returns the settings of the port. */
@@ -190,14 +197,38 @@ public final class Tls {
    * @return whether the content is new
    * @throws IOException if the content is incomplete; the previous certificates stay in force then
    */
-  boolean renew(TlsFiles.Contents now) throws IOException {
+  synchronized boolean renew(TlsFiles.Contents now) throws IOException {
     if (now.equals(lastRead)) {
       return false;
     }
     lastRead = now;
-    inForce = Credentials.of(settings, now);
-    open.forEach(this::verifyAgain);
+    use(now, downloaded);
     return true;
+  }
+
+  /** Puts downloaded lists in force, in addition to those in the file. Takes a moment. */
+  synchronized void revoke(RevocationLists lists) throws IOException {
+    use(lastValid, lists);
+  }
+
+  private void use(TlsFiles.Contents files, RevocationLists lists) throws IOException {
+    inForce = Credentials.of(settings, files, lists);
+    lastValid = files;
+    downloaded = lists;
+    open.forEach(this::verifyAgain);
+    revokedDigest = inForce.revokedDigest();
+  }
+
+  List<X509Certificate> authorities() {
+    return inForce.authorities();
+  }
+
+  /**
+   * Returns a digest of the revoked certificates. It changes when their connections have been
+   * closed.
+   */
+  public String revokedDigest() {
+    return revokedDigest;
   }
 
   /** Returns a description for the log. */

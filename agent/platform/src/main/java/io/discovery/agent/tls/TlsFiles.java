@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public record TlsFiles(String authorities, String certificate, String key, String revocations) {
   /** Maximum size of one file, bytes: a revocation list of some hundred thousand certificates. */
-  private static final int MAX_BYTES = 16 << 20;
+  static final int MAX_BYTES = 16 << 20;
 
   /** The content of the files at one moment. It is empty for files that are not configured. */
   record Contents(List<Buffer> authorities, Buffer certificate, Buffer key, Buffer revocations) {}

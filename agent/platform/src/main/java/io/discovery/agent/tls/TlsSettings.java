@@ -14,6 +14,8 @@ import java.util.Set;
  * @param protocols TLS versions, with their names in the JDK
  * @param cipherSuites cipher suites of TLS 1.2, with their names in the JDK; if empty, the JDK's
  *     defaults
+ * @param negotiate whether agents use mutual TLS if both have a certificate, without requiring it
+ * @param revocationsUrl HTTPS address of the authority's revocation lists, or empty
  */
 public record TlsSettings(
     TlsFiles files,
@@ -22,7 +24,9 @@ public record TlsSettings(
     boolean outgoing,
     Set<String> names,
     List<String> protocols,
-    List<String> cipherSuites) {
+    List<String> cipherSuites,
+    boolean negotiate,
+    String revocationsUrl) {
   /** TLS versions that are used by default. */
   public static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
 
@@ -30,5 +34,22 @@ public record TlsSettings(
     names = Set.copyOf(names);
     protocols = List.copyOf(protocols);
     cipherSuites = List.copyOf(cipherSuites);
+  }
+
+  /** Creates settings without negotiation and without downloaded revocation lists. */
+  public TlsSettings(
+      TlsFiles files,
+      boolean required,
+      boolean verifyIncoming,
+      boolean outgoing,
+      Set<String> names,
+      List<String> protocols,
+      List<String> cipherSuites) {
+    this(files, required, verifyIncoming, outgoing, names, protocols, cipherSuites, false, "");
+  }
+
+  /** Returns whether clients that use TLS are asked for their certificate. */
+  public boolean requestsCertificates() {
+    return verifyIncoming || outgoing || negotiate;
   }
 }
