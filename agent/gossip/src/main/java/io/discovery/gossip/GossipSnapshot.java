@@ -12,7 +12,7 @@ import java.util.List;
  * @param time of the Lamport clock of members
  * @param eventTime of the Lamport clock of events
  * @param queryTime of the Lamport clock of queries
- * @param others addresses of living members; empty after a leave, unless the agent is configured to
+ * @param others addresses of live members; empty after a leave, unless the agent is configured to
  *     rejoin
  */
 public record GossipSnapshot(

@@ -13,7 +13,7 @@ import java.util.Map;
 
 /**
  * Statuses of members in the Serf layer. For SWIM a member is alive or gone. Here a member that is
- * gone has left or failed, and a living one may be leaving.
+ * gone has left or failed, and a live one may be leaving.
  */
 final class MemberStatuses {
   private final MemberTable members;

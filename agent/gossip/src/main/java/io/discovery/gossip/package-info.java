@@ -17,10 +17,10 @@
  * {@code SerfLayer} connects them. Lamport clocks order what happens, one each for members, events
  * and queries. {@code ClockBound} limits how far another member can advance them.
  *
- * <p><b>Name conflicts.</b> A name belongs to the first living member that uses it. Agents of
+ * <p><b>Name conflicts.</b> A name belongs to the first live member that uses it. Agents of
  * discovery have the tag {@link io.discovery.gossip.Member#ID}, which distinguishes two machines of
- * the same name: a new machine replaces a dead one at once, and two living ones are both reported.
- * If one of the two has no such tag, Serf's rule applies: all members are queried, and the machine
+ * the same name: a new machine replaces a dead one at once, and two live ones are both reported. If
+ * one of the two has no such tag, Serf's rule applies: all members are queried, and the machine
  * that fewer members know has to stop ({@code NameConflictVote}).
  *
  * <p><b>Bounds.</b> Everything that other members can make this member store has a named constant

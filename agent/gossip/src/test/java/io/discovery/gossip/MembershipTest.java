@@ -101,7 +101,7 @@ class MembershipTest {
   }
 
   @Test
-  void aClosedConnectionToALivingMemberChangesNothing() {
+  void aClosedConnectionToALiveMemberChangesNothing() {
     ScriptedPool pool = ScriptedPool.of("A", "B", "C", "D");
     pool.deliver("A", new Input.ConnectionLost("D"));
     pool.run(5);

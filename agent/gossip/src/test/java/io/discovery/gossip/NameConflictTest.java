@@ -66,7 +66,7 @@ class NameConflictTest {
   }
 
   @Test
-  void theFirstOfTwoLivingMachinesKeepsTheNameAndBothReportTheConflict() {
+  void theFirstOfTwoLiveMachinesKeepsTheNameAndBothReportTheConflict() {
     ScriptedPool pool = ScriptedPool.of("A", "B", "C", "D");
     pool.start("C2", "C", Map.of(), Keyring.NONE, MembershipPolicy.OPEN);
     pool.join("C2", "A");

@@ -202,7 +202,7 @@ public final class RaftCore {
 
   /**
    * The log cannot grow. One of several voters steps down and takes no part until it can. No other
-   * server has received the refused entries of a sole voter, so they are removed for good. Their
+   * server has received the refused entries of a sole voter, so they are removed permanently. Their
    * indexes are reused only in a later term, so that term and index still identify one entry. The
    * sole voter continues to lead for its readers, because no other server could take over.
    */

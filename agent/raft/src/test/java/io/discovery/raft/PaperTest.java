@@ -37,7 +37,7 @@ class PaperTest extends ServerOfThree {
   }
 
   @Test
-  void section52AFollowerRunsForElectionAfterOneToTwoTimeoutsWithoutALeader() {
+  void section52AFollowerRunsForElectionAfterARandomTimeoutWithoutALeader() {
     for (int i = 0; i < 100; i++) {
       receive(new Message.Heartbeat(B, A, 1, 0, 0));
       long wait = last.wakeAt() - now;

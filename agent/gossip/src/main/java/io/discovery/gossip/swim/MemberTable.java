@@ -130,7 +130,7 @@ public final class MemberTable {
     return goneSince.size();
   }
 
-  /** Returns the number of living members, this one included. */
+  /** Returns the number of live members, this one included. */
   public int live() {
     return known - goneSince.size();
   }

@@ -39,7 +39,7 @@ public interface MembershipDelegate {
   /** A member answered the probe that {@link Swim#probeNow} requested. */
   void reached(int member);
 
-  /** Another living machine uses this member's name, and at least one of the two has no id. */
+  /** Another live machine uses this member's name, and at least one of the two has no id. */
   void nameConflict(Message.Alive other);
 
   /** A message for the operator. The implementation suppresses repetitions. */

@@ -117,7 +117,7 @@ final class PoolChecker implements World.Observer {
     removed.add(machine.name());
   }
 
-  /** Whether a member and all other living members know each other. */
+  /** Whether a member and all other live members know each other. */
   boolean isKnownToAll(Machine machine) {
     return owners.values().stream()
         .filter(other -> other != machine && other.isRunning())
@@ -283,8 +283,8 @@ final class PoolChecker implements World.Observer {
   }
 
   /**
-   * Checks a failure of a living member: it is allowed only after a long time without an answer,
-   * and not long after the next answer.
+   * Checks a failure of a live member: it is allowed only after a long time without an answer, and
+   * not long after the next answer.
    */
   private void checkFailure(Machine at, Machine about) {
     long now = world.now();

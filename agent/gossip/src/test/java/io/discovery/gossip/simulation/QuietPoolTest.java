@@ -21,7 +21,7 @@ class QuietPoolTest {
   private static final double LOSS = 0.01;
 
   @Test
-  void noLivingMemberIsReportedAsFailed() {
+  void noLiveMemberIsReportedAsFailed() {
     List<String> failures = new ArrayList<>();
     World.Observer observer =
         new World.Observer() {

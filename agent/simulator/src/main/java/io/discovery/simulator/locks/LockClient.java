@@ -72,7 +72,7 @@ public final class LockClient {
     create();
   }
 
-  /** Crashes for good, without releasing the lock. */
+  /** Crashes permanently, without releasing the lock. */
   public void stop() {
     crash();
     stopped = true;

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers messages between numbered places. Messages can be lost, delayed, duplicated and
+ * Delivers messages between numbered slots. Messages can be lost, delayed, duplicated and
  * reordered. Connections can be cut in one direction or both; a message in flight is lost if its
  * connection is cut before it arrives.
  *
@@ -19,12 +19,12 @@ public final class Network<M> {
   static final int MAX_IN_FLIGHT = 10_000;
 
   /**
-   * The number of places, which are numbered from 0. The connections that are cut are the bits of
-   * one long for each place.
+   * The number of slots, which are numbered from 0. The connections that are cut are the bits of
+   * one long for each slot.
    */
   public static final int MAX_SLOTS = Long.SIZE;
 
-  /** Receives the messages to a place. */
+  /** Receives the messages to a slot. */
   @FunctionalInterface
   public interface Receiver<M> {
     /** Receives one message. */
@@ -36,19 +36,19 @@ public final class Network<M> {
   private final UnaryOperator<Object> shown;
   private final List<@Nullable Receiver<M>> slots = new ArrayList<>();
 
-  /** For each place, a bit for each other place that does not receive its messages. */
+  /** For each slot, a bit for each other slot that does not receive its messages. */
   private final long[] cuts = new long[MAX_SLOTS];
 
   private NetworkConditions conditions = NetworkConditions.GOOD;
   private int inFlight;
 
-  /** Creates a network without places, in good conditions. */
+  /** Creates a network without slots, in good conditions. */
   public Network(World world) {
     this(world, message -> message);
   }
 
   /**
-   * Creates a network without places, in good conditions.
+   * Creates a network without slots, in good conditions.
    *
    * @param shown converts a message for the trace
    */
@@ -58,10 +58,10 @@ public final class Network<M> {
     this.shown = shown;
   }
 
-  /** Adds a place. */
+  /** Adds a slot. */
   public void join(int slot, Receiver<M> receiver) {
     if (slot >= MAX_SLOTS) {
-      throw new IllegalArgumentException("place " + slot + " of " + MAX_SLOTS);
+      throw new IllegalArgumentException("slot " + slot + " of " + MAX_SLOTS);
     }
     while (slots.size() <= slot) {
       slots.add(null);
@@ -88,7 +88,7 @@ public final class Network<M> {
     return !isCut(from, to);
   }
 
-  /** Cuts the connections between these places and all others, in both directions. */
+  /** Cuts the connections between these slots and all others, in both directions. */
   public void isolate(Set<Integer> side) {
     for (int one = 0; one < slots.size(); one++) {
       for (int other = 0; other < slots.size(); other++) {
