@@ -32,7 +32,7 @@ function discovery::agent_config(Hash[String[1], Any] $given) >> Hash[String[1],
     ! $is_security_key
   }
 
-  $ignored = $config.filter |$key, $value| { $key =~ Discovery::Idle_key and $value !~ Discovery::Nothing }
+  $ignored = $config.filter |$key, $value| { $key =~ Discovery::Ignored_key and $value !~ Discovery::Nothing }
   unless $ignored.empty {
     warning("discovery: the configuration has ${ignored.keys.join(', ')}, which the agent ignores")
   }

@@ -1,6 +1,6 @@
 # @summary The agent's configuration, with every key that its file may contain.
 #
-# `Discovery::Idle_key` lists the keys that the agent accepts and ignores; most of them have the
+# `Discovery::Ignored_key` lists the keys that the agent accepts and ignores; most of them have the
 # type `Any`. Keys for security features that the agent does not have yet are typed `Any`, too, and
 # `discovery::agent_config` refuses them.
 type Discovery::Agent_config = Struct[

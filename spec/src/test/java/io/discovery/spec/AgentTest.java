@@ -294,7 +294,8 @@ class AgentTest {
     assertEquals(
         true,
         Puppet.any()
-            .evaluate(List.of("Discovery::Idle_key == Enum['" + String.join("', '", keys) + "']"))
+            .evaluate(
+                List.of("Discovery::Ignored_key == Enum['" + String.join("', '", keys) + "']"))
             .getFirst());
   }
 
