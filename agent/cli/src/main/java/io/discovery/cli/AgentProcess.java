@@ -64,6 +64,21 @@ final class AgentProcess {
     }
   }
 
+  /**
+   * Fails if the agent runs and refuses this caller, which must not be taken for a stopped agent.
+   */
+  void requireAccess() {
+    ApiClient.Answer answer;
+    try {
+      answer = client.withReadTimeout(PROBE_TIMEOUT).send("GET", "/v1/agent/self", null);
+    } catch (ApiException unreachable) {
+      return;
+    }
+    if (answer.status() == 403) {
+      throw ApiClient.refused(answer);
+    }
+  }
+
   private List<HostPort> listeners() {
     try {
       String running =
@@ -124,8 +139,8 @@ final class AgentProcess {
     if (safe && runsAsServer()) {
       throw new ApiException(
           ("Not restarted: this server runs but does not answer at %s, so it is unknown whether the"
-               + " cluster can do without it. Name its address with -http-addr. If it hangs or its"
-               + " address was changed, run systemctl restart %s on one server after the other.")
+                  + " cluster can do without it. Name its address with -http-addr. If it hangs or its"
+                  + " address was changed, run systemctl restart %s on one server after the other.")
               .formatted(client.address(), unit));
     }
     systemd.run("restart", unit);

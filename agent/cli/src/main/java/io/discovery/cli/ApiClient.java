@@ -128,7 +128,7 @@ final class ApiClient {
   /** Parses the JSON of a response. */
   static Value parse(Answer answer) {
     try {
-      return JsonDocument.read("response", answer.body());
+      return JsonDocument.read("response", answer.body(), MAX_RESPONSE_BYTES);
     } catch (DocumentException e) {
       throw new ApiException("The agent's response is not JSON: " + e.getMessage());
     }
@@ -149,6 +149,11 @@ final class ApiClient {
   }
 
   static ApiException refused(Answer answer) {
+    if (answer.status() == 401 && answer.body().length == 0) {
+      // The JDK discards the body of this status if the request had a streamed body.
+      return new ApiException(
+          "Unexpected response code: 401 (ACL support disabled, or a proxy needs a password); check acl.enabled in the agent's configuration.");
+    }
     return new ApiException(
         "Unexpected response code: " + answer.status() + " (" + answer.text().strip() + ")");
   }

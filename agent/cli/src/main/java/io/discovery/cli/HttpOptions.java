@@ -1,5 +1,11 @@
 package io.discovery.cli;
 
+import io.discovery.agent.host.FileFailure;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -7,6 +13,9 @@ import picocli.CommandLine.Option;
 /** Options for the connection to the agent, which every command that sends requests has. */
 final class HttpOptions {
   private static final String DEFAULT_ADDRESS = "127.0.0.1:8500";
+
+  /** Largest token file, bytes: a hundred times the length of a UUID. */
+  private static final int MAX_TOKEN_FILE_BYTES = 4096;
 
   @Option(
       names = "-http-addr",
@@ -25,6 +34,14 @@ final class HttpOptions {
       paramLabel = "<token>",
       description = "Token to send. Environment: DISCOVERY_HTTP_TOKEN or CONSUL_HTTP_TOKEN.")
   private @Nullable String token;
+
+  @Option(
+      names = "-token-file",
+      paramLabel = "<file>",
+      description =
+          "File with the token, which keeps it out of the process list. Environment:"
+              + " DISCOVERY_HTTP_TOKEN_FILE or CONSUL_HTTP_TOKEN_FILE.")
+  private @Nullable String tokenFile;
 
   @Option(
       names = "-datacenter",
@@ -81,11 +98,52 @@ final class HttpOptions {
 
   /** Creates a client for the agent that these options name. */
   ApiClient client() {
+    return client("");
+  }
+
+  /** Like {@link #client()}, with a token for the case that the user gives none. */
+  ApiClient client(String defaultToken) {
     String target = first(value(address, "HTTP_ADDR"), DEFAULT_ADDRESS);
     // As in Consul, either setting turns on TLS.
     boolean secure = AgentUrl.isSecure(target) || isTrue(value(null, "HTTP_SSL"));
     return new ApiClient(
-        target, value(token, "HTTP_TOKEN"), first(datacenter, ""), stale, secure ? tls() : null);
+        target, first(token(), defaultToken), first(datacenter, ""), stale, secure ? tls() : null);
+  }
+
+  /**
+   * The first of: -token, -token-file, the file of the environment, the token of the environment.
+   */
+  private String token() {
+    String file = value(tokenFile, "HTTP_TOKEN_FILE");
+    String secret =
+        first(token, "").isEmpty() && !file.isEmpty()
+            ? readToken(file)
+            : value(token, "HTTP_TOKEN");
+    for (int i = 0; i < secret.length(); i++) {
+      // The JDK would refuse the header with a message that contains the secret.
+      if (Character.isISOControl(secret.charAt(i))) {
+        throw new ApiException(
+            "The token contains a line break or control character; give only the SecretID.");
+      }
+    }
+    return secret;
+  }
+
+  private static String readToken(String file) {
+    try (InputStream in = Files.newInputStream(Path.of(file))) {
+      byte[] content = in.readNBytes(MAX_TOKEN_FILE_BYTES + 1);
+      String secret = new String(content, StandardCharsets.UTF_8).strip();
+      if (secret.isEmpty() || content.length > MAX_TOKEN_FILE_BYTES) {
+        throw new ApiException(
+            "The token file " + file + " is empty or too large; write only the SecretID to it.");
+      }
+      return secret;
+    } catch (IOException e) {
+      throw new ApiException(
+          "Cannot read the token file: "
+              + FileFailure.why(e)
+              + ". Name another one with -token-file.");
+    }
   }
 
   private HttpsConnections tls() {

@@ -2,6 +2,9 @@ package io.discovery.cli;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.util.DefaultIndenter;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.core.util.Separators;
 import io.discovery.local.document.Value;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -63,6 +66,18 @@ final class Json {
   /** Returns a value as JSON text. */
   static String write(Value value) {
     return text(out -> write(value, out));
+  }
+
+  /** Returns a value as JSON text with Consul's indentation. */
+  static String indented(Value value) {
+    DefaultIndenter lines = new DefaultIndenter("    ", "\n");
+    Separators separators =
+        Separators.createDefaultInstance()
+            .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+            .withArrayEmptySeparator("");
+    DefaultPrettyPrinter printer =
+        new DefaultPrettyPrinter(separators).withArrayIndenter(lines).withObjectIndenter(lines);
+    return text(out -> write(value, out.setPrettyPrinter(printer)));
   }
 
   /** Writes JSON to a generator. */

@@ -29,6 +29,7 @@ public final class Main implements Runnable {
   private static final Map<String, Supplier<Object>> COMMANDS = new TreeMap<>();
 
   static {
+    COMMANDS.put("acl", AclCommand::new);
     COMMANDS.put("agent", AgentCommand::new);
     COMMANDS.put("catalog", CatalogCommand::new);
     COMMANDS.put("drain", DrainCommand::new);

@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import io.discovery.catalog.AclToken;
 import io.discovery.local.document.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -54,9 +55,11 @@ final class RestartCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     PrintWriter out = spec.commandLine().getOut();
-    ApiClient client = http.client();
+    // Puppet runs this command as root and has no token.
+    ApiClient client = http.client(AclToken.LOCAL_SECRET);
     Deadline deadline = new Deadline(wait);
     AgentProcess agent = new AgentProcess(client, unit, Systemd.OF_THIS_HOST);
+    agent.requireAccess();
     if (!agent.answers()) {
       agent.start(safe);
       out.println("The agent did not answer. It was started through systemd.");

@@ -41,7 +41,12 @@ public final class JsonDocument {
    *     too deeply, or repeats a key in an object
    */
   public static Value read(String source, byte[] bytes) throws DocumentException {
-    char[] text = Utf8.decode(source, bytes);
+    return read(source, bytes, MAX_BYTES);
+  }
+
+  /** Like {@link #read(String, byte[])} with another size limit, for responses of the API. */
+  public static Value read(String source, byte[] bytes, int maxBytes) throws DocumentException {
+    char[] text = Utf8.decode(source, bytes, maxBytes);
     try (JsonParser parser = FACTORY.createParser(text)) {
       return new JsonDocument(source, text, parser).document();
     } catch (IOException e) {

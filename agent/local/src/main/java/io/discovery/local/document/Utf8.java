@@ -17,12 +17,16 @@ final class Utf8 {
   private Utf8() {}
 
   static char[] decode(String source, byte[] bytes) throws DocumentException {
-    if (bytes.length > JsonDocument.MAX_BYTES) {
+    return decode(source, bytes, JsonDocument.MAX_BYTES);
+  }
+
+  static char[] decode(String source, byte[] bytes, int maxBytes) throws DocumentException {
+    if (bytes.length > maxBytes) {
       throw JsonDocument.refuse(
           source,
           Position.START,
           bytes.length + " bytes",
-          "larger than " + JsonDocument.MAX_BYTES + " bytes",
+          "larger than " + maxBytes + " bytes",
           "split the file, or move data that is not a definition out of it");
     }
     refuseMarks(source, bytes);
