@@ -53,6 +53,27 @@ public enum Metric {
       Kind.GAUGE,
       "On client agents: time since a server last confirmed the local data."),
 
+  ACCESS_ENFORCING(
+      "discovery_access_enforcing",
+      Kind.GAUGE,
+      "1 if access.mode is enforcing, 0 if it is permissive."),
+  ACCESS_DENIED(
+      "discovery_access_denied_total",
+      Kind.COUNTER,
+      "Requests that were denied.",
+      "client",
+      "permission"),
+  ACCESS_TOLERATED(
+      "discovery_access_tolerated_total",
+      Kind.COUNTER,
+      "Requests that were allowed only because access.mode is permissive.",
+      "client",
+      "permission"),
+  AUDIT_DROPPED(
+      "discovery_audit_dropped_total",
+      Kind.COUNTER,
+      "Events that could not be written to the audit log."),
+
   SNAPSHOT_AGE(
       "discovery_snapshot_age_seconds",
       Kind.GAUGE,

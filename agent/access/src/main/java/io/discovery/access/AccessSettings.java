@@ -1,0 +1,18 @@
+package io.discovery.access;
+
+/**
+ * The settings of access control that client agents adopt from their servers.
+ *
+ * @param enforcing false: what only the connection's identity would forbid is allowed and recorded.
+ *     Tokens are enforced in any case
+ * @param certnames whether a certificate is limited to its own node and its policies
+ * @param acls whether tokens decide
+ * @param defaultAllow whether a token may do what no rule mentions
+ */
+public record AccessSettings(
+    boolean enforcing, boolean certnames, boolean acls, boolean defaultAllow) {
+  /** The same settings in that mode. */
+  public AccessSettings withEnforcing(boolean mode) {
+    return mode == enforcing ? this : new AccessSettings(mode, certnames, acls, defaultAllow);
+  }
+}
