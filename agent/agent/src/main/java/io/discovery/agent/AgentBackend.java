@@ -1,5 +1,6 @@
 package io.discovery.agent;
 
+import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.forwarding.RequestForwarder;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 interface AgentBackend {
   CatalogAccess catalog();
+
+  /** Who may do what on this agent. */
+  AccessControl access();
 
   /** The catalog in which DNS looks up names. */
   DnsCatalog names();

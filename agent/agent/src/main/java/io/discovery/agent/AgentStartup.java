@@ -5,6 +5,7 @@ import io.discovery.agent.config.AgentConfig;
 import io.discovery.agent.config.ConfigFile;
 import io.discovery.agent.config.ConfigKeys;
 import io.discovery.agent.dns.DnsServer;
+import io.discovery.agent.dns.FilteredDnsCatalog;
 import io.discovery.agent.explanation.ServiceExplainer;
 import io.discovery.agent.files.ConfigDirectories;
 import io.discovery.agent.gossip.Gossip;
@@ -250,10 +251,13 @@ final class AgentStartup implements AutoCloseable {
             backend.serverForwarder(),
             backend.agentForwarder(),
             snapshots,
-            metrics);
+            metrics,
+            backend.access(),
+            ClientListeners.hostNames(config));
     HttpApi api = new HttpApi(vertx, dependencies, config.limits().httpPerClient());
     parts.started(() -> ShutdownStack.await(api.close()));
-    List.of(new ProcessMetrics(), self, local, members, api).forEach(metrics::add);
+    List.of(new ProcessMetrics(), self, local, members, api, backend.access())
+        .forEach(metrics::add);
     backend.addTo(metrics);
     return api;
   }
@@ -272,7 +276,9 @@ final class AgentStartup implements AutoCloseable {
       Vertx vertx, AgentBackend backend, HttpApi api, ListenerTls tls, Gossip members)
       throws IOException {
     ClientListeners.http(api, config, tls.https());
-    DnsServer dns = ClientListeners.dns(vertx, backend.names(), config);
+    DnsServer dns =
+        ClientListeners.dns(
+            vertx, new FilteredDnsCatalog(backend.names(), backend.access().identities()), config);
     if (dns != null) {
       parts.started(dns::close);
       metrics.add(dns);

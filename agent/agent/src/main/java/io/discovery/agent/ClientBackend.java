@@ -1,5 +1,6 @@
 package io.discovery.agent;
 
+import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.CommandFailure;
 import io.discovery.agent.config.AgentConfig;
@@ -54,6 +55,7 @@ final class ClientBackend implements AgentBackend {
   private final RemoteCatalog catalog;
   private final RemoteServerInfo servers;
   private final KnownServers directory;
+  private final AccessControl access;
 
   private ClientBackend(
       UUID id,
@@ -61,7 +63,9 @@ final class ClientBackend implements AgentBackend {
       PeerConnections connections,
       RemoteCatalog catalog,
       RemoteServerInfo servers,
-      KnownServers directory) {
+      KnownServers directory,
+      AccessControl access) {
+    this.access = access;
     this.id = id;
     this.node = node;
     this.connections = connections;
@@ -81,6 +85,7 @@ final class ClientBackend implements AgentBackend {
           "this client agent knows no server; join it to any member (discovery join ADDRESS), name"
               + " servers in retry_join, or set \"server\": true to run a server");
     }
+    AccessFiles access = AccessFiles.open(config.access(), data, parts);
     parts.started(DataDirectory.take(data)::close);
     UUID id = id(data.resolve(ID_FILE));
     PeerIdentity self = new PeerIdentity(id, null, config.datacenter(), config.nodeName(), true);
@@ -90,10 +95,23 @@ final class ClientBackend implements AgentBackend {
     KnownServers directory = new KnownServers(named, config.datacenter());
     RemoteCatalog catalog =
         new RemoteCatalog(
-            vertx, connections, directory, config.nodeName(), config.dns().maxStale());
+            vertx,
+            connections,
+            directory,
+            config.nodeName(),
+            config.dns().maxStale(),
+            new RemoteCatalog.Access(
+                config.access().settings(true), access.mode(), access.tokens()));
     parts.started(catalog::close);
     RemoteServerInfo servers = new RemoteServerInfo(catalog);
-    return new ClientBackend(id, config.nodeName(), connections, catalog, servers, directory);
+    return new ClientBackend(
+        id,
+        config.nodeName(),
+        connections,
+        catalog,
+        servers,
+        directory,
+        access.control(catalog.identities()));
   }
 
   private static UUID id(Path file) throws IOException {
@@ -113,6 +131,11 @@ final class ClientBackend implements AgentBackend {
   @Override
   public CatalogAccess catalog() {
     return catalog;
+  }
+
+  @Override
+  public AccessControl access() {
+    return access;
   }
 
   @Override

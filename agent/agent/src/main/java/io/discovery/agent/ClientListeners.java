@@ -21,8 +21,11 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -68,6 +71,28 @@ final class ClientListeners {
       throw withPortHolder(e, port);
     }
     LOG.log(System.Logger.Level.INFO, scheme + " listening on=" + on);
+  }
+
+  /** The names under which clients may reach HTTP without {@code access.allowed_hosts}. */
+  static Set<String> hostNames(AgentConfig config) {
+    Set<String> names = new HashSet<>(config.access().serverCertnames());
+    List<String> own =
+        new ArrayList<>(
+            List.of(
+                config.nodeName(),
+                "*.localhost",
+                "localhost.localdomain",
+                "*." + config.dns().domain(),
+                "*." + config.dns().altDomain()));
+    for (String each : config.cluster().addresses()) {
+      own.add(HostPort.of(each).host());
+    }
+    for (String each : own) {
+      names.add(each.toLowerCase(Locale.ROOT));
+    }
+    // Without a second domain this entry would match names that end in two dots.
+    names.remove("*.");
+    return names;
   }
 
   private static SocketAddress inet(String address) {

@@ -1,8 +1,13 @@
 package io.discovery.agent;
 
+import io.discovery.agent.access.AccessConfig;
+import io.discovery.agent.access.AccessControl;
+import io.discovery.agent.access.InitialManagementToken;
+import io.discovery.agent.access.ServerIdentities;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.LeaderRetry;
 import io.discovery.agent.catalog.ReplicatedCatalog;
+import io.discovery.agent.clientrpc.ClientAuthorization;
 import io.discovery.agent.clientrpc.ClientRpcHandler;
 import io.discovery.agent.cluster.ClusterSettings;
 import io.discovery.agent.cluster.ConfirmedLeadership;
@@ -58,14 +63,20 @@ final class ServerBackend implements AgentBackend {
   private final ServerCluster cluster;
   private final ReplicatedCatalog catalog;
   private final PeerInfo peers;
+  private final ClientAuthorization authorization;
 
-  private ServerBackend(AgentConfig config, ShutdownStack parts, ServerCluster cluster) {
+  private ServerBackend(
+      AgentConfig config, ShutdownStack parts, ServerCluster cluster, AccessFiles access) {
     this.config = config;
     this.parts = parts;
     this.cluster = cluster;
     catalog =
         new ReplicatedCatalog(cluster.leader()::address, cluster.leader(), stateLimit(config));
     peers = new PeerInfo(cluster, catalog);
+    ServerIdentities identities =
+        new ServerIdentities(
+            catalog, config.datacenter(), config.access(), access.mode(), access.tokens());
+    authorization = new ClientAuthorization(access.control(identities), identities, catalog);
   }
 
   /**
@@ -76,11 +87,19 @@ final class ServerBackend implements AgentBackend {
   static ServerBackend open(
       AgentConfig config, Path data, ListenerTls tls, ShutdownStack parts, Consumer<String> fatal)
       throws IOException {
+    AccessFiles access = AccessFiles.open(config.access(), data, parts);
     ServerCluster cluster = cluster(config, data, tls, parts, fatal);
-    ServerBackend opened = new ServerBackend(config, parts, cluster);
+    ServerBackend opened = new ServerBackend(config, parts, cluster, access);
     parts.started(opened.catalog::close);
     parts.started(cluster.leader()::handOver);
     cluster.start(opened.catalog);
+    AccessConfig.Acl acl = config.access().acl();
+    if (acl.enabled() && !acl.initialManagement().isEmpty()) {
+      InitialManagementToken token =
+          new InitialManagementToken(opened.catalog, acl.initialManagement());
+      parts.started(token::close);
+      token.ensure();
+    }
     return opened;
   }
 
@@ -132,6 +151,11 @@ final class ServerBackend implements AgentBackend {
   @Override
   public CatalogAccess catalog() {
     return catalog;
+  }
+
+  @Override
+  public AccessControl access() {
+    return authorization.access();
   }
 
   @Override
@@ -239,7 +263,8 @@ final class ServerBackend implements AgentBackend {
     agents.answerBy(api);
     ServerStatusReporter status = new ServerStatusReporter(cluster, catalog);
     ClientRpcHandler clients =
-        new ClientRpcHandler(catalog, status, api, agents::answer, members::connectionLost);
+        new ClientRpcHandler(
+            catalog, authorization, status, api, agents::answer, members::connectionLost);
     ClientListeners.servers(cluster, clients, config);
   }
 }

@@ -82,11 +82,14 @@ sealed interface AnswerDependencies {
     }
   }
 
-  /** The names of all nodes, for a node that does not exist. */
-  record OfAllNodes(long index) implements AnswerDependencies {
+  /**
+   * The names of all nodes, for a node that does not exist. A new permission can reveal it at the
+   * same index.
+   */
+  record OfAllNodes(long index, String folded) implements AnswerDependencies {
     @Override
     public boolean holds(Registry now) {
-      return now.nodesIndex() == index;
+      return now.nodesIndex() == index && !now.nodes().containsKey(folded);
     }
 
     @Override

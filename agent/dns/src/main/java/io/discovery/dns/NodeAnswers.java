@@ -31,7 +31,8 @@ final class NodeAnswers {
     String folded = FoldedNames.fold(name.node());
     NodeEntry entry = registry.nodes().get(folded);
     if (entry == null) {
-      AnswerDependencies dependencies = new AnswerDependencies.OfAllNodes(registry.nodesIndex());
+      AnswerDependencies dependencies =
+          new AnswerDependencies.OfAllNodes(registry.nodesIndex(), folded);
       return branches.has(registry, folded)
           ? Answer.of(List.of(), dependencies)
           : new Answer(ResponseCode.NXDOMAIN, List.of(), 0, List.of(), dependencies);

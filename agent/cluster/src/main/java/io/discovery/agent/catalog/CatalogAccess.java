@@ -56,6 +56,14 @@ public interface CatalogAccess {
   CompletionStage<Applied> submit(Command command);
 
   /**
+   * Like {@link #submit(Command)}, for the holder of a token, which a client agent passes to its
+   * server.
+   */
+  default CompletionStage<Applied> submit(Command command, String token) {
+    return submit(command);
+  }
+
+  /**
    * Returns whether the state published after this call is current without a request to another
    * server. That is so if this server is the only one of its cluster, or if it is the leader and
    * holds a lease.

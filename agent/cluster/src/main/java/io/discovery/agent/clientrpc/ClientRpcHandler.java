@@ -1,5 +1,6 @@
 package io.discovery.agent.clientrpc;
 
+import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.forwarding.ForwardedRequest;
 import io.discovery.agent.forwarding.ForwardedResponse;
@@ -31,6 +32,7 @@ public final class ClientRpcHandler {
   private static final byte[] NOTHING = {};
 
   private final CatalogAccess catalog;
+  private final ClientAuthorization authorization;
   private final Supplier<ServerState> state;
   private final Consumer<UUID> disconnected;
   private final RequestForwarder api;
@@ -49,16 +51,23 @@ public final class ClientRpcHandler {
    */
   public ClientRpcHandler(
       CatalogAccess catalog,
+      ClientAuthorization authorization,
       Supplier<ServerState> state,
       RequestForwarder api,
       BiFunction<PeerIdentity, ForwardedRequest, CompletableFuture<ForwardedResponse>> agents,
       Consumer<UUID> disconnected) {
     this.catalog = catalog;
+    this.authorization = authorization;
     this.state = state;
     this.disconnected = disconnected;
     this.api = api;
     this.agents = agents;
     subscribers = new TopicSubscribers(catalog, () -> state.get().cluster());
+  }
+
+  /** Returns what decides on the calls of client agents. */
+  public ClientAuthorization authorization() {
+    return authorization;
   }
 
   /** Called when the connection of a client agent broke. */
@@ -75,12 +84,18 @@ public final class ClientRpcHandler {
         case FORWARD_HTTP -> {
           ForwardedRequest request = ForwardingCodec.decodeRequest(call.body());
           yield limited(
-              request.about().isEmpty() ? api.ask(request) : agents.apply(from, request),
+              forward(from, call, request),
               response ->
                   ForwardingCodec.encode(
                       response, nextPart -> pendingResponses.keep(from.server(), nextPart)),
               response -> response.body().drop());
         }
+        case AUTHORIZE ->
+            // Until then this server does not know the mode of its cluster.
+            catalog.published().snapshot().featureLevel() == 0
+                ? CompletableFuture.completedStage(
+                    Reply.of(Reply.Status.NOT_LEADER, "No cluster leader"))
+                : limited(authorization.answer(from, call), Function.identity(), _ -> {});
         case FOLLOW ->
             // An agent would take an empty catalog for the real one.
             catalog.published().snapshot().index() == 0 || state.get().cluster() == null
@@ -90,6 +105,7 @@ public final class ClientRpcHandler {
                     subscribers.follow(
                         ForwardingCodec.decodeTopicRequest(call.body()),
                         call.timeoutMillis(),
+                        () -> authorization.permissions(from, call),
                         nextPart -> pendingResponses.keep(from.server(), nextPart)),
                     Function.identity(),
                     _ -> {});
@@ -99,6 +115,20 @@ public final class ClientRpcHandler {
     } catch (IllegalArgumentException e) {
       return refused(String.valueOf(e.getMessage()));
     }
+  }
+
+  private CompletableFuture<ForwardedResponse> forward(
+      PeerIdentity from, Call call, ForwardedRequest request) {
+    if (request.about().isEmpty()) {
+      return api.ask(
+          from.client() ? request.from(authorization.credential(from, call.token())) : request);
+    }
+    if (!authorization.permissions(from, call).readsRegistry()) {
+      throw new IllegalArgumentException(
+          AccessControl.DENIED
+              + ": the tokens of this agent may not read all nodes and services; ask a server");
+    }
+    return agents.apply(from, request);
   }
 
   private CompletionStage<Reply> nextPart(PeerIdentity from, byte[] body) {

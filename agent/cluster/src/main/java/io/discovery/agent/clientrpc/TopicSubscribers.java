@@ -1,5 +1,6 @@
 package io.discovery.agent.clientrpc;
 
+import io.discovery.access.Permissions;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.forwarding.ForwardingCodec;
 import io.discovery.agent.forwarding.ResponsePart;
@@ -56,15 +57,19 @@ final class TopicSubscribers {
    * result if it no longer waits for it.
    *
    * @param timeoutMillis the timeout of the client, ms; the result completes before it in any case
+   * @param permissions returns what the client may read at the time of the response
    * @param tickets keeps the rest of a long response and returns its number
    * @return the body of the response
    */
   CompletableFuture<byte[]> follow(
-      TopicRequest request, int timeoutMillis, ToLongFunction<ResponsePart.Continuation> tickets) {
+      TopicRequest request,
+      int timeoutMillis,
+      Supplier<Permissions> permissions,
+      ToLongFunction<ResponsePart.Continuation> tickets) {
     UUID here = cluster.get();
     long seen = here != null && here.equals(request.cluster()) ? request.seen() : 0;
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
-    thread.execute(() -> check(request, seen, tickets, answer));
+    thread.execute(() -> check(request, seen, permissions, tickets, answer));
     // Completes a little earlier, so that the response arrives in time.
     return answer.completeOnTimeout(
         unchanged(here, 0, seen), timeoutMillis - timeoutMillis / 10, TimeUnit.MILLISECONDS);
@@ -77,6 +82,7 @@ final class TopicSubscribers {
   private void check(
       TopicRequest request,
       long seen,
+      Supplier<Permissions> permissions,
       ToLongFunction<ResponsePart.Continuation> tickets,
       CompletableFuture<byte[]> answer) {
     if (answer.isDone()) {
@@ -86,7 +92,8 @@ final class TopicSubscribers {
       Snapshot snapshot = catalog.published().snapshot();
       long mark = TopicView.mark(snapshot, request.topic());
       if (mark > seen) {
-        byte[] content = views.answer(snapshot, request.topic(), cluster.get(), tickets);
+        byte[] content =
+            views.answer(snapshot, request.topic(), permissions.get(), cluster.get(), tickets);
         answer.complete(content);
         LockSupport.parkNanos(content.length * NANOS_PER_BYTE);
       } else if (request.atOnce()) {
@@ -95,7 +102,7 @@ final class TopicSubscribers {
         long holds = mark == seen ? snapshot.index() : 0;
         answer.complete(unchanged(cluster.get(), holds, seen));
       } else {
-        watch(request, seen, snapshot, tickets, answer);
+        watch(request, seen, snapshot, permissions, tickets, answer);
       }
     } catch (RuntimeException e) {
       answer.completeExceptionally(e);
@@ -106,13 +113,14 @@ final class TopicSubscribers {
       TopicRequest request,
       long seen,
       Snapshot snapshot,
+      Supplier<Permissions> permissions,
       ToLongFunction<ResponsePart.Continuation> tickets,
       CompletableFuture<byte[]> answer) {
     CatalogAccess.Watch watch =
         catalog.watch(
             TopicView.changesWith(snapshot, request.topic()),
             seen,
-            () -> thread.execute(() -> check(request, seen, tickets, answer)));
+            () -> thread.execute(() -> check(request, seen, permissions, tickets, answer)));
     var _ = answer.whenComplete((_, _) -> watch.cancel());
   }
 }

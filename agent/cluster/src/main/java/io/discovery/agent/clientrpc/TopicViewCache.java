@@ -1,8 +1,12 @@
 package io.discovery.agent.clientrpc;
 
+import io.discovery.access.Permissions;
+import io.discovery.access.Requirement;
+import io.discovery.access.Visibility;
 import io.discovery.agent.forwarding.ForwardingCodec;
 import io.discovery.agent.forwarding.ResponsePart;
 import io.discovery.agent.forwarding.TopicUpdate;
+import io.discovery.catalog.AclRule;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateStream;
 import io.discovery.catalog.Topic;
@@ -37,7 +41,25 @@ final class TopicViewCache {
   private record Encoded(
       long mark, @Nullable UUID cluster, long index, byte[] state, byte @Nullable [] answer) {}
 
-  private final LinkedHashMap<Topic, Encoded> encoded =
+  /** Agents that see the same of a topic share its encoding. */
+  private record Key(Topic topic, Permissions visibility) {
+    /** An agent compares its whole node with its local state, whatever services it may read. */
+    static Key of(Topic topic, Permissions permissions) {
+      boolean whole =
+          permissions.readsRegistry()
+              || (topic instanceof Topic.OfNode node
+                  && permissions.allows(Requirement.write(AclRule.Resource.NODE, node.name())));
+      return new Key(topic, whole ? Permissions.BuiltIn.ALL : permissions);
+    }
+
+    Snapshot view(Snapshot snapshot) {
+      return visibility == Permissions.BuiltIn.ALL
+          ? TopicView.of(snapshot, topic)
+          : Visibility.of(snapshot, topic, visibility).snapshot();
+    }
+  }
+
+  private final LinkedHashMap<Key, Encoded> encoded =
       new LinkedHashMap<>(FIRST_CAPACITY, LOAD, true);
   private long bytes;
 
@@ -50,9 +72,10 @@ final class TopicViewCache {
   byte[] answer(
       Snapshot snapshot,
       Topic topic,
+      Permissions permissions,
       @Nullable UUID cluster,
       ToLongFunction<ResponsePart.Continuation> tickets) {
-    Encoded now = encoded(snapshot, topic, cluster);
+    Encoded now = encoded(snapshot, Key.of(topic, permissions), cluster);
     byte[] shared = now.answer();
     return shared != null
         ? shared
@@ -61,16 +84,16 @@ final class TopicViewCache {
             tickets);
   }
 
-  private Encoded encoded(Snapshot snapshot, Topic topic, @Nullable UUID cluster) {
-    long mark = TopicView.mark(snapshot, topic);
-    Encoded known = encoded.get(topic);
+  private Encoded encoded(Snapshot snapshot, Key key, @Nullable UUID cluster) {
+    long mark = TopicView.mark(snapshot, key.topic());
+    Encoded known = encoded.get(key);
     if (known != null && known.mark() == mark && Objects.equals(cluster, known.cluster())) {
       return known;
     }
-    Encoded made = encode(snapshot, topic, cluster, mark);
-    Encoded before = encoded.put(topic, made);
+    Encoded made = encode(snapshot, key, cluster, mark);
+    Encoded before = encoded.put(key, made);
     bytes += made.state().length - (before == null ? 0 : before.state().length);
-    Iterator<Map.Entry<Topic, Encoded>> oldest = encoded.entrySet().iterator();
+    Iterator<Map.Entry<Key, Encoded>> oldest = encoded.entrySet().iterator();
     while (bytes > MAX_BYTES && oldest.hasNext()) {
       bytes -= oldest.next().getValue().state().length;
       oldest.remove();
@@ -78,9 +101,9 @@ final class TopicViewCache {
     return made;
   }
 
-  private static Encoded encode(Snapshot snapshot, Topic topic, @Nullable UUID cluster, long mark) {
+  private static Encoded encode(Snapshot snapshot, Key key, @Nullable UUID cluster, long mark) {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
-    StateStream.encode(TopicView.of(snapshot, topic)).forEachRemaining(all::writeBytes);
+    StateStream.encode(key.view(snapshot)).forEachRemaining(all::writeBytes);
     byte[] state = all.toByteArray();
     ResponsePart whole = ResponsePart.of(state);
     byte[] answer =

@@ -64,7 +64,14 @@ final class LeaderOperations {
               case RpcBodies.OperatorRequest.Transfer t -> transfer(t.to());
               case RpcBodies.OperatorRequest.GetHealth _ -> reportHealth();
             };
-        case BOOTSTRAP_STATUS, SUBMIT, RENEW, FORWARD_HTTP, NEXT_PART, FOLLOW, SERVER_STATE ->
+        case BOOTSTRAP_STATUS,
+            SUBMIT,
+            RENEW,
+            FORWARD_HTTP,
+            NEXT_PART,
+            FOLLOW,
+            SERVER_STATE,
+            AUTHORIZE ->
             throw new IllegalArgumentException("this method is not for the leader only");
       };
     } catch (IllegalArgumentException e) {

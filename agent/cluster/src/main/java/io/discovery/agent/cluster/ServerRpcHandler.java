@@ -1,9 +1,13 @@
 package io.discovery.agent.cluster;
 
+import io.discovery.access.Caller;
+import io.discovery.agent.access.LocalUsers;
 import io.discovery.agent.catalog.CommandFailure;
 import io.discovery.agent.catalog.ReplicatedCatalog;
+import io.discovery.agent.clientrpc.ClientAuthorization;
 import io.discovery.agent.clientrpc.ClientRpcHandler;
 import io.discovery.agent.consensus.Consensus;
+import io.discovery.agent.host.SocketOwners;
 import io.discovery.agent.rpc.Call;
 import io.discovery.agent.rpc.PeerConnections;
 import io.discovery.agent.rpc.PeerIdentity;
@@ -13,10 +17,12 @@ import io.discovery.catalog.Command;
 import io.discovery.raft.Message;
 import io.discovery.raft.bootstrap.PeerStatus;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** Handles the messages and calls of other agents. On the servers' event loop. */
 final class ServerRpcHandler implements RpcHandler {
@@ -26,13 +32,15 @@ final class ServerRpcHandler implements RpcHandler {
           Call.Method.FORWARD_HTTP,
           Call.Method.NEXT_PART,
           Call.Method.FOLLOW,
-          Call.Method.SERVER_STATE);
+          Call.Method.SERVER_STATE,
+          Call.Method.AUTHORIZE);
 
   private final ServerCluster cluster;
   private final ConnectionPolicy policy;
   private final PeerConnections connections;
   private final BootstrapLoop bootstrap;
   private final ClientRpcHandler clients;
+  private final ClientAuthorization authorization;
 
   ServerRpcHandler(
       ServerCluster cluster,
@@ -45,11 +53,39 @@ final class ServerRpcHandler implements RpcHandler {
     this.connections = connections;
     this.bootstrap = bootstrap;
     this.clients = clients;
+    authorization = clients.authorization();
   }
 
   @Override
   public boolean admits(InetAddress address) {
-    return policy.admits(address);
+    return policy.admits(address) || authorization.access().isTrusted(address);
+  }
+
+  @Override
+  public Caller identify(InetSocketAddress client, InetSocketAddress server) {
+    return LocalUsers.isLocal(client, server)
+            && !authorization.access().isTrusted(client.getAddress())
+        ? LocalUsers.byId(SocketOwners.ofTcp(client, server))
+        : RpcHandler.super.identify(client, server);
+  }
+
+  @Override
+  public @Nullable String rejectionReason(PeerIdentity peer) {
+    return authorization.denial(peer, "");
+  }
+
+  @Override
+  public boolean mayAnswerFor(PeerIdentity peer, String node) {
+    return authorization.mayAnswerFor(withCurrentTrust(peer), node);
+  }
+
+  /** An agent may become a member after it has connected. */
+  private PeerIdentity withCurrentTrust(PeerIdentity peer) {
+    return peer.caller() instanceof Caller.Host(String address, boolean trusted)
+            && !trusted
+            && admits(InetAddress.ofLiteral(address))
+        ? peer.withCaller(new Caller.Host(address, true))
+        : peer;
   }
 
   @Override
@@ -67,7 +103,12 @@ final class ServerRpcHandler implements RpcHandler {
   }
 
   @Override
-  public CompletionStage<Reply> called(PeerIdentity from, Call call) {
+  public CompletionStage<Reply> called(PeerIdentity peer, Call call) {
+    PeerIdentity from = withCurrentTrust(peer);
+    String denial = from.client() ? authorization.denial(from, call.token()) : null;
+    if (denial != null) {
+      return refused(denial);
+    }
     String rejectionReason = cluster.identity().clusterRejectionReason(from);
     if (rejectionReason != null && call.method() != Call.Method.BOOTSTRAP_STATUS) {
       return refused(rejectionReason);
@@ -77,8 +118,8 @@ final class ServerRpcHandler implements RpcHandler {
     }
     return switch (call.method()) {
       case BOOTSTRAP_STATUS -> exchangeBootstrapStatus(call.body());
-      case SUBMIT -> from.client() ? forClient(call.body()) : submitted(from, call.body());
-      case FORWARD_HTTP, NEXT_PART, FOLLOW, SERVER_STATE -> clients.called(from, call);
+      case SUBMIT -> from.client() ? forClient(from, call) : submitted(from, call.body());
+      case FORWARD_HTTP, NEXT_PART, FOLLOW, SERVER_STATE, AUTHORIZE -> clients.called(from, call);
       case JOIN -> cluster.leader().call(call);
       case RENEW -> SessionRenewals.renewed(cluster.renewals(), call.body());
       case OPERATE ->
@@ -115,14 +156,16 @@ final class ServerRpcHandler implements RpcHandler {
    * Submits the command of a client agent. The agent does not know the leader, so this server
    * forwards the command.
    */
-  private CompletionStage<Reply> forClient(byte[] command) {
+  private CompletionStage<Reply> forClient(PeerIdentity from, Call call) {
     ReplicatedCatalog catalog = cluster.catalog();
     if (catalog == null) {
       return CompletableFuture.completedStage(
           Reply.of(Reply.Status.NOT_LEADER, "No cluster leader"));
     }
     try {
-      return catalog.submit(ReplicatedCatalog.submitted(command)).handle(LeaderCalls::reply);
+      return authorization
+          .submit(from, call, ReplicatedCatalog.submitted(call.body()))
+          .handle(LeaderCalls::reply);
     } catch (CommandFailure e) {
       return CompletableFuture.completedStage(LeaderCalls.reply(null, e));
     }

@@ -3,6 +3,7 @@ package io.discovery.agent.forwarding;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
+import io.discovery.access.Caller;
 import io.discovery.agent.catalog.CommandFailure;
 import io.discovery.agent.rpc.Ids;
 import io.discovery.agent.rpc.Reply;
@@ -27,11 +28,11 @@ import org.jspecify.annotations.Nullable;
 public final class ForwardingCodec {
   private ForwardingCodec() {}
 
-  private interface Reading<T> {
+  interface Reading<T> {
     T read() throws InvalidProtocolBufferException;
   }
 
-  private static <T> T read(String what, Reading<T> reading) {
+  static <T> T read(String what, Reading<T> reading) {
     try {
       return reading.read();
     } catch (InvalidProtocolBufferException e) {
@@ -48,6 +49,7 @@ public final class ForwardingCodec {
         .setBody(wrap(request.body()))
         .setNode(request.node())
         .setAbout(request.about())
+        .setCaller(AccessCodec.message(request.caller()))
         .build()
         .toByteArray();
   }
@@ -61,7 +63,9 @@ public final class ForwardingCodec {
         decode(m.getHeadersList()),
         m.getBody().toByteArray(),
         m.getNode(),
-        m.getAbout());
+        m.getAbout(),
+        m.hasCaller() ? AccessCodec.caller(m.getCaller()) : new Caller.Agent(m.getNode()),
+        null);
   }
 
   private static List<HttpHeader> encode(List<ForwardedRequest.Header> headers) {

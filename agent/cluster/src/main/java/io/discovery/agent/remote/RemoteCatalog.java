@@ -1,5 +1,9 @@
 package io.discovery.agent.remote;
 
+import io.discovery.access.AccessSettings;
+import io.discovery.agent.access.AccessMode;
+import io.discovery.agent.access.AgentTokens;
+import io.discovery.agent.access.IdentitySource;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.CommandFailure;
 import io.discovery.agent.catalog.LeaderRetry;
@@ -65,7 +69,11 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
    */
   private record Contact(ServerState serverState, long at, boolean reachable) {}
 
+  /** This agent's own access settings, which hold until a server has answered, and its tokens. */
+  public record Access(AccessSettings settings, AccessMode mode, AgentTokens tokens) {}
+
   private final ServerDirectory directory;
+  private final RemoteIdentities identities;
   private final ServerClient servers;
   private final TopicFollower follower;
   private final LeaderRetry retry = new LeaderRetry();
@@ -99,13 +107,18 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
       PeerConnections connections,
       ServerDirectory directory,
       String node,
-      Duration maxStale) {
+      Duration maxStale,
+      Access access) {
     this.directory = directory;
     loop = vertx.getOrCreateContext();
     own = new Topic.OfNode(node);
     maxStaleNanos = maxStale.toNanos();
-    servers = new ServerClient(connections, directory, RandomGenerator.getDefault());
+    servers =
+        new ServerClient(connections, directory, access.tokens(), RandomGenerator.getDefault());
     follower = new TopicFollower(servers, loop, own);
+    identities =
+        new RemoteIdentities(servers, node, access, this::lastContactMillis, follower::refresh);
+    access.tokens().onChange(() -> identities.resume(true));
     ready = new CompletableFuture<>();
     directory.onChange(() -> loop.runOnContext(_ -> poll()));
     loop.runOnContext(_ -> poll());
@@ -137,6 +150,11 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   /** Returns the last state that a server sent. */
   public ServerState serverState() {
     return contact.serverState();
+  }
+
+  /** Returns what the servers say about policies and tokens. */
+  public IdentitySource identities() {
+    return identities;
   }
 
   /** Requests the state of a server. */
@@ -178,6 +196,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
       // Another server may know the leader; if none does, this server is soon used again.
       servers.avoid(which);
     }
+    identities.resume(!which.equals(server));
     follower.resume(!which.equals(server));
     server = which;
     follower.removeUnused(true);
@@ -196,6 +215,8 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
           System.Logger.Level.WARNING,
           "no server reached yet tried="
               + directory.servers()
+              + " why="
+              + why
               + "; start a discovery agent with \"server\": true at one of these addresses");
     }
     follower.removeUnused(false);
@@ -276,10 +297,15 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
 
   @Override
   public CompletionStage<Applied> submit(Command command) {
+    return submit(command, "");
+  }
+
+  @Override
+  public CompletionStage<Applied> submit(Command command, String token) {
     return left
         ? CompletableFuture.failedStage(
             new CommandFailure(CommandFailure.Kind.REFUSED, "this agent has left"))
-        : send(command)
+        : send(command, token)
             .thenCompose(
                 applied -> {
                   long index = follower.toLocalIndex(applied.index());
@@ -295,12 +321,13 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
    */
   public CompletionStage<Applied> leave(String node) {
     left = true;
-    return send(new Command.DeregisterNode(node))
+    return send(new Command.DeregisterNode(node), "")
         .whenComplete((_, failure) -> left = failure == null);
   }
 
-  private CompletionStage<Applied> send(Command command) {
-    Call call = new Call(Call.Method.SUBMIT, "", COMMAND_MILLIS, CommandCodec.encode(0, command));
+  private CompletionStage<Applied> send(Command command, String token) {
+    Call call =
+        new Call(Call.Method.SUBMIT, token, COMMAND_MILLIS, CommandCodec.encode(0, command));
     return retry.run(
         _ ->
             servers

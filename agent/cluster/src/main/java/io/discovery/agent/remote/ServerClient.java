@@ -1,5 +1,6 @@
 package io.discovery.agent.remote;
 
+import io.discovery.agent.access.AgentTokens;
 import io.discovery.agent.catalog.CommandFailure;
 import io.discovery.agent.rpc.Call;
 import io.discovery.agent.rpc.CallFailure;
@@ -38,6 +39,7 @@ final class ServerClient {
   private final PeerConnections connections;
   private final ServerDirectory directory;
   private final ServerSelection selection;
+  private final AgentTokens tokens;
   private volatile List<String> members = List.of();
 
   /**
@@ -49,10 +51,23 @@ final class ServerClient {
   /** Time of the last answer of a server, ns. */
   private volatile long answeredAt = System.nanoTime() - RetryPolicy.NANOS;
 
-  ServerClient(PeerConnections connections, ServerDirectory directory, RandomGenerator random) {
+  ServerClient(
+      PeerConnections connections,
+      ServerDirectory directory,
+      AgentTokens tokens,
+      RandomGenerator random) {
+    this.tokens = tokens;
     this.connections = connections;
     this.directory = directory;
     selection = new ServerSelection(random.nextLong(), System.nanoTime());
+  }
+
+  /** Adds this agent's tokens to that of the call. */
+  private Call withTokens(Call call) {
+    String own = tokens.forCalls();
+    return own.isEmpty()
+        ? call
+        : new Call(call.method(), call.token() + "\n" + own, call.timeoutMillis(), call.body());
   }
 
   /** Sets the addresses of the servers, as a server reported them. */
@@ -90,7 +105,7 @@ final class ServerClient {
   void closeUnused() {
     List<String> now = order();
     if (!now.isEmpty()) {
-      connections.closeAllExcept(now.getFirst(), GET_STATE);
+      connections.closeAllExcept(now.getFirst(), withTokens(GET_STATE));
     }
   }
 
@@ -103,7 +118,7 @@ final class ServerClient {
 
   /** Calls the server that has sent the beginning of a response. */
   CompletableFuture<Reply> sameServer(String server, Call call) {
-    return connections.call(server, call).toCompletableFuture();
+    return connections.call(server, withTokens(call)).toCompletableFuture();
   }
 
   /**
@@ -168,7 +183,8 @@ final class ServerClient {
         return;
       }
       String server = left.removeFirst();
-      CompletableFuture<Reply> reply = connections.call(server, call).toCompletableFuture();
+      CompletableFuture<Reply> reply =
+          connections.call(server, withTokens(call)).toCompletableFuture();
       current = reply;
       if (answer.isCancelled()) {
         reply.cancel(false);

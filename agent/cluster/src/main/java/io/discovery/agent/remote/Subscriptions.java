@@ -14,9 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The topics that this agent follows, and for how long it keeps them. Any thread may call {@link
- * #find}; everything else is used by one thread. Times are nanoseconds of a monotonic clock. All
- * clients see the same data so far; once tokens restrict it, each token needs its own
- * subscriptions.
+ * #find}; everything else is used by one thread. Times are nanoseconds of a monotonic clock.
+ * Contents are what this agent may read; they are filtered again for each client.
  */
 final class Subscriptions {
   /**

@@ -219,6 +219,15 @@ final class TopicFollower {
     }
   }
 
+  /** Requests all contents again, because this agent's permissions have changed. */
+  void refresh() {
+    onLoop(
+        () -> {
+          subscriptions.all().forEach(each -> each.mark = 0);
+          resume(true);
+        });
+  }
+
   /** Stops following unused topics. */
   void removeUnused(boolean reached) {
     for (Subscription each : subscriptions.all()) {

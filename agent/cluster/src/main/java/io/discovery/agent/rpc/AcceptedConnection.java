@@ -1,5 +1,6 @@
 package io.discovery.agent.rpc;
 
+import io.discovery.access.Caller;
 import io.discovery.agent.host.RefusalLog;
 import io.discovery.agent.rpc.wire.Frame;
 import io.discovery.agent.rpc.wire.Refusal;
@@ -110,7 +111,9 @@ final class AcceptedConnection {
    * Returns whether the agent of that node has opened this connection and answers reverse calls.
    */
   boolean reverseCallNode(String node) {
-    return reverseCallNode.equalsIgnoreCase(node);
+    return identified != null
+        && reverseCallNode.equalsIgnoreCase(node)
+        && handler.mayAnswerFor(identified, node);
   }
 
   /** Calls the agent that has opened this connection; see {@link #reverseCallNode}. */
@@ -188,13 +191,9 @@ final class AcceptedConnection {
       throw new IllegalArgumentException("the first frame is not a hello");
     }
     ConnectionPurpose wanted = ConnectionPurpose.of(frame.getHello().getPurpose());
-    PeerIdentity peer = PeerIdentity.of(frame.getHello());
-    String named = origin.certificate().get();
-    if (named != null) {
-      peer = peer.withPrincipal(named);
-    }
+    PeerIdentity peer = PeerIdentity.of(frame.getHello()).withCaller(origin.caller().get());
     String roleObjection =
-        peer.client() ? clientRejectionReason(wanted) : serverRejectionReason(named);
+        peer.client() ? clientRejectionReason(wanted) : serverRejectionReason(peer);
     String rejectionReason =
         roleObjection == null ? self.get().rejectionReason(peer, wanted) : roleObjection;
     if (rejectionReason != null) {
@@ -219,16 +218,16 @@ final class AcceptedConnection {
   }
 
   /** Returns why the peer is not accepted as a server, or null. */
-  private @Nullable String serverRejectionReason(@Nullable String certificate) {
-    if (certificate == null) {
+  private @Nullable String serverRejectionReason(PeerIdentity peer) {
+    if (!(peer.caller() instanceof Caller.Certificate certificate)) {
       return origin.known()
-          ? null
+          ? handler.rejectionReason(peer)
           : "it sent no certificate, and its address is neither in retry_join nor that of a member";
     }
     return origin.server().getAsBoolean()
         ? null
         : "the certificate of %s is not that of a server; add it to server_certnames if it is one"
-            .formatted(certificate);
+            .formatted(certificate.certname());
   }
 
   private static @Nullable String clientRejectionReason(ConnectionPurpose purpose) {

@@ -8,10 +8,16 @@ import io.discovery.agent.rpc.wire.Request;
  * A call from one agent to another.
  *
  * @param method one of {@link Method}
- * @param token token of the client for which the call is made, or empty
+ * @param token secrets of ACL tokens, one on each line, or empty
  * @param timeoutMillis how long the caller waits for the reply, ms
  */
 public record Call(Method method, String token, int timeoutMillis, byte[] body) {
+  /** Without the secrets. */
+  @Override
+  public String toString() {
+    return "Call " + method;
+  }
+
   Frame frame(long id, String datacenter) {
     return Frame.newBuilder()
         .setRequest(
@@ -57,7 +63,9 @@ public record Call(Method method, String token, int timeoutMillis, byte[] body) 
     /** Requests the content of a topic as soon as it has changed. */
     FOLLOW(8, "follow"),
     /** Requests the state of a server and the addresses of all servers. */
-    SERVER_STATE(9, "standing");
+    SERVER_STATE(9, "standing"),
+    /** Requests the permissions of a token, of a certificate, or of the calling agent. */
+    AUTHORIZE(10, "authorize");
 
     final int code;
 

@@ -1,6 +1,7 @@
 package io.discovery.agent.rpc;
 
 import com.google.protobuf.ByteString;
+import io.discovery.access.Caller;
 import io.discovery.agent.rpc.wire.Hello;
 import io.discovery.agent.rpc.wire.Role;
 import java.util.UUID;
@@ -13,13 +14,25 @@ import org.jspecify.annotations.Nullable;
  * @param cluster id of its cluster, or null if it has none yet
  * @param principal the name in its certificate, or without a certificate the name that it sent
  * @param client whether it is a client agent
+ * @param caller what an accepted connection proves about it
  */
 public record PeerIdentity(
-    UUID server, @Nullable UUID cluster, String datacenter, String principal, boolean client) {
+    UUID server,
+    @Nullable UUID cluster,
+    String datacenter,
+    String principal,
+    boolean client,
+    Caller caller) {
   /** Versions of the protocol that this program supports. */
   private static final int OLDEST_PROTOCOL = 1;
 
   private static final int NEWEST_PROTOCOL = 1;
+
+  /** Creates an identity that nothing proves. */
+  public PeerIdentity(
+      UUID server, @Nullable UUID cluster, String datacenter, String principal, boolean client) {
+    this(server, cluster, datacenter, principal, client, new Caller.Host("unknown", false));
+  }
 
   /** Creates the identity of a server. */
   public PeerIdentity(UUID server, @Nullable UUID cluster, String datacenter, String principal) {
@@ -65,9 +78,14 @@ public record PeerIdentity(
         hello.getRole() == Role.ROLE_CLIENT);
   }
 
-  /** Returns the same identity with the name in its certificate. */
-  PeerIdentity withPrincipal(String certificateName) {
-    return new PeerIdentity(server, cluster, datacenter, certificateName, client);
+  /**
+   * Returns the same identity with its proof. The name in a certificate replaces the one that it
+   * sent.
+   */
+  public PeerIdentity withCaller(Caller proven) {
+    String name =
+        proven instanceof Caller.Certificate certificate ? certificate.certname() : principal;
+    return new PeerIdentity(server, cluster, datacenter, name, client, proven);
   }
 
   /**

@@ -1,13 +1,34 @@
 package io.discovery.agent.rpc;
 
+import io.discovery.access.Caller;
 import io.discovery.raft.Message;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** Handles what other agents send. Called on the servers' event loop; must not block. */
 public interface RpcHandler {
   /** Returns whether a server may connect from that address if there are no certificates. */
   boolean admits(InetAddress address);
+
+  /** Returns what a connection without a certificate proves. */
+  default Caller identify(InetSocketAddress client, InetSocketAddress server) {
+    return new Caller.Host(client.getAddress().getHostAddress(), admits(client.getAddress()));
+  }
+
+  /**
+   * Returns why a peer without a certificate is no server although its address is admitted, or
+   * null.
+   */
+  default @Nullable String rejectionReason(PeerIdentity peer) {
+    return null;
+  }
+
+  /** Returns whether the peer may answer requests about the agent of that node. */
+  default boolean mayAnswerFor(PeerIdentity peer, String node) {
+    return true;
+  }
 
   /**
    * Called when the connection of an agent broke without a closing message, as after a killed

@@ -1,8 +1,10 @@
 package io.discovery.agent.rpc;
 
+import io.discovery.access.Caller;
 import io.discovery.agent.host.AcceptLimit;
 import io.discovery.agent.host.RefusalLog;
 import io.discovery.agent.metrics.MetricValues;
+import io.discovery.agent.tls.PeerCertificate;
 import io.discovery.agent.tls.Tls;
 import io.netty.channel.Channel;
 import io.vertx.core.Context;
@@ -73,9 +75,7 @@ public final class RpcServer implements MetricValues.Source {
     boolean known = handler.admits(InetAddress.ofLiteral(from));
     ConnectionOrigin origin =
         new ConnectionOrigin(
-            known,
-            () -> tls == null ? null : tls.principal(channel),
-            () -> tls != null && tls.namesServer(channel));
+            known, () -> caller(channel), () -> tls != null && tls.namesServer(channel));
     AcceptedConnection connection =
         new AcceptedConnection(socket, origin, loop, self, handler, refusals, registry, handshake);
     registry.opened(connection);
@@ -89,6 +89,15 @@ public final class RpcServer implements MetricValues.Source {
     if (tls != null) {
       tls.answer(channel, why -> refusals.add(from, why));
     }
+  }
+
+  private Caller caller(Channel channel) {
+    PeerCertificate certificate = tls == null ? null : PeerCertificate.of(channel);
+    return certificate == null
+        ? handler.identify(
+            (InetSocketAddress) channel.remoteAddress(), (InetSocketAddress) channel.localAddress())
+        : new Caller.Certificate(
+            certificate.certname(), certificate.role(), certificate.authRole());
   }
 
   /**

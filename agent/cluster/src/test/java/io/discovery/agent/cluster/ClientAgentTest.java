@@ -75,7 +75,12 @@ class ClientAgentTest {
       connections = new PeerConnections(() -> fleet.vertx, "", () -> self, tls);
       catalog =
           new RemoteCatalog(
-              fleet.vertx, connections, ServerDirectory.of(fleet.addresses), node, maxStale);
+              fleet.vertx,
+              connections,
+              ServerDirectory.of(fleet.addresses),
+              node,
+              maxStale,
+              fleet.clientAccess());
     }
 
     /** Answers forwarded requests with the name of its node. */

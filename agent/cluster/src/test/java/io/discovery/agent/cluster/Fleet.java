@@ -1,11 +1,19 @@
 package io.discovery.agent.cluster;
 
+import io.discovery.agent.access.AccessConfig;
+import io.discovery.agent.access.AccessControl;
+import io.discovery.agent.access.AccessMode;
+import io.discovery.agent.access.AgentTokens;
+import io.discovery.agent.access.AuditLog;
+import io.discovery.agent.access.ServerIdentities;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.CommandFailure;
 import io.discovery.agent.catalog.ReplicatedCatalog;
+import io.discovery.agent.clientrpc.ClientAuthorization;
 import io.discovery.agent.clientrpc.ClientRpcHandler;
 import io.discovery.agent.forwarding.RequestForwarder;
 import io.discovery.agent.host.Ports;
+import io.discovery.agent.remote.RemoteCatalog;
 import io.discovery.agent.tls.Tls;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;
@@ -18,13 +26,16 @@ import io.discovery.raft.log.DataDirectory;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -53,6 +64,18 @@ final class Fleet implements AutoCloseable {
   private static final RequestForwarder NO_HTTP =
       _ -> CompletableFuture.failedFuture(new IllegalStateException("no HTTP here"));
 
+  static final AccessConfig ACCESS =
+      new AccessConfig(
+          true,
+          Set.of(),
+          List.of(),
+          Set.of(),
+          Set.of(),
+          Set.of(),
+          AccessConfig.MAX_STALE,
+          new AccessConfig.Acl(false, true, false, false, "", Map.of()),
+          null);
+
   /** One server. */
   static final class Server implements AutoCloseable {
     final ServerCluster cluster;
@@ -78,9 +101,16 @@ final class Fleet implements AutoCloseable {
           new ServerCluster(
               DataDirectory.take(directory), settings, () -> fleet.vertx, fleet.fatal::add);
       catalog = new ReplicatedCatalog(cluster.leader()::address, cluster.leader());
+      AgentTokens tokens = new AgentTokens(fleet.access.acl(), directory);
+      ServerIdentities identities =
+          new ServerIdentities(
+              catalog, "dc1", fleet.access, new AccessMode(true, directory), tokens);
+      AccessControl access =
+          new AccessControl(fleet.access, identities, tokens, new AuditLog(null, directory));
       ClientRpcHandler clients =
           new ClientRpcHandler(
               catalog,
+              new ClientAuthorization(access, identities, catalog),
               new ServerStatusReporter(cluster, catalog),
               request -> fleet.http.ask(request),
               cluster.agents()::answer,
@@ -133,6 +163,9 @@ final class Fleet implements AutoCloseable {
   final List<String> addresses = new ArrayList<>();
   private final List<@Nullable Server> servers = new ArrayList<>();
   private final Path root;
+
+  /** Applies to servers that are started later. */
+  AccessConfig access = ACCESS;
 
   /** Returns the TLS settings of a server by its name, or null. */
   Function<String, @Nullable Tls> certificates = _ -> null;
@@ -251,5 +284,15 @@ final class Fleet implements AutoCloseable {
       stop(i);
     }
     get(vertx.close().toCompletionStage());
+  }
+
+  /** The access settings of a client agent. */
+  RemoteCatalog.Access clientAccess() {
+    try {
+      return new RemoteCatalog.Access(
+          access.settings(true), new AccessMode(true, root), new AgentTokens(access.acl(), root));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

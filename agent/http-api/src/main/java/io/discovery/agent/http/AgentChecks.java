@@ -38,6 +38,9 @@ final class AgentChecks {
   void list(HttpExchange exchange) throws IOException {
     JsonText out = exchange.json().object();
     for (Check check : local.view().checks().values()) {
+      if (!exchange.showsLocal(check.serviceName())) {
+        continue;
+      }
       exchange
           .listFilter()
           .write(
@@ -58,6 +61,7 @@ final class AgentChecks {
       throw HttpProblem.notFound(
           "no endpoint for a single check: request /v1/agent/check/ID" + HISTORY);
     }
+    exchange.requireWholeRegistry();
     if (remoteAgents.isForRemoteNode(exchange)) {
       remoteAgents.answer(exchange);
       return;
@@ -86,10 +90,11 @@ final class AgentChecks {
           ParseResult<CheckDefinition> parsed =
               DefinitionParser.check(BodyProblems.SOURCE, body, scriptChecks);
           switch (parsed) {
-            case ParseResult.Accepted<CheckDefinition> accepted ->
-                exchange.after(
-                    local.register(accepted.value()),
-                    done -> exchange.answer(ResponseContent.EMPTY));
+            case ParseResult.Accepted<CheckDefinition> accepted -> {
+              new LocalWrites(exchange, local.view()).register(accepted.value());
+              exchange.after(
+                  local.register(accepted.value()), done -> exchange.answer(ResponseContent.EMPTY));
+            }
             case ParseResult.Refused<CheckDefinition> refused ->
                 throw BodyProblems.of(refused.problems());
           }
@@ -98,6 +103,7 @@ final class AgentChecks {
 
   void deregister(HttpExchange exchange) {
     String id = exchange.tail(MISSING);
+    new LocalWrites(exchange, local.view()).check(id);
     exchange.after(
         local.deregisterCheck(id).exceptionallyCompose(AgentServices::ignoreUnknown),
         done -> exchange.answer(ResponseContent.EMPTY));
@@ -120,6 +126,10 @@ final class AgentChecks {
   }
 
   private void report(HttpExchange exchange, String id, CheckStatus status, String output) {
+    new LocalWrites(exchange, local.view()).check(id);
+    Check before = local.view().checks().get(id);
+    // Reports of the same status arrive all the time.
+    exchange.setAudited(before != null && before.status() != status);
     exchange.after(
         local.report(id, status, output).exceptionallyCompose(AgentChecks::asConsul),
         done -> exchange.answer(ResponseContent.EMPTY));

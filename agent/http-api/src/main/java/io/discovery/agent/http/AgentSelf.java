@@ -1,5 +1,7 @@
 package io.discovery.agent.http;
 
+import io.discovery.access.Requirement;
+import io.discovery.catalog.AclRule.Resource;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -69,8 +71,10 @@ final class AgentSelf {
   void members(HttpExchange exchange) throws IOException {
     JsonText out = exchange.json().list();
     boolean wan = exchange.query().has("wan");
-    for (MemberView.Member member : wan ? wanMembers() : members.members()) {
-      member(out, member);
+    for (MemberView.Member member : wan ? wanMembers(exchange) : members.members()) {
+      if (wan || exchange.shows(Requirement.read(Resource.NODE, member.name()))) {
+        member(out, member);
+      }
     }
     exchange.answer(ResponseContent.json(out.endList()));
   }
@@ -80,10 +84,11 @@ final class AgentSelf {
    * pool. There is only one datacenter. Client agents know no members of other datacenters, so
    * their list is empty.
    */
-  private List<MemberView.Member> wanMembers() {
+  private List<MemberView.Member> wanMembers(HttpExchange exchange) {
     return info.identity().server()
         ? members.members().stream()
             .filter(AgentSelf::isServer)
+            .filter(each -> exchange.shows(Requirement.read(Resource.NODE, each.name())))
             .map(each -> each.named(each.name() + "." + info.identity().datacenter()))
             .toList()
         : List.of();

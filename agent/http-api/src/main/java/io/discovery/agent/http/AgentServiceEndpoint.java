@@ -1,7 +1,9 @@
 package io.discovery.agent.http;
 
+import io.discovery.access.Requirement;
 import io.discovery.agent.local.LocalAgent;
 import io.discovery.agent.local.LocalViews;
+import io.discovery.catalog.AclRule.Resource;
 import io.discovery.catalog.Service;
 import java.io.IOException;
 import java.util.Locale;
@@ -46,6 +48,7 @@ final class AgentServiceEndpoint {
     if (service == null) {
       throw HttpProblem.notFound("unknown service ID: " + id);
     }
+    exchange.require(Requirement.read(Resource.SERVICE, service.name()));
     String hash = hash(service);
     exchange.response().putHeader(HASH, hash);
     JsonText out = exchange.json();

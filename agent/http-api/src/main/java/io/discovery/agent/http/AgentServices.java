@@ -1,6 +1,8 @@
 package io.discovery.agent.http;
 
+import io.discovery.access.Requirement;
 import io.discovery.agent.local.LocalAgent;
+import io.discovery.catalog.AclRule.Resource;
 import io.discovery.catalog.Check;
 import io.discovery.catalog.Service;
 import io.discovery.local.definition.DefinitionParser;
@@ -72,6 +74,9 @@ final class AgentServices {
   void list(HttpExchange exchange) throws IOException {
     JsonText out = exchange.json().object();
     for (Service service : local.view().services().values()) {
+      if (!exchange.showsLocal(service.name())) {
+        continue;
+      }
       exchange
           .listFilter()
           .write(out, service.id(), one -> CatalogShapes.openLocalService(one, service).end());
@@ -91,10 +96,12 @@ final class AgentServices {
           ParseResult<ServiceDefinition> parsed =
               DefinitionParser.service(BodyProblems.SOURCE, body, scriptChecks);
           switch (parsed) {
-            case ParseResult.Accepted<ServiceDefinition> accepted ->
-                exchange.after(
-                    local.register(accepted.value(), replace),
-                    done -> exchange.answer(ResponseContent.EMPTY));
+            case ParseResult.Accepted<ServiceDefinition> accepted -> {
+              new LocalWrites(exchange, local.view()).register(accepted.value());
+              exchange.after(
+                  local.register(accepted.value(), replace),
+                  done -> exchange.answer(ResponseContent.EMPTY));
+            }
             case ParseResult.Refused<ServiceDefinition> refused ->
                 throw BodyProblems.of(refused.problems());
           }
@@ -103,6 +110,12 @@ final class AgentServices {
 
   void deregister(HttpExchange exchange) {
     String id = exchange.tail("ServiceID missing");
+    LocalWrites writes = new LocalWrites(exchange, local.view());
+    if (writes.isGone(id, info.identity().nodeName())) {
+      exchange.answer(ResponseContent.EMPTY);
+      return;
+    }
+    writes.service(id);
     exchange.after(
         local.deregisterService(id).exceptionallyCompose(AgentServices::ignoreUnknown),
         done -> exchange.answer(ResponseContent.EMPTY));
@@ -124,6 +137,7 @@ final class AgentServices {
     LocalView view = local.view();
     @Nullable Service service = view.services().get(id);
     if (service != null) {
+      exchange.require(Requirement.read(Resource.SERVICE, service.name()));
       List<Check> checks = checksOf(view, service);
       HealthLevel level = HealthLevel.of(checks);
       JsonText out = exchange.json();
@@ -139,6 +153,7 @@ final class AgentServices {
   /** Health of all services with that name; the status code is that of the worst. */
   void healthByName(HttpExchange exchange) throws IOException {
     String name = exchange.tail("Missing service Name");
+    exchange.require(Requirement.read(Resource.SERVICE, name));
     LocalView view = local.view();
     JsonText out = exchange.json().list();
     @Nullable HealthLevel worst = null;

@@ -1,13 +1,15 @@
 package io.discovery.agent.http;
 
+import io.discovery.access.Permissions;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encoded answers by request target; the least recently used are evicted first. All callers see the
- * same data so far; once tokens restrict what a caller sees, the permissions must become part of
- * the key. Belongs to one event loop.
+ * Encoded answers by request target; the least recently used are evicted first. A target has one
+ * answer for all clients from which nothing is hidden, and one for each other set of permissions.
+ * Belongs to one event loop.
  */
 final class AnswerCache {
   private static final int FIRST_CAPACITY = 64;
@@ -19,26 +21,64 @@ final class AnswerCache {
    */
   private static final String NEAR = "near=";
 
-  private final LinkedHashMap<String, EncodedAnswer> answers =
+  /** Equality is written by hand: the generated methods take milliseconds at their first call. */
+  private record Key(String target, Permissions visibility) {
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Key that
+          && target.equals(that.target)
+          && visibility.equals(that.visibility);
+    }
+
+    @Override
+    public int hashCode() {
+      return 31 * target.hashCode() + visibility.hashCode();
+    }
+  }
+
+  /** Number of answers by target. */
+  private final Map<String, Integer> targets = new HashMap<>();
+
+  private final LinkedHashMap<Key, EncodedAnswer> answers =
       new LinkedHashMap<>(FIRST_CAPACITY, LOAD, true);
   private int bytes;
 
-  /** The last answer to the target, whether it is still valid or not. */
-  @Nullable EncodedAnswer find(String target) {
-    return answers.get(target);
+  /** Whether there is an answer to the target for any client. */
+  boolean has(String target) {
+    return targets.containsKey(target);
   }
 
-  void put(String target, EncodedAnswer answer) {
+  /**
+   * The last answer to the target for a client with these permissions, whether it is still valid or
+   * not.
+   */
+  @Nullable EncodedAnswer find(String target, Permissions permissions) {
+    EncodedAnswer whole = answers.get(new Key(target, Permissions.BuiltIn.ALL));
+    return whole != null && whole.isVisibleTo(permissions)
+        ? whole
+        : answers.get(new Key(target, permissions));
+  }
+
+  void put(String target, Permissions permissions, EncodedAnswer answer) {
     if (target.length() > HttpLimits.CACHED_QUERY
         || answer.size() > HttpLimits.CACHED_ANSWER
         || hidesParameters(target)
         || target.contains(NEAR)) {
       return;
     }
-    EncodedAnswer old = answers.put(target, answer);
+    EncodedAnswer old =
+        answers.put(
+            new Key(
+                target, answer.isVisibleTo(permissions) ? Permissions.BuiltIn.ALL : permissions),
+            answer);
+    if (old == null) {
+      targets.merge(target, 1, Integer::sum);
+    }
     bytes += answer.size() - (old == null ? 0 : old.size());
     while (answers.size() > HttpLimits.CACHED_ANSWERS || bytes > HttpLimits.CACHED_BYTES) {
-      Map.Entry<String, EncodedAnswer> eldest = answers.pollFirstEntry();
+      Map.Entry<Key, EncodedAnswer> eldest = answers.pollFirstEntry();
+      targets.computeIfPresent(
+          eldest.getKey().target(), (_, count) -> count == 1 ? null : count - 1);
       bytes -= eldest.getValue().size();
     }
   }
@@ -53,12 +93,15 @@ final class AnswerCache {
   }
 
   /**
-   * Removes {@code index} and {@code wait} from a request target, so that blocking queries share
-   * answers.
+   * Removes {@code index}, {@code wait} and {@code token} from a request target, so that clients
+   * share answers.
    */
   static String target(String uri) {
     int query = uri.indexOf('?');
-    if (query < 0 || (uri.indexOf("index=", query) < 0 && uri.indexOf("wait=", query) < 0)) {
+    if (query < 0
+        || (uri.indexOf("index=", query) < 0
+            && uri.indexOf("wait=", query) < 0
+            && uri.indexOf("token=", query) < 0)) {
       return uri;
     }
     StringBuilder target = new StringBuilder(uri.length()).append(uri, 0, query);
@@ -67,7 +110,9 @@ final class AnswerCache {
     while (from < uri.length()) {
       int end = uri.indexOf('&', from);
       end = end < 0 ? uri.length() : end;
-      if (!uri.startsWith("index=", from) && !uri.startsWith("wait=", from)) {
+      if (!uri.startsWith("index=", from)
+          && !uri.startsWith("wait=", from)
+          && !uri.startsWith("token=", from)) {
         target.append(before).append(uri, from, end);
         before = '&';
       }

@@ -78,7 +78,7 @@ final class Autopilot {
         MAX_BODY,
         body ->
             exchange.after(
-                catalog.submit(new Command.AutopilotSet(read(body), cas)),
+                exchange.submit(catalog, new Command.AutopilotSet(read(body), cas)),
                 applied ->
                     exchange.answer(
                         applied.result() instanceof Command.Result.Done

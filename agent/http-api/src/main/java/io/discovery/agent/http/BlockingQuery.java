@@ -69,7 +69,7 @@ final class BlockingQuery {
   private void answer() {
     if (!ended) {
       end();
-      exchange.guarded(() -> reads.answer(exchange, read, options, /* cached= */ true));
+      exchange.reauthenticated(() -> reads.answer(exchange, read, options, /* cached= */ true));
     }
   }
 

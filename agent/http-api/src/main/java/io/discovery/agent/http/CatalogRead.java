@@ -1,9 +1,17 @@
 package io.discovery.agent.http;
 
+import io.discovery.access.Permissions;
+import io.discovery.access.Requirement;
+import io.discovery.access.Visibility;
+import io.discovery.catalog.AclRule;
+import io.discovery.catalog.AclRule.Resource;
+import io.discovery.catalog.FilteredState;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A read of the catalog.
@@ -41,6 +49,53 @@ record CatalogRead(List<Topic> topics, Part part, Body body) {
     return index;
   }
 
+  /**
+   * The permission without which the read is refused instead of filtered, as in Consul; null if
+   * there is none.
+   *
+   * @param keyList see {@code acl.enable_key_list_policy}
+   */
+  @Nullable Requirement required(boolean keyList) {
+    Topic topic = topics.getFirst();
+    if (topic instanceof Topic.KeyPrefix tree && keyList) {
+      return new Requirement.Named(Resource.KEY, tree.prefix(), AclRule.Level.LIST);
+    }
+    if (topic instanceof Topic.Key key) {
+      return Requirement.read(Resource.KEY, key.key());
+    }
+    return part == Part.ACLS ? Requirement.read(Resource.ACL, "") : null;
+  }
+
+  /** The permissions with which the read is allowed and nothing in it can be hidden. */
+  List<Requirement> unfiltered(boolean keyList) {
+    Topic topic = topics.getFirst();
+    List<Requirement> all = new ArrayList<>(2);
+    Requirement required = required(keyList);
+    if (required != null) {
+      all.add(required);
+    }
+    if (part == Part.REGISTRY) {
+      all.add(Requirement.readAll(Resource.NODE));
+      all.add(
+          topic instanceof Topic.OfService service
+              ? Requirement.read(Resource.SERVICE, service.name())
+              : Requirement.readAll(Resource.SERVICE));
+    } else if (part == Part.SESSIONS) {
+      all.add(Requirement.readAll(Resource.SESSION));
+    } else if (topic instanceof Topic.KeyPrefix tree) {
+      all.add(new Requirement.Prefix(Resource.KEY, tree.prefix(), AclRule.Level.READ));
+    }
+    return all;
+  }
+
+  /** The data of the read that a client may see. */
+  FilteredState visible(Snapshot snapshot, Permissions permissions) {
+    Topic topic = topics.size() == 1 ? topics.getFirst() : new Topic.Everything();
+    return topic instanceof Topic.Services
+        ? Visibility.ofServiceNames(snapshot, permissions)
+        : Visibility.of(snapshot, topic, permissions);
+  }
+
   /** Makes the body of an answer. */
   interface Body {
     ResponseContent of(Snapshot snapshot, JsonText out) throws IOException;
@@ -50,12 +105,14 @@ record CatalogRead(List<Topic> topics, Part part, Body body) {
   enum Part {
     REGISTRY,
     KEYS,
-    SESSIONS;
+    SESSIONS,
+    ACLS;
 
     Object in(Snapshot snapshot) {
       return switch (this) {
         case REGISTRY -> snapshot.registry();
         case KEYS -> snapshot.kv();
+        case ACLS -> snapshot.acl();
         case SESSIONS -> snapshot.sessions();
       };
     }

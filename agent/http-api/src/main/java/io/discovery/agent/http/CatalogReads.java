@@ -1,13 +1,18 @@
 package io.discovery.agent.http;
 
+import io.discovery.access.Grant;
+import io.discovery.access.Permissions;
+import io.discovery.access.Requirement;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.PublishedState;
+import io.discovery.catalog.FilteredState;
 import io.discovery.raft.ReadConsistency;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -48,24 +53,29 @@ final class CatalogReads {
         });
   }
 
+  /** Whether any client has had an answer to the same request. */
+  boolean hasAnswers(String uri) {
+    return cache.has(uri);
+  }
+
   /**
    * Answers a request with the cached answer to the same request. If the published state must be
    * confirmed first, answers later, and runs {@code fallback} if the cached answer is not valid
    * then. Returns false if the request has no valid cached answer; the caller must then answer it.
    */
   boolean serveCached(HttpExchange exchange, HttpExchange.Step fallback) {
-    EncodedAnswer answer = cache.find(exchange.request().uri());
+    EncodedAnswer answer = cache.find(exchange.request().uri(), exchange.grant().permitted());
     if (answer == null) {
       return false;
     }
     if (isCurrent(answer.consistency())) {
-      return sendCached(exchange.request(), answer);
+      return sendCached(exchange, answer);
     }
     exchange.afterOnLoop(
         readCheck(answer.consistency()).confirm(),
         () -> {
           exchange.confirm();
-          if (!sendCached(exchange.request(), answer)) {
+          if (!sendCached(exchange, answer)) {
             fallback.run();
           }
         });
@@ -76,7 +86,7 @@ final class CatalogReads {
     return consistency == ReadOptions.Consistency.CONSISTENT ? quorum : lease;
   }
 
-  private boolean sendCached(Request request, EncodedAnswer answer) {
+  private boolean sendCached(HttpExchange exchange, EncodedAnswer answer) {
     PublishedState published = catalog.published(answer.topics());
     if (published == null
         || !hasCapacityFor(answer.content())
@@ -84,7 +94,7 @@ final class CatalogReads {
         || !mayAnswer(published, answer.consistency())) {
       return false;
     }
-    send(request, answer, published, /* cached= */ true);
+    send(exchange, answer, published, /* cached= */ true);
     return true;
   }
 
@@ -112,6 +122,7 @@ final class CatalogReads {
    */
   void serve(HttpExchange exchange, CatalogRead read) throws IOException {
     ReadOptions options = ReadOptions.of(exchange.query());
+    authorize(exchange, read);
     if (exchange.isConfirmed() || isCurrent(options.consistency())) {
       serve(exchange, read, options);
     } else {
@@ -129,6 +140,24 @@ final class CatalogReads {
     } else {
       answerOrBlock(exchange, read, options, /* cached= */ true);
     }
+  }
+
+  private static void authorize(HttpExchange exchange, CatalogRead read) {
+    Requirement required = read.required(keyList(exchange));
+    if (required != null) {
+      exchange.require(required);
+    }
+    Grant grant = exchange.grant();
+    if (!grant.permitted().equals(grant.effective())) {
+      // Records a client from which an enforcing agent could hide something.
+      read.unfiltered(keyList(exchange)).stream()
+          .filter(grant.effective()::allows)
+          .forEach(exchange::require);
+    }
+  }
+
+  private static boolean keyList(HttpExchange exchange) {
+    return exchange.access().config().acl().keyList();
   }
 
   private void answerOrBlock(
@@ -164,17 +193,19 @@ final class CatalogReads {
       throws IOException {
     PublishedState published = published(read);
     requireAnswerable(published, options);
+    authorize(exchange, read);
+    Permissions permissions = exchange.grant().effective();
     String target = AnswerCache.target(exchange.request().uri());
-    EncodedAnswer answer = cache.find(target);
+    EncodedAnswer answer = cache.find(target, permissions);
     if (answer == null || !answer.isValidFor(published.snapshot())) {
-      answer = encode(read, options, published);
-      cache.put(target, answer);
+      answer = encode(exchange, read, options, published);
+      cache.put(target, permissions, answer);
     }
     if (!hasCapacityFor(answer.content())) {
       throw new HttpProblem(
           429, "read refused: too many large answers are being sent; retry later");
     }
-    send(exchange.request(), answer, published, cached);
+    send(exchange, answer, published, cached);
   }
 
   /** Whether an answer of that size fits into the memory for answers. */
@@ -185,7 +216,11 @@ final class CatalogReads {
   }
 
   private void send(
-      Request request, EncodedAnswer answer, PublishedState published, boolean cached) {
+      HttpExchange exchange, EncodedAnswer answer, PublishedState published, boolean cached) {
+    Request request = exchange.request();
+    if (answer.isFiltered()) {
+      exchange.markFiltered();
+    }
     int size = answer.content().bytes().length;
     if (answer.consistency() == ReadOptions.Consistency.CACHED) {
       catalog
@@ -201,15 +236,24 @@ final class CatalogReads {
   }
 
   private static EncodedAnswer encode(
-      CatalogRead read, ReadOptions options, PublishedState published) throws IOException {
-    ResponseContent content = read.body().of(published.snapshot(), new JsonText(options.pretty()));
+      HttpExchange exchange, CatalogRead read, ReadOptions options, PublishedState published)
+      throws IOException {
+    Permissions permissions = exchange.grant().effective();
+    List<Requirement> unfiltered = read.unfiltered(keyList(exchange));
+    FilteredState visible =
+        permissions.allowsAll(unfiltered)
+            ? new FilteredState(published.snapshot(), false)
+            : read.visible(published.snapshot(), permissions);
+    ResponseContent content = read.body().of(visible.snapshot(), new JsonText(options.pretty()));
     return new EncodedAnswer(
         content,
         read.index(published.snapshot()),
         options.consistency(),
         read.topics(),
         read.part(),
-        read.part().in(published.snapshot()));
+        read.part().in(published.snapshot()),
+        unfiltered,
+        visible.filtered());
   }
 
   private void requireAnswerable(PublishedState published, ReadOptions options) {

@@ -1,5 +1,6 @@
 package io.discovery.agent.http;
 
+import io.discovery.access.CommandRequirements;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.NodeEntry;
@@ -30,13 +31,13 @@ final class CatalogWrites {
     this.node = node;
   }
 
-  CompletionStage<CatalogAccess.Applied> submit(Command command) {
+  CompletionStage<CatalogAccess.Applied> submit(HttpExchange exchange, Command command) {
     if (!LOG.isLoggable(System.Logger.Level.INFO)) {
-      return catalog.submit(command);
+      return exchange.submit(catalog, command);
     }
     Snapshot before = catalog.published().snapshot();
-    return catalog
-        .submit(command)
+    return exchange
+        .submit(catalog, command)
         .thenApply(
             applied -> {
               if (applied.result() instanceof Command.Result.Done) {
@@ -45,6 +46,21 @@ final class CatalogWrites {
               }
               return applied;
             });
+  }
+
+  /** The operations of a transaction that the client may not run. */
+  List<Operation.Fault> denied(HttpExchange exchange, List<Operation> operations) {
+    Snapshot state = catalog.published().snapshot();
+    List<Operation.Fault> faults = new ArrayList<>();
+    for (int i = 0; i < operations.size(); i++) {
+      try {
+        CommandRequirements.ofClient(new Command.Transaction(List.of(operations.get(i))), state)
+            .forEach(exchange::require);
+      } catch (HttpProblem denial) {
+        faults.add(new Operation.Fault(i, denial.responseText()));
+      }
+    }
+    return faults;
   }
 
   private List<String> lines(Command command, Snapshot before, Snapshot after, long index) {

@@ -1,5 +1,6 @@
 package io.discovery.agent.http;
 
+import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.host.ConnectionLimit;
 import io.discovery.agent.host.ConnectionLimit.Use;
 import io.netty.channel.Channel;
@@ -7,6 +8,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects connections that keep the agent waiting: for the rest of a request, for a client that
@@ -15,10 +17,12 @@ import java.util.function.LongSupplier;
  */
 final class ConnectionGuard extends ChannelInboundHandlerAdapter {
   private final Channel channel;
+  private final boolean tls;
   private final LongSupplier clock;
   private final ConnectionLimit<ConnectionGuard> limit;
   private Use state = Use.IDLE;
   private long since;
+  private @Nullable ClientConnection client;
   private boolean moreArrived;
   private long pending;
   private long pendingSince;
@@ -26,8 +30,10 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
   /**
    * @param limit is notified of every change of the connection's use
    */
-  ConnectionGuard(Channel channel, LongSupplier clock, ConnectionLimit<ConnectionGuard> limit) {
+  ConnectionGuard(
+      Channel channel, boolean tls, LongSupplier clock, ConnectionLimit<ConnectionGuard> limit) {
     this.channel = channel;
+    this.tls = tls;
     this.clock = clock;
     this.limit = limit;
     this.since = clock.getAsLong();
@@ -41,6 +47,14 @@ final class ConnectionGuard extends ChannelInboundHandlerAdapter {
     }
     moreArrived = true;
     context.fireChannelRead(message);
+  }
+
+  /** The identity of the connection's client; called once a request has arrived. */
+  ClientConnection client(AccessControl access) {
+    if (client == null) {
+      client = new ClientConnection(channel, tls, access);
+    }
+    return client;
   }
 
   /** The head of a request has arrived; its body may be missing. */

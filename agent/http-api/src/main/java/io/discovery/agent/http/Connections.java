@@ -59,7 +59,7 @@ final class Connections {
     Channel channel = ((HttpServerConnection) connection).channelHandlerContext().channel();
     AcceptLimit.keep(channel, loop);
     String client = client(connection);
-    ConnectionGuard guard = new ConnectionGuard(channel, clock, limit);
+    ConnectionGuard guard = new ConnectionGuard(channel, tls != null, clock, limit);
     ConnectionGuard evicted = limit.opened(client, guard);
     if (evicted != null) {
       counters.refused();

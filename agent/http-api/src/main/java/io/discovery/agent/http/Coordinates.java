@@ -1,8 +1,10 @@
 package io.discovery.agent.http;
 
+import io.discovery.access.Requirement;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.gossip.Gossip;
 import io.discovery.agent.gossip.Tags;
+import io.discovery.catalog.AclRule.Resource;
 import io.discovery.gossip.Member;
 import io.discovery.gossip.message.Coordinate;
 import java.io.IOException;
@@ -38,7 +40,7 @@ final class Coordinates {
         HttpLimits.BODY,
         body ->
             exchange.after(
-                catalog.submit(new CoordinateBody(datacenter).read(body)),
+                exchange.submit(catalog, new CoordinateBody(datacenter).read(body)),
                 _ -> exchange.answer(ResponseContent.EMPTY)));
   }
 
@@ -55,7 +57,7 @@ final class Coordinates {
     exchange.after(
         coordinates.known(),
         found -> {
-          SortedMap<String, Coordinate> shown = new TreeMap<>(found);
+          SortedMap<String, Coordinate> shown = visible(exchange, found);
           if (!name.isEmpty()) {
             shown.keySet().retainAll(Set.of(name));
             if (shown.isEmpty()) {
@@ -70,6 +72,13 @@ final class Coordinates {
         });
   }
 
+  private static SortedMap<String, Coordinate> visible(
+      HttpExchange exchange, SortedMap<String, Coordinate> all) {
+    SortedMap<String, Coordinate> shown = new TreeMap<>(all);
+    shown.keySet().removeIf(node -> !exchange.shows(Requirement.read(Resource.NODE, node)));
+    return shown;
+  }
+
   private static void afterWait(HttpExchange exchange, HttpExchange.Step then) {
     Long seen = exchange.query().unsigned("index");
     if (seen == null || seen == 0) {
@@ -77,7 +86,7 @@ final class Coordinates {
       return;
     }
     Duration wait = ReadOptions.waitOf(exchange.query().text("wait"));
-    long timer = exchange.later(wait, () -> exchange.guarded(then));
+    long timer = exchange.later(wait, () -> exchange.reauthenticated(then));
     exchange.response().onClose(() -> exchange.cancel(timer));
   }
 
@@ -86,7 +95,7 @@ final class Coordinates {
     exchange.after(
         gossip.coordinates(),
         found -> {
-          SortedMap<String, Coordinate> servers = new TreeMap<>(found);
+          SortedMap<String, Coordinate> servers = visible(exchange, found);
           for (Member each : gossip.members()) {
             if (Tags.serverAddress(each, datacenter).isEmpty()) {
               servers.remove(each.name());

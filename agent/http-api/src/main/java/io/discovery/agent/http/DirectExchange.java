@@ -1,5 +1,7 @@
 package io.discovery.agent.http;
 
+import io.discovery.access.Caller;
+import io.discovery.agent.checks.CheckRunners;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
@@ -10,12 +12,22 @@ import org.jspecify.annotations.Nullable;
 
 /** A request that a client has sent to this agent, and the response to it. */
 final class DirectExchange implements Request, Response {
+  /**
+   * A checked service can redirect its check to this API, and must not gain the agent's permissions
+   * by that.
+   */
+  private static final CharSequence CHECK = HttpHeaders.createOptimized(CheckRunners.CHECK_HEADER);
+
+  private static final Caller OF_CHECKS = new Caller.Host("of an HTTP check", false);
+
+  private final ClientConnection connection;
   private final HttpServerRequest request;
   private final HttpServerResponse response;
   private final HttpCounters counters;
   private final @Nullable RequestLog log;
 
-  DirectExchange(HttpServerRequest request, HttpCounters counters) {
+  DirectExchange(HttpServerRequest request, ClientConnection connection, HttpCounters counters) {
+    this.connection = connection;
     this.counters = counters;
     this.request = request;
     this.response = request.response();
@@ -127,5 +139,27 @@ final class DirectExchange implements Request, Response {
       log.closed();
     }
     gone.run();
+  }
+
+  @Override
+  public Caller caller() {
+    return request.headers().contains(CHECK) ? OF_CHECKS : connection.caller();
+  }
+
+  @Override
+  public ClientConnection connection() {
+    return connection;
+  }
+
+  @Override
+  public void setPaused(boolean paused) {
+    if (request.isEnded()) {
+      return;
+    }
+    if (paused) {
+      request.pause();
+    } else {
+      request.resume();
+    }
   }
 }

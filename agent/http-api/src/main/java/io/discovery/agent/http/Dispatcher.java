@@ -29,6 +29,8 @@ final class Dispatcher {
   private final Connections connections;
   private final HttpCounters counters;
   private final Context loop;
+  private final Authentication authentication;
+  private final RouteGuard routeGuard;
   private final RequestBodies bodies = new RequestBodies();
 
   /**
@@ -45,7 +47,10 @@ final class Dispatcher {
       @Nullable RequestForwarding forwarding,
       Connections connections,
       HttpCounters counters,
-      Context loop) {
+      Context loop,
+      Authentication authentication) {
+    this.authentication = authentication;
+    this.routeGuard = new RouteGuard(authentication);
     this.datacenter = datacenter;
     this.table = table;
     this.reads = reads;
@@ -59,8 +64,12 @@ final class Dispatcher {
 
   /** Answers a request of a client of this agent. */
   void handle(HttpServerRequest request) {
-    Request direct = new DirectExchange(request, counters);
-    handle(direct, trackProgress(request, !direct.hasBody()));
+    ConnectionGuard guard = connections.guard(request.connection());
+    // Without a guard the connection was closed or refused, and its client cannot be identified.
+    if (guard != null) {
+      Request direct = new DirectExchange(request, guard.client(authentication.access()), counters);
+      handle(direct, trackProgress(request, guard, !direct.hasBody()));
+    }
   }
 
   /**
@@ -69,11 +78,20 @@ final class Dispatcher {
    * @param arrived runs once the whole request has arrived
    */
   void handle(Request request, Runnable arrived) {
-    HttpExchange bare = new HttpExchange(request, loop, bodies, Query.NONE, "", arrived);
+    HttpExchange bare =
+        new HttpExchange(request, loop, bodies, Query.NONE, "", arrived, authentication);
     boolean repeatable = !request.hasBody() && isRepeatable(request);
-    if (!repeatable || !reads.serveCached(bare, () -> route(request, bare))) {
-      bare.guarded(() -> route(request, bare));
-    }
+    bare.guarded(
+        () -> {
+          boolean served =
+              repeatable
+                  && reads.hasAnswers(request.uri())
+                  && authentication.authenticateAtOnce(bare)
+                  && reads.serveCached(bare, () -> route(request, bare));
+          if (!served) {
+            route(request, bare);
+          }
+        });
   }
 
   private static boolean isRepeatable(Request request) {
@@ -83,11 +101,8 @@ final class Dispatcher {
   }
 
   /** Reports to the connection's guard how far the request and its answer are. */
-  private Runnable trackProgress(HttpServerRequest request, boolean bodyless) {
-    ConnectionGuard guard = connections.guard(request.connection());
-    if (guard == null) {
-      return () -> {};
-    }
+  private static Runnable trackProgress(
+      HttpServerRequest request, ConnectionGuard guard, boolean bodyless) {
     request.response().endHandler(ignored -> guard.answered());
     Runnable arrived = guard::requestArrived;
     if (bodyless) {
@@ -123,7 +138,7 @@ final class Dispatcher {
     }
     String tail = row.isPrefix() ? path.substring(row.pattern().length()) : "";
     HttpExchange exchange = bare.with(Query.parse(request.query()), tail);
-    exchange.guarded(() -> perform(row, exchange));
+    exchange.guarded(() -> routeGuard.admit(row, exchange, () -> perform(row, exchange)));
   }
 
   private void perform(Route row, HttpExchange exchange) throws IOException {

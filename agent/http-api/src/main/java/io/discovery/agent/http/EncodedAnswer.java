@@ -1,5 +1,7 @@
 package io.discovery.agent.http;
 
+import io.discovery.access.Permissions;
+import io.discovery.access.Requirement;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.vertx.core.buffer.Buffer;
@@ -18,15 +20,25 @@ final class EncodedAnswer {
   private final CatalogRead.Part part;
   private final Object source;
   private final Buffer plain;
+  private final List<Requirement> unfiltered;
+  private final boolean filtered;
   private @Nullable Buffer gzipped;
 
+  /**
+   * @param unfiltered see {@link CatalogRead#unfiltered}
+   * @param filtered whether something was left out for lack of permissions
+   */
   EncodedAnswer(
       ResponseContent content,
       long index,
       ReadOptions.Consistency consistency,
       List<Topic> topics,
       CatalogRead.Part part,
-      Object source) {
+      Object source,
+      List<Requirement> unfiltered,
+      boolean filtered) {
+    this.unfiltered = unfiltered;
+    this.filtered = filtered;
     this.content = content;
     this.index = Long.toString(index);
     this.consistency = consistency;
@@ -38,6 +50,15 @@ final class EncodedAnswer {
 
   ResponseContent content() {
     return content;
+  }
+
+  boolean isFiltered() {
+    return filtered;
+  }
+
+  /** Whether nothing of the read can be hidden from a client with these permissions. */
+  boolean isVisibleTo(Permissions permissions) {
+    return permissions.allowsAll(unfiltered);
   }
 
   String index() {

@@ -2,9 +2,11 @@ package io.discovery.agent.http;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.discovery.access.Requirement;
 import io.discovery.agent.gossip.Gossip;
 import io.discovery.agent.gossip.UserEvent;
 import io.discovery.agent.gossip.UserEvents;
+import io.discovery.catalog.AclRule.Resource;
 import io.discovery.gossip.FilterExpression;
 import io.discovery.gossip.message.Limits;
 import io.discovery.gossip.wire.Envelopes;
@@ -21,6 +23,7 @@ final class EventEndpoints {
 
   void fire(HttpExchange exchange) {
     String name = exchange.tail("Missing name");
+    exchange.require(Requirement.write(Resource.EVENT, name));
     Query query = exchange.query();
     String service = filter(query, "service");
     String tag = filter(query, "tag");
@@ -36,8 +39,8 @@ final class EventEndpoints {
             throw new HttpProblem(
                 413,
                 ("event refused: it has %d bytes with its name and filters, and at most %d are"
-                     + " allowed; shorten it, or store the payload in the key/value store and send"
-                     + " its key")
+                        + " allowed; shorten it, or store the payload in the key/value store and send"
+                        + " its key")
                     .formatted(event.size(), Limits.EVENT_BYTES));
           }
           exchange.after(
@@ -81,6 +84,7 @@ final class EventEndpoints {
     String name = exchange.query().text("name");
     return gossip.events().recent().stream()
         .filter(each -> name.isEmpty() || each.name().equals(name))
+        .filter(each -> exchange.shows(Requirement.read(Resource.EVENT, each.name())))
         .toList();
   }
 

@@ -1,5 +1,7 @@
 package io.discovery.agent.http;
 
+import io.discovery.access.Caller;
+import io.discovery.access.Credential;
 import io.discovery.agent.forwarding.ForwardedRequest;
 import io.discovery.agent.forwarding.ForwardedResponse;
 import io.discovery.agent.forwarding.ResponsePart;
@@ -256,5 +258,15 @@ final class ForwardedExchange implements Request, Response, ResponsePart.Continu
       }
       onClose.run();
     }
+  }
+
+  @Override
+  public Caller caller() {
+    return request.caller();
+  }
+
+  @Override
+  public Credential.@Nullable Agent via() {
+    return request.via();
   }
 }

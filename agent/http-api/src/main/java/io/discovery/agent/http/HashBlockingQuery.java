@@ -67,7 +67,7 @@ final class HashBlockingQuery {
   private void end() {
     if (!over) {
       forget();
-      exchange.guarded(answer);
+      exchange.reauthenticated(answer);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.discovery.agent.http;
 
+import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.explanation.ServiceExplainer;
 import io.discovery.agent.forwarding.ForwardedRequest;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,8 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
    * @param forwarder answers requests that this agent cannot; null if it has the whole catalog
    * @param agents answers requests that only the agent of another node can
    * @param snapshots the snapshots that this server takes automatically; null if it takes none
+   * @param hostNames names under which clients reach this agent, in lower case; {@code *.} stands
+   *     for a whole domain
    */
   public record Dependencies(
       String datacenter,
@@ -71,7 +75,9 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
       @Nullable RequestForwarder forwarder,
       RequestForwarder agents,
       @Nullable AutomaticSnapshots snapshots,
-      MetricsCollector metrics) {}
+      MetricsCollector metrics,
+      AccessControl access,
+      Set<String> hostNames) {}
 
   /**
    * Creates the server; it does not listen yet.
@@ -113,7 +119,11 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
             forwarding,
             connections,
             counters,
-            context);
+            context,
+            new Authentication(
+                dependencies.access(),
+                new BrowserGuard(dependencies.access(), dependencies.hostNames()),
+                node));
   }
 
   /**

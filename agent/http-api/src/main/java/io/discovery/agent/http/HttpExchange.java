@@ -1,9 +1,27 @@
 package io.discovery.agent.http;
 
+import io.discovery.access.AuditedChange;
+import io.discovery.access.CommandRequirements;
+import io.discovery.access.Credential;
+import io.discovery.access.Grant;
+import io.discovery.access.Permissions;
+import io.discovery.access.Requirement;
+import io.discovery.access.Visibility;
+import io.discovery.agent.access.AccessControl;
+import io.discovery.agent.access.AuditEvent;
+import io.discovery.agent.catalog.CatalogAccess;
+import io.discovery.catalog.AclRule.Resource;
+import io.discovery.catalog.AclToken;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.Snapshot;
 import io.vertx.core.Context;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /** One request and the way to answer it, once. Belongs to the event loop of its connection. */
@@ -19,6 +37,16 @@ final class HttpExchange {
   private NearSort nearSort = NearSort.NONE;
   private ListFilter listFilter = ListFilter.NONE;
   private boolean confirmed;
+  private final Authentication authentication;
+  private Grant grant = Grant.NOTHING;
+
+  /** Whether the answer is still to be recorded in the audit log, and the object to name there. */
+  private boolean audited;
+
+  private String auditedObject = "";
+
+  /** Whether the request was counted as one that only the permissive mode allows. */
+  private boolean tolerated;
 
   /**
    * @param arrived runs once the whole request has arrived
@@ -29,7 +57,9 @@ final class HttpExchange {
       RequestBodies bodies,
       Query query,
       String tail,
-      Runnable arrived) {
+      Runnable arrived,
+      Authentication authentication) {
+    this.authentication = authentication;
     this.request = request;
     this.loop = loop;
     this.bodies = bodies;
@@ -40,7 +70,8 @@ final class HttpExchange {
 
   /** The same exchange with the parameters and the path tail of its route. */
   HttpExchange with(Query parsed, String rest) {
-    HttpExchange read = new HttpExchange(request, loop, bodies, parsed, rest, arrived);
+    HttpExchange read =
+        new HttpExchange(request, loop, bodies, parsed, rest, arrived, authentication);
     read.confirmed = confirmed;
     return read;
   }
@@ -122,6 +153,7 @@ final class HttpExchange {
   }
 
   void answer(ResponseContent content) {
+    audit(content.status());
     ResponseWriter.send(request, content);
   }
 
@@ -185,5 +217,175 @@ final class HttpExchange {
   /** Continues with the whole body; refuses a body of more than {@code limit} bytes. */
   void body(int limit, Then<byte[]> then) {
     bodies.collect(this, limit, bytes -> guarded(() -> then.accept(bytes)));
+  }
+
+  /** Like {@link #after}, before the body is read. Continues at once if the value is there. */
+  <T extends @Nullable Object> void afterPaused(CompletableFuture<T> stage, Then<T> then)
+      throws IOException {
+    if (stage.state() == Future.State.SUCCESS) {
+      then.accept(stage.resultNow());
+      return;
+    }
+    request.setPaused(true);
+    after(
+        stage.handle((_, failure) -> Optional.ofNullable(failure)),
+        failure -> {
+          // The body arrives in a later task of the event loop.
+          request.setPaused(false);
+          if (failure.isPresent()) {
+            throw HttpProblem.of(failure.get());
+          }
+          if (!response().isOver()) {
+            then.accept(stage.resultNow());
+          }
+        });
+  }
+
+  /** The permissions of the request: none until it is authenticated. */
+  Grant grant() {
+    return grant;
+  }
+
+  void setGrant(Grant found) {
+    grant = found;
+  }
+
+  AccessControl access() {
+    return authentication.access();
+  }
+
+  /** The secret of the token in effect. */
+  String secret() {
+    return authentication.secret(this);
+  }
+
+  /** Runs the step with the permissions that the client has now, after it has waited. */
+  void reauthenticated(Step step) {
+    guarded(
+        () ->
+            authentication.authenticate(
+                this,
+                false,
+                () -> {
+                  requireKnownToken();
+                  step.run();
+                }));
+  }
+
+  /** Refuses a token that does not exist, in Consul's words. */
+  void requireKnownToken() {
+    if (grant.effective() == Permissions.BuiltIn.NONE && access().settings().acls()) {
+      throw new HttpProblem(403, "ACL not found");
+    }
+  }
+
+  /** Refuses the request unless the client has the permission. */
+  void require(Requirement requirement) {
+    if (grant.permitted().allows(requirement)
+        || (tolerated && grant.effective().allows(requirement))) {
+      return;
+    }
+    Credential.Agent via = request.via();
+    String denial =
+        access().denial(request.caller(), via == null ? null : via.caller(), grant, requirement);
+    if (denial != null) {
+      audited = false;
+      throw new HttpProblem(403, denial);
+    }
+    tolerated = true;
+  }
+
+  /**
+   * Refuses the request unless the client may write something on this agent's node.
+   *
+   * @param service name of a service; empty for the node itself
+   */
+  void requireLocalWrite(String service) {
+    String node = authentication.node();
+    require(
+        service.isEmpty()
+            ? Requirement.write(Resource.NODE, node)
+            : new Requirement.Instance(node, service, false));
+    auditedObject = service;
+  }
+
+  /** Refuses the request unless the client may read all nodes and services. */
+  void requireWholeRegistry() {
+    require(Requirement.readAll(Resource.NODE));
+    require(Requirement.readAll(Resource.SERVICE));
+  }
+
+  /**
+   * Whether an element of a list is shown to the client; if not, the answer is marked as filtered.
+   */
+  boolean shows(Requirement requirement) {
+    if (!grant.effective().allows(requirement)) {
+      markFiltered();
+      return false;
+    }
+    require(requirement);
+    return true;
+  }
+
+  /** Like {@link #shows}, for a service of this agent, or for its node if the name is empty. */
+  boolean showsLocal(String service) {
+    return shows(Visibility.ofEntry(authentication.node(), service));
+  }
+
+  /** As in Consul, a client without a token does not learn that something hidden exists. */
+  void markFiltered() {
+    if (!grant.accessor().equals(AclToken.ANONYMOUS_ID) && !response().isOver()) {
+      response().putHeader("X-Consul-Results-Filtered-By-ACLs", "true");
+    }
+  }
+
+  /** Submits a command if the client may, and records it in the audit log. */
+  CompletionStage<CatalogAccess.Applied> submit(CatalogAccess catalog, Command command) {
+    Snapshot state = catalog.published().snapshot();
+    if (!(command instanceof Command.AclBootstrap && grant.mayBootstrap())) {
+      CommandRequirements.ofClient(command, state).forEach(this::require);
+    }
+    audited = false;
+    return access()
+        .audit()
+        .add(
+            request.caller(),
+            via(),
+            grant.accessor(),
+            AuditedChange.of(command, state),
+            catalog.submit(command, secret()));
+  }
+
+  /** Sets whether the answer is recorded in the audit log. */
+  void setAudited(boolean wanted) {
+    audited = wanted;
+  }
+
+  /**
+   * Records the request in the audit log if that is still to be done. The query may contain
+   * secrets.
+   */
+  void audit(int status) {
+    if (audited) {
+      audited = false;
+      AuditedChange change =
+          new AuditedChange(
+              request.method() + " " + RequestLog.path(request.path()), auditedObject, 0);
+      access()
+          .audit()
+          .add(
+              new AuditEvent(
+                  System.currentTimeMillis(),
+                  request.caller().toString(),
+                  via(),
+                  grant.accessor(),
+                  change,
+                  status == 200 ? "done" : "status " + status,
+                  0));
+    }
+  }
+
+  private String via() {
+    return Objects.toString(request.via(), "");
   }
 }

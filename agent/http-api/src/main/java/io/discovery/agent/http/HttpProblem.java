@@ -1,5 +1,6 @@
 package io.discovery.agent.http;
 
+import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.catalog.CommandFailure;
 import io.discovery.agent.gossip.GossipFailure;
 import io.discovery.agent.local.LocalAgent;
@@ -31,6 +32,10 @@ final class HttpProblem extends RuntimeException {
     return new HttpProblem(500, responseText);
   }
 
+  static HttpProblem denied(String why) {
+    return new HttpProblem(403, AccessControl.DENIED + ": " + why);
+  }
+
   static HttpProblem notFound(String responseText) {
     return new HttpProblem(404, responseText);
   }
@@ -47,6 +52,9 @@ final class HttpProblem extends RuntimeException {
     String message = String.valueOf(cause.getMessage());
     return switch (cause) {
       case HttpProblem problem -> problem;
+      // Between agents a denial is a refusal with this text: older versions know no status for it.
+      case CommandFailure _ when message.startsWith(AccessControl.DENIED) ->
+          new HttpProblem(403, message);
       case CommandFailure command ->
           switch (command.kind()) {
             case NO_LEADER -> new HttpProblem(500, CatalogReads.NO_LEADER);

@@ -1,6 +1,7 @@
 package io.discovery.agent.http;
 
 import io.discovery.agent.local.LocalAgent;
+import io.discovery.catalog.Service;
 import io.discovery.local.document.Durations;
 import io.discovery.local.intervention.Intervention;
 import java.io.IOException;
@@ -42,6 +43,7 @@ final class Interventions {
   }
 
   private void change(HttpExchange exchange, Intervention.Key key) {
+    new LocalWrites(exchange, local.view()).service(key.serviceId());
     Query query = exchange.query();
     if (query.text("enable").isEmpty()) {
       throw HttpProblem.bad("Missing value for enable: write ?enable=true or ?enable=false");
@@ -99,6 +101,10 @@ final class Interventions {
   void list(HttpExchange exchange) throws IOException {
     JsonText out = exchange.json().list();
     for (Intervention intervention : local.view().interventions()) {
+      Service service = local.view().services().get(intervention.key().serviceId());
+      if (!exchange.showsLocal(service == null ? "" : service.name())) {
+        continue;
+      }
       out.object()
           .text("Kind", intervention.key().kind().name().toLowerCase(Locale.ROOT))
           .text("ServiceID", intervention.key().serviceId())

@@ -180,7 +180,7 @@ final class KvEndpoints {
   private void submit(
       HttpExchange exchange, Command command, Function<String, HttpProblem> whenRefused) {
     exchange.after(
-        catalog.submit(command),
+        exchange.submit(catalog, command),
         applied ->
             exchange.answer(
                 switch (applied.result()) {

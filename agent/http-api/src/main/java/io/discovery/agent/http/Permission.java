@@ -1,35 +1,94 @@
 package io.discovery.agent.http;
 
-/** The permission that a caller needs for a route of {@link Routes}. */
+import io.discovery.access.Requirement;
+import io.discovery.catalog.AclRule.Level;
+import io.discovery.catalog.AclRule.Resource;
+import java.util.List;
+
+/**
+ * The permission that a caller needs for a route of {@link Routes}; it is checked before the route
+ * runs. Where the request names the object, the caller needs it for at least one object here. The
+ * handler then checks that object ({@link HttpExchange#require}, {@link HttpExchange#submit}) or
+ * filters its answer.
+ */
 enum Permission {
-  NONE(""),
-  AGENT_READ("agent:read"),
-  AGENT_WRITE("agent:write"),
-  EVENT_READ("event:read"),
-  EVENT_WRITE("event:write"),
-  KEY_READ("key:read"),
-  KEY_WRITE("key:write"),
-  KEYRING_READ("keyring:read"),
-  KEYRING_WRITE("keyring:write"),
+  NONE,
+  /** To create the first token: the client must be one that may do everything without ACLs. */
+  ACL_BOOTSTRAP,
+  ACL_READ,
+  ACL_WRITE,
+  AGENT_READ,
+  AGENT_WRITE,
+  /** To write a node or a service. */
+  CATALOG_WRITE,
+  /** To read the agent's log and the problems of its files. */
+  DIAGNOSTICS,
+  EVENT_READ,
+  EVENT_WRITE,
+  KEY_READ,
+  KEY_WRITE,
+  KEYRING_READ,
+  KEYRING_WRITE,
   /** A caller that can read or replace the whole state can do anything. */
-  MANAGEMENT("acl:write"),
-  NODE_READ("node:read"),
-  NODE_WRITE("node:write"),
-  OPERATOR_READ("operator:read"),
-  OPERATOR_WRITE("operator:write"),
-  SERVICE_READ("service:read"),
-  SERVICE_WRITE("service:write"),
-  SESSION_READ("session:read"),
-  SESSION_WRITE("session:write");
+  MANAGEMENT,
+  NODE_READ,
+  NODE_WRITE,
+  OPERATOR_READ,
+  OPERATOR_WRITE,
+  SERVICE_READ,
+  SERVICE_WRITE,
+  SESSION_READ,
+  SESSION_WRITE,
+  /**
+   * Each operation is checked. Even one that only reads is written to the log, so not every reader
+   * may send it.
+   */
+  TRANSACTION;
 
-  private final String text;
-
-  Permission(String text) {
-    this.text = text;
+  /**
+   * The requirements of which the caller must meet one; empty if there is none.
+   *
+   * @param node name of this agent's node
+   * @param acls whether tokens decide. As in Consul, lists are then empty instead of refused
+   */
+  List<Requirement> alternatives(String node, boolean acls) {
+    return switch (this) {
+      case NONE, ACL_BOOTSTRAP -> List.of();
+      case ACL_READ -> List.of(Requirement.read(Resource.ACL, ""));
+      case ACL_WRITE, MANAGEMENT -> List.of(Requirement.write(Resource.ACL, ""));
+      case AGENT_READ -> List.of(Requirement.read(Resource.AGENT, node));
+      case AGENT_WRITE -> List.of(Requirement.write(Resource.AGENT, node));
+      case DIAGNOSTICS -> List.of(new Requirement.Diagnostics(node));
+      case KEYRING_READ -> List.of(Requirement.read(Resource.KEYRING, ""));
+      case KEYRING_WRITE -> List.of(Requirement.write(Resource.KEYRING, ""));
+      case OPERATOR_READ -> List.of(Requirement.read(Resource.OPERATOR, ""));
+      case OPERATOR_WRITE -> List.of(Requirement.write(Resource.OPERATOR, ""));
+      case CATALOG_WRITE -> List.of(writeAny(Resource.SERVICE), writeAny(Resource.NODE));
+      case EVENT_WRITE -> List.of(writeAny(Resource.EVENT));
+      case KEY_WRITE -> List.of(writeAny(Resource.KEY));
+      case NODE_WRITE -> List.of(writeAny(Resource.NODE));
+      case SERVICE_WRITE -> List.of(writeAny(Resource.SERVICE));
+      case SESSION_WRITE -> List.of(writeAny(Resource.SESSION));
+      case EVENT_READ -> acls ? List.of() : List.of(readAny(Resource.EVENT));
+      case KEY_READ -> acls ? List.of() : List.of(readAny(Resource.KEY));
+      case NODE_READ -> acls ? List.of() : List.of(readAny(Resource.NODE));
+      case SERVICE_READ -> acls ? List.of() : List.of(readAny(Resource.SERVICE));
+      case SESSION_READ -> acls ? List.of() : List.of(readAny(Resource.SESSION));
+      case TRANSACTION ->
+          List.of(readAny(Resource.KEY), writeAny(Resource.SERVICE), writeAny(Resource.NODE));
+    };
   }
 
-  /** Resource and access in the form of ACL rules; empty if no permission is needed. */
-  String text() {
-    return text;
+  private static Requirement readAny(Resource resource) {
+    return new Requirement.Any(resource, Level.READ);
+  }
+
+  private static Requirement writeAny(Resource resource) {
+    return new Requirement.Any(resource, Level.WRITE);
+  }
+
+  /** Whether even reading is reserved for privileged clients. */
+  boolean isConfidential() {
+    return this == ACL_READ || this == ACL_WRITE || this == KEYRING_READ || this == MANAGEMENT;
   }
 }

@@ -22,7 +22,7 @@ final class Registration {
 
   private void submit(HttpExchange exchange, Command command) {
     exchange.after(
-        catalog.submit(command),
+        catalog.submit(exchange, command),
         applied ->
             exchange.answer(
                 switch (applied.result()) {

@@ -1,5 +1,7 @@
 package io.discovery.agent.http;
 
+import io.discovery.access.Caller;
+import io.discovery.access.Credential;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
@@ -57,4 +59,20 @@ interface Request {
   void abort();
 
   Response response();
+
+  /** What the client's connection proves. */
+  Caller caller();
+
+  /** The client's connection; null if the request was forwarded. */
+  default @Nullable ClientConnection connection() {
+    return null;
+  }
+
+  /** The client agent that has forwarded the request, or null. */
+  default Credential.@Nullable Agent via() {
+    return null;
+  }
+
+  /** Holds the body back while the request waits before {@link #receive}, or lets it continue. */
+  default void setPaused(boolean paused) {}
 }

@@ -1,5 +1,6 @@
 package io.discovery.agent.http;
 
+import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.forwarding.ForwardedRequest;
 import io.discovery.agent.forwarding.ForwardedResponse;
@@ -18,14 +19,7 @@ import java.util.concurrent.CompletableFuture;
 final class RequestForwarding {
   /** Headers that can influence the answer; all others concern only the client and this agent. */
   private static final List<String> HEADERS =
-      List.of(
-          "Accept",
-          "Accept-Encoding",
-          "Authorization",
-          "Cache-Control",
-          "Content-Type",
-          "X-Consul-Namespace",
-          "X-Consul-Token");
+      List.of("Accept", "Accept-Encoding", "Cache-Control", "Content-Type", "X-Consul-Namespace");
 
   private static final byte[] NOTHING = {};
 
@@ -61,6 +55,11 @@ final class RequestForwarding {
     if (!exchange.query().has("stale") && !exchange.query().has("cached")) {
       return false;
     }
+    AccessControl access = exchange.access();
+    // The client's token may see more than this agent has.
+    if (access.settings().acls() && !access.identities().self().withAcls().readsRegistry()) {
+      return false;
+    }
     return switch (ReadOptions.of(exchange.query()).consistency()) {
       case STALE, CACHED -> catalog.canHold(read.reading().of(exchange).topics());
       case LEADER, CONSISTENT -> false;
@@ -69,7 +68,10 @@ final class RequestForwarding {
 
   void serve(Route row, HttpExchange exchange) {
     if (exchange.request().hasBody()) {
-      int limit = row.permission() == Permission.KEY_WRITE ? HttpLimits.KV_BODY : HttpLimits.BODY;
+      int limit =
+          row.permission() == Permission.KEY_WRITE || row.permission() == Permission.TRANSACTION
+              ? HttpLimits.KV_BODY
+              : HttpLimits.BODY;
       exchange.body(limit, body -> ask(exchange, body));
     } else {
       ask(exchange, NOTHING);
@@ -85,8 +87,13 @@ final class RequestForwarding {
         headers.add(new ForwardedRequest.Header(name, value));
       }
     }
+    headers.add(new ForwardedRequest.Header(Authentication.TOKEN.toString(), exchange.secret()));
+    // The server records the request.
+    exchange.setAudited(false);
     CompletableFuture<ForwardedResponse> answer =
-        forwarder.ask(new ForwardedRequest(request.method(), request.uri(), headers, body, node));
+        forwarder.ask(
+            new ForwardedRequest(
+                request.method(), request.uri(), headers, body, node, "", request.caller(), null));
     exchange.response().onClose(() -> answer.cancel(false));
     CompletableFuture<ForwardedResponse> received = new CompletableFuture<>();
     var _ =

@@ -12,9 +12,6 @@ final class Routes {
   private static final String LATER =
       "not available in this version: see the README for the available endpoints";
 
-  /** Consul's words: from them, clients conclude that they need no token. */
-  private static final String NO_ACL = "ACL support disabled";
-
   private final List<Route> rows = new ArrayList<>();
 
   private Routes() {}
@@ -72,26 +69,28 @@ final class Routes {
     Permission read = Permission.AGENT_READ;
     Permission write = Permission.AGENT_WRITE;
     Permission nodes = Permission.NODE_READ;
+    Permission files = Permission.DIAGNOSTICS;
     call("GET", "/v1/agent/self", read, scope, agent::self, "This agent, its statistics.");
     call(
         "GET",
         "/v1/agent/definitions",
-        read,
+        files,
         scope,
         agent::definitions,
         "Problems of definition files.");
     call("GET", "/v1/agent/members", nodes, scope, agent::members, "Gossip members.");
-    call("GET", "/v1/agent/monitor", read, scope, new Monitor()::monitor, "Streams the log.");
+    call("GET", "/v1/agent/monitor", files, scope, new Monitor()::monitor, "Streams the log.");
     call("PUT", "/v1/agent/reload", write, scope, agent::reload, "Reads all files again.");
     call("PUT", "/v1/agent/leave", write, scope, agent::leave, "Leaves the cluster, stops.");
     call(
         "GET",
         "/v1/agent/restart",
-        read,
+        files,
         scope,
         agent::canRestart,
         "Whether an agent could start with the current configuration files.");
     call("PUT", "/v1/agent/restart", write, scope, agent::restart, "Restarts the agent.");
+    call("PUT", "/v1/agent/token/", write, scope, AgentTokenEndpoint::set, "Sets a token.");
   }
 
   private void metrics(AgentMetrics metrics) {
@@ -119,7 +118,7 @@ final class Routes {
 
   private void agentChecks(AgentChecks checks) {
     Route.Scope scope = Route.Scope.AGENT_OBJECTS;
-    Permission write = Permission.SERVICE_WRITE;
+    Permission write = Permission.CATALOG_WRITE;
     String at = "/v1/agent/check/";
     call("GET", "/v1/agent/checks", Permission.NODE_READ, scope, checks::list, "All checks.");
     call(
@@ -157,7 +156,7 @@ final class Routes {
 
   private void why(WhyEndpoint why) {
     Route.Scope scope = Route.Scope.ANY_AGENT;
-    Permission read = Permission.SERVICE_READ;
+    Permission read = Permission.DIAGNOSTICS;
     call("GET", "/v1/agent/why/", read, scope, why::explain, "Explains a service's answers.");
   }
 
@@ -182,7 +181,7 @@ final class Routes {
 
   private void registration(Registration registration) {
     Route.Scope scope = Route.Scope.CLUSTER_OBJECTS;
-    Permission write = Permission.NODE_WRITE;
+    Permission write = Permission.CATALOG_WRITE;
     String at = "/v1/catalog/";
     call("PUT", at + "register", write, scope, registration::register, "Adds objects.");
     call("PUT", at + "deregister", write, scope, registration::deregister, "Removes them.");
@@ -208,7 +207,7 @@ final class Routes {
   }
 
   private void transactions(Transactions transactions) {
-    Permission write = Permission.KEY_WRITE;
+    Permission write = Permission.TRANSACTION;
     Route.Scope scope = Route.Scope.CLUSTER_OBJECTS;
     call("PUT", "/v1/txn", write, scope, transactions::run, "Runs a transaction.");
   }
@@ -350,8 +349,8 @@ final class Routes {
             "/v1/internal/ui/")) {
       absent(pattern, 404, LATER);
     }
-    for (String pattern : List.of("/v1/acl/", "/v1/agent/token/", "/v1/internal/acl/authorize")) {
-      absent(pattern, 401, NO_ACL);
+    for (String pattern : List.of("/v1/acl/", "/v1/internal/acl/authorize")) {
+      absent(pattern, 401, RouteGuard.NO_ACL);
     }
   }
 

@@ -1,11 +1,14 @@
 package io.discovery.agent.http;
 
+import io.discovery.access.CommandRequirements;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.sessions.Renewals;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Session;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
+import io.discovery.raft.ReadConsistency;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -30,7 +33,7 @@ final class SessionEndpoints {
         body -> {
           Session session = bodies.read(body, exchange.request().originNode());
           exchange.after(
-              catalog.submit(new Command.SessionCreate(session)),
+              exchange.submit(catalog, new Command.SessionCreate(session)),
               applied -> {
                 if (applied.result() instanceof Command.Result.Refused refused) {
                   throw HttpProblem.asConsul(refused.why());
@@ -42,20 +45,65 @@ final class SessionEndpoints {
   }
 
   /** Succeeds even if the session does not exist. */
-  void destroy(HttpExchange exchange) {
-    exchange.after(
-        catalog.submit(new Command.SessionDestroy(exchange.tail(MISSING))),
-        applied -> exchange.answer(ResponseContent.TRUE));
+  void destroy(HttpExchange exchange) throws IOException {
+    String id = exchange.tail(MISSING);
+    authorize(
+        exchange,
+        id,
+        ResponseContent.TRUE,
+        () ->
+            exchange.after(
+                exchange.submit(catalog, new Command.SessionDestroy(id)),
+                applied -> exchange.answer(ResponseContent.TRUE)));
   }
 
-  void renew(HttpExchange exchange) {
+  /**
+   * Runs the step if the client may write the session. That depends on its node, which a follower
+   * may not know yet.
+   *
+   * @param absent the answer if there is no such session
+   */
+  private void authorize(
+      HttpExchange exchange, String id, ResponseContent absent, HttpExchange.Step then)
+      throws IOException {
+    if (exchange
+        .grant()
+        .permitted()
+        .allows(CommandRequirements.ofSession(id, catalog.published().snapshot()))) {
+      then.run();
+      return;
+    }
+    exchange.after(
+        catalog.current(ReadConsistency.LEASE),
+        _ -> {
+          Snapshot state = catalog.published().snapshot();
+          if (state.sessions().get(id).isEmpty()) {
+            exchange.answer(absent);
+            return;
+          }
+          exchange.require(CommandRequirements.ofSession(id, state));
+          then.run();
+        });
+  }
+
+  private static String notFound(String id) {
+    return "Session id '" + id + "' not found";
+  }
+
+  void renew(HttpExchange exchange) throws IOException {
     String id = exchange.tail(MISSING);
+    // Renewals arrive all the time and change nothing.
+    exchange.setAudited(false);
+    authorize(exchange, id, ResponseContent.text(404, notFound(id)), () -> renew(exchange, id));
+  }
+
+  private void renew(HttpExchange exchange, String id) {
     exchange.after(
         renewals.renew(id),
         found -> {
           List<Versioned<Session>> renewed = found.stream().toList();
           if (renewed.isEmpty()) {
-            throw HttpProblem.notFound("Session id '" + id + "' not found");
+            throw HttpProblem.notFound(notFound(id));
           }
           exchange.answer(list(exchange.json(), renewed));
         });

@@ -27,12 +27,14 @@ final class SnapshotRestore {
   private static final int PART_BYTES = HttpLimits.KV_BODY;
 
   private final CatalogAccess catalog;
+  private final String token;
   private final String id = UUID.randomUUID().toString();
   private final ByteArrayOutputStream part = new ByteArrayOutputStream(PART_BYTES);
   private String digest = PendingRestore.initialDigest(id);
   private long parts;
 
-  private SnapshotRestore(CatalogAccess catalog) {
+  private SnapshotRestore(CatalogAccess catalog, String token) {
+    this.token = token;
     this.catalog = catalog;
   }
 
@@ -44,12 +46,13 @@ final class SnapshotRestore {
   /**
    * Restores the archive; returns the log index at which its state takes effect.
    *
+   * @param token secret of the client's token
    * @param cluster UUID of the cluster that restores the archive, or empty. Sessions of another
    *     cluster end, because their holders do not exist here
    * @throws HttpProblem if the archive is refused
    * @throws CommandFailure if the catalog cannot be written
    */
-  static long run(CatalogAccess catalog, Source archive, String cluster) {
+  static long run(CatalogAccess catalog, String token, Source archive, String cluster) {
     try {
       Archive checked;
       try (InputStream in = archive.open()) {
@@ -67,7 +70,7 @@ final class SnapshotRestore {
       }
       String from = checked.meta().cluster();
       boolean isOtherCluster = !from.isEmpty() && !cluster.isEmpty() && !from.equals(cluster);
-      return new SnapshotRestore(catalog).replicate(archive, isOtherCluster);
+      return new SnapshotRestore(catalog, token).replicate(archive, isOtherCluster);
     } catch (ArchiveCorruption e) {
       throw new HttpProblem(500, String.valueOf(e.getMessage()));
     } catch (IOException e) {
@@ -83,7 +86,7 @@ final class SnapshotRestore {
       return end(endSessions);
     } catch (IOException | RuntimeException e) {
       // The rest will never follow. An end with a wrong digest makes the servers discard the parts.
-      var _ = catalog.submit(new Command.RestoreEnd(id, parts, ""));
+      var _ = catalog.submit(new Command.RestoreEnd(id, parts, ""), token);
       throw e;
     }
   }
@@ -127,7 +130,7 @@ final class SnapshotRestore {
   private long submit(Command command) {
     CatalogAccess.Applied applied;
     try {
-      applied = catalog.submit(command).toCompletableFuture().join();
+      applied = catalog.submit(command, token).toCompletableFuture().join();
     } catch (CompletionException e) {
       throw e.getCause() instanceof CommandFailure failure ? failure : e;
     }

@@ -59,6 +59,7 @@ final class Snapshots {
           429, "save refused: " + HttpLimits.SAVES + " snapshots are being saved; retry later");
     }
     Response response = exchange.response();
+    exchange.audit(200);
     response.begin();
     response.putHeader(HttpHeaders.CONTENT_TYPE, TYPE);
     response.putHeader(HttpHeaders.DATE, HttpDate.now());
@@ -110,13 +111,14 @@ final class Snapshots {
   }
 
   private void restore(HttpExchange exchange, SnapshotRestore.Source archive) {
+    String token = exchange.secret();
     CompletableFuture<Long> restored = new CompletableFuture<>();
     Thread.ofVirtual()
         .name("snapshot-restore")
         .start(
             () -> {
               try {
-                restored.complete(SnapshotRestore.run(catalog, archive, servers.cluster()));
+                restored.complete(SnapshotRestore.run(catalog, token, archive, servers.cluster()));
               } catch (RuntimeException e) {
                 restored.completeExceptionally(e);
               }

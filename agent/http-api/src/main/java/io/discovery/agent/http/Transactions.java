@@ -1,5 +1,6 @@
 package io.discovery.agent.http;
 
+import io.discovery.access.Visibility;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.Operation.Fault;
@@ -28,11 +29,15 @@ final class Transactions {
         body -> {
           List<Operation> operations = TransactionBody.read(body);
           boolean reads = operations.stream().allMatch(each -> each.change() == null);
-          if (operations.isEmpty()) {
+          exchange.setAudited(false);
+          List<Fault> denied = catalog.denied(exchange, operations);
+          if (!denied.isEmpty()) {
+            answer(exchange, reads, new Command.Result.Conflict(denied));
+          } else if (operations.isEmpty()) {
             answer(exchange, reads, new Command.Result.Done());
           } else {
             exchange.after(
-                catalog.submit(new Command.Transaction(operations)),
+                catalog.submit(exchange, new Command.Transaction(operations)),
                 applied -> answer(exchange, reads, applied.result()));
           }
         });
@@ -46,7 +51,9 @@ final class Transactions {
       case Command.Result.Done done -> {
         out.name("Results").list();
         for (Found each : done.found()) {
-          found(out, each);
+          if (exchange.shows(Visibility.ofResult(each))) {
+            found(out, each);
+          }
         }
         out.endList().name("Errors").none();
       }

@@ -1,12 +1,16 @@
 package io.discovery.agent.http;
 
+import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.explanation.ServiceExplainer;
 import io.discovery.local.explanation.Explanation;
 import io.discovery.local.explanation.ExplanationRequest;
+import io.discovery.local.explanation.ExplanationStep;
 import io.discovery.local.explanation.RemoteAgentReports;
 import io.discovery.local.explanation.RemoteAgentReports.Report;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +37,8 @@ final class WhyEndpoint {
    * replace all of them.
    */
   void explain(HttpExchange exchange) {
+    // An explanation names similar services and the nodes of all instances.
+    exchange.requireWholeRegistry();
     Query query = exchange.query();
     ExplanationRequest question =
         explainer
@@ -43,7 +49,24 @@ final class WhyEndpoint {
         exchange.request().isFromRemoteAgent() ? known : known.thenCompose(this::withRemoteReports),
         explanation ->
             exchange.answer(
-                ResponseContent.json(ExplanationJson.write(exchange.json(), explanation))));
+                ResponseContent.json(
+                    ExplanationJson.write(
+                        exchange.json(), withAccessNote(explanation, exchange.access())))));
+  }
+
+  private static Explanation withAccessNote(Explanation found, AccessControl access) {
+    String clients = access.toleratedClients();
+    if (clients.isEmpty()) {
+      return found;
+    }
+    List<ExplanationStep> steps = new ArrayList<>(found.steps());
+    steps.add(
+        new ExplanationStep(
+            ExplanationStep.Link.CLUSTER,
+            ExplanationStep.Finding.NOTE,
+            "access.mode is permissive; an enforcing agent would refuse " + clients,
+            "grant what they need, as this agent's log says, then set access.mode to enforcing"));
+    return new Explanation(found.question(), steps, found.chains());
   }
 
   /** Asks the agents of all nodes that the catalog alone cannot explain, in parallel. */

@@ -81,7 +81,7 @@ class RestoreThroughTheLogTest {
       ArchiveWriter.write(catalog.published().snapshot(), 1, List.of(), "", archive);
       store(catalog, 2);
       long before = catalog.published().snapshot().index();
-      at = SnapshotRestore.run(catalog, new Upload.Content(List.of(archive.toByteArray())), "");
+      at = SnapshotRestore.run(catalog, "", new Upload.Content(List.of(archive.toByteArray())), "");
       assertTrue(at > before);
       assertTrue(Arrays.equals(saved, value(catalog, "key-3")));
     }

@@ -1,5 +1,11 @@
 package io.discovery.agent.http;
 
+import io.discovery.agent.access.AccessConfig;
+import io.discovery.agent.access.AccessControl;
+import io.discovery.agent.access.AccessMode;
+import io.discovery.agent.access.AgentTokens;
+import io.discovery.agent.access.AuditLog;
+import io.discovery.agent.access.ServerIdentities;
 import io.discovery.agent.explanation.ServiceExplainer;
 import io.discovery.agent.forwarding.ForwardedResponse;
 import io.discovery.agent.forwarding.RequestForwarder;
@@ -21,6 +27,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -32,6 +39,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -57,6 +65,19 @@ final class RunningApi implements AutoCloseable {
 
   private static final int READ_TIMEOUT_MILLIS = 50_000;
 
+  static final AccessConfig ACCESS =
+      new AccessConfig(
+          true,
+          Set.of(),
+          List.of(),
+          Set.of(),
+          Set.of(),
+          Set.of(),
+          AccessConfig.MAX_STALE,
+          new AccessConfig.Acl(false, true, false, false, "", Map.of()),
+          null);
+
+  final AccessControl access;
   final MemoryCatalog catalog = new MemoryCatalog(LEADER);
   final FakeLocalAgent local = new FakeLocalAgent();
   final RequiredServer lifecycle = new RequiredServer();
@@ -120,17 +141,22 @@ final class RunningApi implements AutoCloseable {
    * @param connectionsPerClient most connections of one client address
    */
   RunningApi(int connectionsPerClient) {
-    this(LoneMember.named(NODE, Path.of("target", "nothing"), ""), connectionsPerClient);
+    this(LoneMember.named(NODE, Path.of("target", "nothing"), ""), connectionsPerClient, ACCESS);
   }
 
   /**
    * @param gossip started or not
    */
   RunningApi(Gossip gossip) {
-    this(gossip, CONNECTIONS_PER_CLIENT);
+    this(gossip, CONNECTIONS_PER_CLIENT, ACCESS);
   }
 
-  private RunningApi(Gossip gossip, int connectionsPerClient) {
+  RunningApi(AccessConfig config) {
+    this(LoneMember.named(NODE, Path.of("target", "nothing"), ""), CONNECTIONS_PER_CLIENT, config);
+  }
+
+  private RunningApi(Gossip gossip, int connectionsPerClient, AccessConfig config) {
+    access = accessControl(config, catalog);
     this.gossip = gossip;
     this.connectionsPerClient = connectionsPerClient;
     answering = new HttpApi(vertx, dependencies(null), clock::get, SWEEP, connectionsPerClient);
@@ -147,6 +173,21 @@ final class RunningApi implements AutoCloseable {
             .join()
             .get(0)
             .port();
+  }
+
+  private static AccessControl accessControl(AccessConfig config, MemoryCatalog catalog) {
+    Path data = Path.of("target");
+    try {
+      AgentTokens tokens = new AgentTokens(config.acl(), data);
+      return new AccessControl(
+          config,
+          new ServerIdentities(
+              catalog, "home", config, new AccessMode(config.enforcing(), data), tokens),
+          tokens,
+          new AuditLog(config.audit(), data));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   HttpApi api() {
@@ -189,7 +230,9 @@ final class RunningApi implements AutoCloseable {
         forwarder,
         request -> remoteAgents.ask(request),
         snapshots,
-        new MetricsCollector());
+        new MetricsCollector(),
+        access,
+        Set.of(NODE, "*.consul"));
   }
 
   @Override

@@ -15,7 +15,7 @@ final class DisplayText {
   static String value(String key, Value value) {
     String folded = Keys.fold(key);
     for (String secret : SECRETS) {
-      if (folded.endsWith(secret)) {
+      if (folded.endsWith(secret) || folded.contains("tokens")) {
         return "";
       }
     }

@@ -98,7 +98,11 @@ public final class Fields {
     Value value = key.isEmpty() ? null : raw(key);
     Position at = value == null ? object.at() : value.at();
     problems.add(
-        at, pathOf(key), value == null ? "" : DisplayText.value(key, value), reason, remedy);
+        at,
+        pathOf(key),
+        value == null ? "" : DisplayText.value(pathOf(key), value),
+        reason,
+        remedy);
   }
 
   /** Adds a notice about the key's value, which does not refuse the document. */
@@ -106,14 +110,18 @@ public final class Fields {
     Value value = key.isEmpty() ? null : raw(key);
     Position at = value == null ? object.at() : value.at();
     problems.notice(
-        at, pathOf(key), value == null ? "" : DisplayText.value(key, value), reason, remedy);
+        at,
+        pathOf(key),
+        value == null ? "" : DisplayText.value(pathOf(key), value),
+        reason,
+        remedy);
   }
 
   private void mistyped(String key, Value value, String wanted, String remedy) {
     problems.add(
         value.at(),
         pathOf(key),
-        DisplayText.value(key, value),
+        DisplayText.value(pathOf(key), value),
         "is " + DisplayText.sort(value) + ", not " + wanted,
         remedy);
   }

@@ -19,6 +19,11 @@ import org.jspecify.annotations.Nullable;
  * at once.
  */
 public final class CheckRunners {
+  /**
+   * Marks the requests of HTTP checks, to which an agent gives the permissions of an unknown host.
+   */
+  public static final String CHECK_HEADER = "X-Discovery-Check";
+
   private final Vertx vertx;
   private final ProcessRunner processes = new ProcessRunner();
   private final Resolver resolver = new Resolver("check-names");

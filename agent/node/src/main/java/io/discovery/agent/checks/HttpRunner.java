@@ -150,7 +150,7 @@ final class HttpRunner {
                 options.putHeader(name, List.<CharSequence>copyOf(values));
               }
             });
-    return options;
+    return options.putHeader(CheckRunners.CHECK_HEADER, "1");
   }
 
   private void send(Hop hop, HttpClientRequest request, NetworkProbe probe) {

@@ -1,5 +1,6 @@
 package io.discovery.agent.config;
 
+import io.discovery.agent.access.AccessConfig;
 import io.discovery.agent.tls.TlsSettings;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.gossip.swim.Timing;
@@ -54,6 +55,7 @@ public record AgentConfig(
     Cluster cluster,
     Gossip gossip,
     Protection protection,
+    AccessConfig access,
     Limits limits,
     Dns dns,
     String serverService,

@@ -75,6 +75,7 @@ final class ConfigDraft {
   String logLevel = "info";
   boolean logJson;
   final TlsDraft tls = new TlsDraft();
+  final AccessDraft access = new AccessDraft();
   private final Set<String> noticed = new HashSet<>();
 
   /** Adopts the values of one configuration object. */
@@ -89,6 +90,7 @@ final class ConfigDraft {
     snapshots.read(fields.child("snapshots"));
     gossip.read(fields);
     tls.read(fields);
+    access.read(fields);
     limits.read(fields);
     fields.finish();
     object.members().forEach((name, member) -> validate(name, member.value(), fields));
@@ -260,7 +262,7 @@ final class ConfigDraft {
   }
 
   /** Whether a value enables nothing: null, false, empty, or made of such values. */
-  private static boolean empty(Value value) {
+  static boolean empty(Value value) {
     return switch (value) {
       case Value.Null _ -> true;
       case Value.Bool b -> !b.value();

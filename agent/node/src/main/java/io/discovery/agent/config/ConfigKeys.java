@@ -34,11 +34,29 @@ public final class ConfigKeys {
   private static final Map<String, Key> BY_NAME = new HashMap<>();
 
   static {
+    act(
+        "access",
+        "Who may do what: mode, trusted_addresses, trusted_users, allowed_hosts, allowed_origins,"
+            + " max_stale: docs/security.md.");
+    act("acl", "Tokens, as in Consul: enabled, default_policy, down_policy, tokens: docs/acl.md.");
+    act("acl_agent_master_token", "Older form of acl.tokens.agent_recovery.");
+    act("acl_agent_token", "Older form of acl.tokens.agent.");
+    act("acl_datacenter", "Older form of acl.enabled.");
+    act("acl_default_policy", "Older form of acl.default_policy.");
+    act("acl_down_policy", "Older form of acl.down_policy.");
+    act("acl_enable_key_list_policy", "Older form of acl.enable_key_list_policy.");
+    act("acl_master_token", "Older form of acl.tokens.initial_management.");
+    act("acl_token", "Older form of acl.tokens.default.");
+    act("acl_ttl", "Older form of acl.token_ttl.");
     act("addresses", "Listen addresses of http, https and dns. Default: client_addr.");
     act(
         "advertise_addr",
         "Address of this node for other agents. Default: bind_addr, or the host's private one.");
     act("alt_domain", "Second DNS domain that the agent serves. Default: consul.");
+    act(
+        "audit",
+        "Audit log: enabled (true), path (audit.log in data_dir), rotate_bytes (16 MiB),"
+            + " rotate_max_files (3).");
     act(
         "autopilot",
         "Settings of autopilot until the cluster stores its own: cleanup_dead_servers,"
@@ -51,6 +69,7 @@ public final class ConfigKeys {
     act("cert_file", "This agent's certificate, in PEM.");
     act("client_addr", "Addresses for HTTP and DNS, separated by spaces. Default: 127.0.0.1.");
     act("crl_file", "Lists of revoked certificates, in PEM.");
+    act("crl_url", "HTTPS address from which servers download such lists every 15 seconds.");
     act("data_dir", "Directory for data that must survive a restart; required.");
     act("datacenter", "Name of the datacenter, part of every DNS name. Default: dc1.");
     act(
@@ -127,8 +146,9 @@ public final class ConfigKeys {
     act("verify_server_hostname", "Whether a server's certificate must name server.DC.DOMAIN.");
     live("watches", "Handlers that run when something changes: docs/watches.md.");
     also(
-        "advertise_addr_ipv4 advertise_addr_ipv6 advertise_addr_wan advertise_addr_wan_ipv4"
-            + " advertise_addr_wan_ipv6 audit auto_config cache check_output_max_size"
+        "acl_enforce_version_8 acl_replication_token"
+            + " advertise_addr_ipv4 advertise_addr_ipv6 advertise_addr_wan advertise_addr_wan_ipv4"
+            + " advertise_addr_wan_ipv6 auto_config cache check_output_max_size"
             + " check_update_interval config_entries connect default_query_time"
             + " disable_anonymous_signature disable_coordinates disable_host_node_id"
             + " disable_http_unprintable_char_filter disable_remote_exec disable_update_check"
@@ -144,12 +164,7 @@ public final class ConfigKeys {
             + " syslog_facility telemetry tls_prefer_server_cipher_suites translate_wan_addrs ui"
             + " ui_config ui_content_path ui_dir unix_sockets",
         Use.NOT_ACTED_ON);
-    also(
-        "acl acl_agent_master_token acl_agent_token acl_datacenter acl_default_policy"
-            + " acl_down_policy acl_enable_key_list_policy acl_enforce_version_8 acl_master_token"
-            + " acl_replication_token acl_token acl_ttl auto_encrypt enable_acl_replication"
-            + " enable_agent_tls_for_checks",
-        Use.PROTECTION);
+    also("auto_encrypt enable_acl_replication enable_agent_tls_for_checks", Use.PROTECTION);
   }
 
   private static void act(String name, String doc) {

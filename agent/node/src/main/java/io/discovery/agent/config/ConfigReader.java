@@ -230,6 +230,7 @@ public final class ConfigReader {
             draft.stateMaxMb),
         draft.gossip.finish(draft.server, bind, draft.ports),
         protection(),
+        draft.access.finish(),
         draft.limits.finish(),
         new AgentConfig.Dns(
             trimDots(draft.domain),

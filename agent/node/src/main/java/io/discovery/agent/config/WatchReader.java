@@ -1,5 +1,6 @@
 package io.discovery.agent.config;
 
+import io.discovery.access.Credential;
 import io.discovery.agent.watches.Watch;
 import io.discovery.agent.watches.WatchQuery;
 import io.discovery.local.definition.DefinitionPermissions;
@@ -88,12 +89,11 @@ final class WatchReader {
             yield Watch.Scope.AGENT;
           }
         };
-    // The agent has no ACLs that would need the token.
-    fields.known(List.of("token"));
+    Credential.Token token = new Credential.Token(fields.text("token", ""));
     fields.finish();
     return view == null || handler == null || !fields.problems().none()
         ? Optional.empty()
-        : Optional.of(new Watch(view, handler, scope));
+        : Optional.of(new Watch(view, handler, scope, token));
   }
 
   private @Nullable WatchQuery view() {

@@ -1,5 +1,6 @@
 package io.discovery.agent.watches;
 
+import io.discovery.access.Credential;
 import io.discovery.agent.forwarding.ForwardedRequest;
 import io.discovery.agent.forwarding.ForwardedResponse;
 import io.discovery.agent.forwarding.RequestForwarder;
@@ -18,13 +19,25 @@ final class LocalApi {
 
   private final RequestForwarder relay;
   private final String node;
+  private final List<ForwardedRequest.Header> headers;
 
   /**
    * @param node name of this agent's node
    */
   LocalApi(RequestForwarder relay, String node) {
+    this(relay, node, List.of());
+  }
+
+  private LocalApi(RequestForwarder relay, String node, List<ForwardedRequest.Header> headers) {
+    this.headers = headers;
     this.relay = relay;
     this.node = node;
+  }
+
+  /** The same API for the holder of a token. */
+  LocalApi with(Credential.Token token) {
+    return new LocalApi(
+        relay, node, List.of(new ForwardedRequest.Header("X-Consul-Token", token.secret())));
   }
 
   /** A response. */
@@ -46,7 +59,7 @@ final class LocalApi {
   Answer ask(String method, String target, String body) throws IOException, InterruptedException {
     byte[] sent = body.getBytes(StandardCharsets.UTF_8);
     CompletableFuture<ForwardedResponse> asked =
-        relay.ask(new ForwardedRequest(method, target, List.of(), sent, node));
+        relay.ask(new ForwardedRequest(method, target, headers, sent, node));
     try {
       ForwardedResponse answered = asked.get();
       byte[] whole = answered.body().whole(MAX_ANSWER).toCompletableFuture().get();

@@ -1,5 +1,6 @@
 package io.discovery.agent.watches;
 
+import io.discovery.access.Credential;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -8,8 +9,14 @@ import java.util.SortedMap;
  * One configured watch.
  *
  * @param scope which agents run its handler
+ * @param token with which it reads; its secret is empty for the agent's own permissions
  */
-public record Watch(WatchQuery view, Handler handler, Scope scope) {
+public record Watch(WatchQuery view, Handler handler, Scope scope, Credential.Token token) {
+  /** A watch with the agent's own permissions. */
+  public Watch(WatchQuery view, Handler handler, Scope scope) {
+    this(view, handler, scope, new Credential.Token(""));
+  }
+
   /** Which agents run a handler. */
   public enum Scope {
     /** Every agent that has the watch. */

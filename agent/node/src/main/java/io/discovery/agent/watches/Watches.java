@@ -70,7 +70,7 @@ public final class Watches implements MetricValues.Source, AutoCloseable {
   }
 
   private Running run(Watch watch, LocalApi started) {
-    WatchLoop loop = new WatchLoop(watch, started, handlers);
+    WatchLoop loop = new WatchLoop(watch, started.with(watch.token()), handlers);
     return new Running(loop, Thread.ofVirtual().name("watch").start(loop));
   }
 

@@ -1,0 +1,117 @@
+package io.discovery.agent.access;
+
+import io.discovery.access.AccessSettings;
+import io.discovery.access.Credential;
+import io.discovery.access.Identity;
+import io.discovery.access.IdentityResolver;
+import io.discovery.agent.catalog.CatalogAccess;
+import io.discovery.agent.catalog.CommandFailure;
+import io.discovery.catalog.AclState;
+import io.discovery.catalog.Snapshot;
+import io.discovery.raft.ReadConsistency;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Resolves credentials by the replicated state of a server. */
+public final class ServerIdentities implements IdentitySource {
+  /** How long a request with an unknown token waits for the leader, ms. */
+  private static final long CONFIRM_MILLIS = 2_000;
+
+  private record Cache(AclState state, Map<Credential, Identity> identities) {}
+
+  private final CatalogAccess catalog;
+  private final AccessMode mode;
+  private final AgentTokens tokens;
+  private final AccessSettings configured;
+  private final IdentityResolver resolver;
+  private volatile Cache cache = new Cache(AclState.EMPTY, new ConcurrentHashMap<>());
+
+  /** Creates it; nothing is resolved yet. */
+  public ServerIdentities(
+      CatalogAccess catalog,
+      String datacenter,
+      AccessConfig config,
+      AccessMode mode,
+      AgentTokens tokens) {
+    this.catalog = catalog;
+    this.mode = mode;
+    this.tokens = tokens;
+    configured = config.settings(true);
+    resolver = new IdentityResolver(datacenter, config.serverCertnames(), configured);
+  }
+
+  @Override
+  public AccessSettings settings() {
+    Snapshot state = catalog.published().snapshot();
+    if (state.featureLevel() > 0) {
+      mode.adopt(!state.isUpgraded());
+    }
+    return configured.withEnforcing(mode.isEnforcing());
+  }
+
+  @Override
+  public Identity self() {
+    return Identity.SERVER;
+  }
+
+  @Override
+  public Identity dns() {
+    return resolve(new Credential.Token(tokens.forDns()));
+  }
+
+  /** Returns the identity by the published state. */
+  @SuppressWarnings("ReferenceEquality") // the state is the same object until it changes
+  public Identity resolve(Credential credential) {
+    AclState state = catalog.published().snapshot().acl();
+    Cache current = cache;
+    if (current.state() != state || current.identities().size() >= MAX_CACHED) {
+      current = new Cache(state, new ConcurrentHashMap<>());
+      cache = current;
+    }
+    long now = System.currentTimeMillis();
+    Identity identity = current.identities().get(credential);
+    if (identity == null || identity.expiresAt() <= now) {
+      identity = resolver.resolve(credential, state, now);
+      // Invented credentials must not displace real ones.
+      if (identity.isKnown()) {
+        current.identities().put(credential, identity);
+      }
+    }
+    return identity;
+  }
+
+  /** A follower may not have applied a token yet that its holder has just created. */
+  @Override
+  public @Nullable Identity find(Credential credential) {
+    Identity identity = resolve(credential);
+    return credential instanceof Credential.Token && !identity.isKnown() ? null : identity;
+  }
+
+  @Override
+  public CompletionStage<Identity> fetch(Credential credential) {
+    Identity known = find(credential);
+    return known != null
+        ? CompletableFuture.completedStage(known)
+        : catalog
+            .current(ReadConsistency.LEASE)
+            .toCompletableFuture()
+            .orTimeout(CONFIRM_MILLIS, TimeUnit.MILLISECONDS)
+            .handle(
+                (_, failure) -> {
+                  Identity identity = resolve(credential);
+                  if (failure != null && !identity.isKnown()) {
+                    throw new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader");
+                  }
+                  return identity;
+                });
+  }
+
+  @Override
+  public long ageMillis() {
+    return catalog.lastContactMillis();
+  }
+}

@@ -1,0 +1,65 @@
+package io.discovery.agent.http;
+
+import io.discovery.access.Caller;
+import io.discovery.agent.access.AccessControl;
+import io.discovery.agent.access.LocalUsers;
+import io.discovery.agent.tls.PeerCertificate;
+import io.netty.channel.Channel;
+import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** What an HTTP connection proves about its client. Belongs to the connection's event loop. */
+final class ClientConnection {
+  private final Channel channel;
+  private final AccessControl access;
+  private final boolean tls;
+  private Caller caller;
+
+  /** Called with the first request, when a TLS handshake is complete. */
+  ClientConnection(Channel channel, boolean tls, AccessControl access) {
+    this.channel = channel;
+    this.access = access;
+    this.tls = tls;
+    caller = identify(channel, tls ? PeerCertificate.of(channel) : null, access);
+  }
+
+  private static Caller identify(
+      Channel channel, @Nullable PeerCertificate certificate, AccessControl access) {
+    if (certificate != null) {
+      return new Caller.Certificate(
+          certificate.certname(), certificate.role(), certificate.authRole());
+    }
+    if (!(channel.localAddress() instanceof InetSocketAddress server)) {
+      return Caller.LocalUser.UNKNOWN;
+    }
+    if (!(channel.remoteAddress() instanceof InetSocketAddress client)) {
+      return new Caller.Host("unknown", false);
+    }
+    boolean trusted = access.isTrusted(client.getAddress());
+    return !trusted && LocalUsers.isLocal(client, server)
+        ? Caller.LocalUser.UNKNOWN
+        : new Caller.Host(client.getAddress().getHostAddress(), trusted);
+  }
+
+  /**
+   * The client. A local user is unknown until {@link #lookUpUser} is done: all users may read the
+   * same.
+   */
+  Caller caller() {
+    return caller;
+  }
+
+  /** Finds the local user; completes on the event loop. */
+  CompletableFuture<?> lookUpUser() {
+    CompletableFuture<Caller.LocalUser> user =
+        LocalUsers.of(channel, access.config().trustedUsers());
+    return user.thenAcceptAsync(
+        found -> caller = found, user.isDone() ? Runnable::run : channel.eventLoop());
+  }
+
+  /** Whether a browser can reach it under any name: it is neither HTTPS nor a Unix socket. */
+  boolean isPlainTcp() {
+    return !tls && channel.localAddress() instanceof InetSocketAddress;
+  }
+}
