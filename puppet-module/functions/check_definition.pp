@@ -79,7 +79,7 @@ function discovery::check_definition(
   }
 
   if 'token' in $check {
-    warning("discovery: ${what} has a token, which is not written: the agent has no access control yet")
+    warning("discovery: ${what} has a token, which is not written: definitions in files need none")
   }
 
   $copied = [

@@ -15,6 +15,9 @@
 # @param snapshots_dir
 #   The directory of the agent's snapshots, if it keeps any.
 #
+# @param audit_file
+#   The file of the audit log, if it is configured.
+#
 # @return [Optional[String[1]]]
 #   The text of the drop-in; undef if the unit already fits.
 #
@@ -27,6 +30,7 @@ function discovery::places(
   Optional[Discovery::Absolute_path] $data_dir,
   Boolean $hardened,
   Optional[Discovery::Absolute_path] $snapshots_dir = undef,
+  Optional[String] $audit_file = undef,
 ) >> Optional[String[1]] {
   $file = "${config_dir}/${config_name}"
   $arguments = "-config-file '${file}' -config-dir '${config_dir}/puppet.d' -config-dir '${config_dir}/conf.d'"
@@ -41,7 +45,11 @@ function discovery::places(
       "ExecStart=/usr/bin/discovery agent ${arguments} \$DISCOVERY_OPTS",
     ],
   }
-  $writable = { 'data_dir' => $data_dir, 'snapshots.directory' => $snapshots_dir }.filter |$_key, $dir| {
+  $audit_dir = $audit_file ? {
+    /\A(\/.+)\/[^\/]+\z/ => $1,
+    default              => undef,
+  }
+  $writable = { 'data_dir' => $data_dir, 'snapshots.directory' => $snapshots_dir, 'audit.path' => $audit_dir }.filter |$_key, $dir| {
     $hardened and $dir !~ Variant[Undef, Pattern[/\A\/var\/lib\/discovery(-snapshots)?\z/]]
   }
   $paths = $writable.map |$key, $dir| {

@@ -31,8 +31,8 @@ function discovery::reload(
       'onlyif'  => ['/usr/bin/test -d /run/systemd/system', "/usr/bin/systemctl is-active --quiet '${unit}'"],
     },
     default => {
-      'command' => "'${command}' reload -http-addr='${address}'",
-      'onlyif'  => ["/usr/bin/test -x '${command}'", "'${command}' info -http-addr='${address}'"],
+      'command' => "'${command}' reload -token=local -http-addr='${address}'",
+      'onlyif'  => ["/usr/bin/test -x '${command}'", "'${command}' info -token=local -http-addr='${address}'"],
     },
   }
 }

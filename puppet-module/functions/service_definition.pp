@@ -26,7 +26,7 @@ function discovery::service_definition(
     }
   }
   if 'token' in $service {
-    warning("discovery: ${what} has a token, which is not written: the agent has no access control yet")
+    warning("discovery: ${what} has a token, which is not written: definitions in files need none")
   }
 
   $all_checks = ['check', 'checks'].map |$key| { $service[$key] }.flatten.filter |$check| { $check =~ NotUndef }

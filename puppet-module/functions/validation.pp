@@ -23,14 +23,15 @@
 function discovery::validation(
   Boolean $wanted,
   Discovery::Quotable_path $command,
-  Enum['service', 'check', 'watch', 'configuration'] $kind,
+  Enum['service', 'check', 'watch', 'policy', 'configuration'] $kind,
 ) >> Hash[String[1], String[1]] {
   $missing = "/usr/bin/test ! -x '${command}'"
   # The class writes the whole configuration to one file, so no other file can resolve a contradiction
-  # in it. A watch is one part of the configuration.
+  # in it. A watch or policy is one part of the configuration.
   $as = $kind ? {
     'configuration' => '--as-configuration --whole',
     'watch'         => '--as-configuration',
+    'policy'        => '--as-configuration',
     default         => '--as-definition',
   }
   $validate = "'${command}' validate ${as} '%'"

@@ -119,8 +119,8 @@
 # @param timeout
 #   The maximum duration of a run.
 # @param token
-#   Accepted for compatibility with existing code, with a warning, and not written: the agent has no
-#   access control yet.
+#   Accepted for compatibility with existing code, with a warning, and not written: definitions in
+#   files need no token.
 # @param success_before_passing
 #   How many consecutive results must not be critical before a critical check recovers.
 # @param failures_before_warning

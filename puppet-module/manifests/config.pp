@@ -32,11 +32,15 @@ class discovery::config {
       ;
   }
 
-  # The package copies Puppet's key for the agent only if this directory exists.
-  if $discovery::tls == 'puppet' {
+  # The package copies Puppet's key for the agent only if this directory exists and belongs to root.
+  if $discovery::uses_puppet_certificate {
+    $owner = $discovery::packaged ? {
+      true  => 'root',
+      false => $chosen['owner'],
+    }
     file {
       default:
-        owner => $chosen['owner'],
+        owner => $owner,
         group => $chosen['group'],
         ;
       $discovery::certificates:

@@ -16,6 +16,7 @@ class discovery::daemon {
     $discovery::config['data_dir'],
     $discovery::hardened,
     $discovery::snapshots_dir,
+    $discovery::config.get('audit.path') |$_error| { undef },
   )
 
   if $discovery::packaged or $discovery::hardened {

@@ -3,14 +3,14 @@
 # @param kind
 #   The type of the definition.
 # @param id
-#   The id of the service or check, or the title of the watch. The file is named after it.
+#   The id of the service or check, or the title of the watch or policy. The file is named after it.
 # @param content
 #   The text of the file; undef removes the file. A Sensitive text is written with the mode of the
 #   agent's configuration, and logs, reports and diffs do not show it.
 #
 # @api private
 define discovery::definition (
-  Enum['service', 'check', 'watch']            $kind,
+  Enum['service', 'check', 'watch', 'policy']  $kind,
   Discovery::Id                                $id,
   Optional[Variant[String, Sensitive[String]]] $content = undef,
 ) {

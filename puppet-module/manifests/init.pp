@@ -3,8 +3,8 @@
 # `config_dir` contains
 #
 # * `agent.json`, the agent's configuration;
-# * `puppet.d`, with one file for each `discovery::service`, `discovery::check` and `discovery::watch`.
-#   Puppet removes files that the catalog does not declare;
+# * `puppet.d`, with one file for each service, check, watch and policy. Puppet removes files
+#   that the catalog does not declare;
 # * `conf.d`, for definitions by hand and from other programs. Puppet creates the directory and never
 #   removes a file from it.
 #
@@ -138,6 +138,8 @@
 #   Titles and parameters of `discovery::check` resources.
 # @param watches
 #   Titles and parameters of `discovery::watch` resources.
+# @param policies
+#   Titles and parameters of `discovery::policy` resources. Client agents ignore them.
 # @param node_name
 #   The name of the node in the catalog of services, unique in its datacenter. The agent defaults to
 #   its host name.
@@ -193,6 +195,17 @@
 # @param tls_stage
 #   The step in which `tls => 'puppet'` is enabled in a running cluster: `certificates_only` on all
 #   machines, then `outgoing` on all machines, then `required`, the default.
+# @param tls_negotiate
+#   Whether the agent gets Puppet's certificate and uses TLS with every agent that has one, too. Default:
+#   true if the node has the package, a Puppet certificate and no TLS settings of its own.
+# @param crl_url
+#   Where servers fetch revocation lists; false for nowhere. Default with Puppet's certificates: its CA.
+# @param access
+#   Trusted users and addresses, and the `mode`: `enforcing` closes a cluster that was upgraded.
+# @param acl
+#   Access control by tokens, as in Consul. Logs and diffs do not show a configuration with tokens.
+# @param audit_log
+#   The agent's key `audit`: `enabled`, `path`, `rotate_bytes` and `rotate_max_files`.
 # @param ui
 #   Accepted for compatibility with existing code, with a warning: the agent has no web interface
 #   yet.
@@ -247,6 +260,7 @@ class discovery (
   Hash[String[1], Hash[String[1], Any]]                          $services                   = {},
   Hash[String[1], Hash[String[1], Any]]                          $checks                     = {},
   Hash[String[1], Hash[String[1], Any]]                          $watches                    = {},
+  Hash[String[1], Hash[String[1], Any]]                          $policies                   = {},
   Optional[Discovery::Id]                                        $node_name                  = undef,
   Optional[Discovery::Datacenter]                                $datacenter                 = undef,
   Optional[Discovery::Absolute_path]                             $data_dir                   = undef,
@@ -270,6 +284,11 @@ class discovery (
   Optional[Discovery::Host_list]                                 $server_certnames           = undef,
   Optional[Variant[Enum['puppet'], Hash[String[1], Any]]]        $tls                        = undef,
   Discovery::Tls_stage                                           $tls_stage                  = 'required',
+  Optional[Boolean]                                              $tls_negotiate              = undef,
+  Optional[Variant[Boolean[false], Discovery::Http_url]]         $crl_url                    = undef,
+  Optional[Discovery::Access]                                    $access                     = undef,
+  Optional[Variant[Discovery::Acl, Sensitive[Discovery::Acl]]]   $acl                        = undef,
+  Optional[Discovery::Audit]                                     $audit_log                  = undef,
   Optional[Boolean]                                              $ui                         = undef,
   Optional[Discovery::Absolute_path]                             $ui_dir                     = undef,
   Optional[Discovery::Id]                                        $server_service             = undef,
@@ -303,6 +322,9 @@ class discovery (
     'performance'                => $performance,
     'server_certnames'           => $server_certnames,
     'tls'                        => $tls ? { 'puppet' => undef, default => $tls },
+    'access'                     => $access,
+    'acl'                        => $acl.unwrap,
+    'audit'                      => $audit_log,
     'ui'                         => $ui,
     'ui_dir'                     => $ui_dir,
     'server_service'             => $server_service,
@@ -320,40 +342,26 @@ class discovery (
   $merged = discovery::overlay($layers + [$parameters])
   # The package copies Puppet's certificates to this directory, whatever config_dir is.
   $certificates = '/etc/discovery/tls'
-  $certname = $trusted['certname'] ? {
-    undef   => $facts['networking']['fqdn'],
-    default => $trusted['certname'],
-  }
-  $config = discovery::agent_config($tls ? {
+  $packaged = $install_method != 'none'
+  $host = $facts.get('discovery_host', {})
+  $certname = $trusted['certname'].lest || { $host.get('certname', $facts.get('networking.fqdn')) }
+  # An older package refuses these keys; it gets them in the run after its upgrade.
+  $features = $host.get('features', $packaged ? { true => ['crl_url', 'negotiate'], false => [] })
+  # Only the package's unit copies the certificate before the agent starts.
+  $has_certificate = $packaged and $service_name == 'discovery' and 'certname' in $host
+  $own_tls = $host['own_tls'] or discovery::has_own_tls($merged)
+  $negotiates = $tls_negotiate.lest || { 'negotiate' in $features and ($tls == 'puppet' or ($has_certificate and ! $own_tls)) }
+  $uses_puppet_certificate = $tls == 'puppet' or $negotiates
+  $revocations = $crl_url.lest || { if $uses_puppet_certificate and 'crl_url' in $features { $host['crl_url'] } }
+  $verifying = $tls ? {
     'puppet' => discovery::puppet_tls($certificates, $certname, $merged, $tls_stage),
     default  => $merged,
-  })
-  $content = $config_hash ? {
-    Sensitive => discovery::json(Sensitive($config)),
-    default   => discovery::json($config),
   }
+  $config = discovery::agent_config(discovery::tls_defaults($certificates, $verifying, $negotiates, $revocations))
+  $content = discovery::config_content($config, $config_hash =~ Sensitive or $acl =~ Sensitive, $config_mode)
+  # An agent that is installed by other means may be a server by its options.
+  $reads_policies = $config.get('server', ! $packaged)
 
-  $packaged = $install_method != 'none'
-  $defaults = $packaged ? {
-    true  => {
-      'owner'           => 'root',
-      'group'           => 'discovery',
-      'definition_mode' => '0640',
-      'directory_mode'  => '0750',
-      'data_owner'      => 'discovery',
-      'data_group'      => 'discovery',
-      'manage_data_dir' => $config['data_dir'] !~ Variant[Undef, Pattern[/\A\/var\/lib\/discovery\z/]],
-      'manage_service'  => true,
-    },
-    false => {
-      'definition_mode' => '0644',
-      'directory_mode'  => '0755',
-      'data_owner'      => $config_owner,
-      'data_group'      => $group,
-      'manage_data_dir' => false,
-      'manage_service'  => false,
-    },
-  }
   $given = {
     'owner'           => $config_owner,
     'group'           => $group,
@@ -370,7 +378,7 @@ class discovery (
     default                                 => $packaged and $manage_data_dir != false,
   }
   # The settings that the private classes and defines use.
-  $chosen = $defaults + $given
+  $chosen = discovery::install_defaults($packaged, $config['data_dir'], $config_owner, $group) + $given
 
   contain discovery::install
   contain discovery::config
@@ -378,19 +386,12 @@ class discovery (
 
   Class['discovery::install'] -> Class['discovery::config'] -> Class['discovery::daemon']
 
-  $services.each |$title, $parameters_of_one| {
-    discovery::service { $title:
-      * => $parameters_of_one,
-    }
-  }
-  $checks.each |$title, $parameters_of_one| {
-    discovery::check { $title:
-      * => $parameters_of_one,
-    }
-  }
-  $watches.each |$title, $parameters_of_one| {
-    discovery::watch { $title:
-      * => $parameters_of_one,
+  $declared = { 'service' => $services, 'check' => $checks, 'watch' => $watches, 'policy' => $policies }
+  $declared.filter |$kind, $_resources| { $kind != 'policy' or $reads_policies }.each |$kind, $resources| {
+    $resources.each |$title, $parameters_of_one| {
+      Resource["discovery::${kind}"] { $title:
+        * => $parameters_of_one,
+      }
     }
   }
 }

@@ -55,8 +55,8 @@
 # @param service_config_hash
 #   Keys of the definition; they override the parameters.
 # @param token
-#   Accepted for compatibility with existing code, with a warning, and not written: the agent has no
-#   access control yet.
+#   Accepted for compatibility with existing code, with a warning, and not written: definitions in
+#   files need no token.
 #
 define discovery::service (
   Enum['present', 'absent']                                                        $ensure              = 'present',

@@ -64,8 +64,7 @@
 #   The maximum duration of the handler, at most an hour. The agent defaults to 30 seconds for a
 #   program and to 10 seconds for a request.
 # @param token
-#   Accepted for compatibility with existing code, with a warning, and not written: the agent has no
-#   access control yet.
+#   The ACL token with which the watch reads. Logs and diffs do not show a watch with a token.
 #
 define discovery::watch (
   Enum['present', 'absent']                                                             $ensure          = 'present',
@@ -143,8 +142,13 @@ define discovery::watch (
     if $http =~ Undef and ! $request.empty {
       fail("${what} has ${request.keys[0]} and no http: remove ${request.keys[0]} or set http")
     }
-    if $token =~ NotUndef {
-      warning("${what} has a token, which is not written: the agent has no access control yet")
+    if $token =~ Discovery::Nothing {
+      $secret = undef
+    } elsif $discovery::config_mode =~ /[4-7]\z/ {
+      warning("${what} has a token, which is not written, because all users could read it: set config_mode to 0640")
+      $secret = undef
+    } else {
+      $secret = Sensitive($token.unwrap)
     }
 
     $limit = $timeout ? {
@@ -164,6 +168,7 @@ define discovery::watch (
       'datacenter' => $datacenter,
       'stale'      => $stale,
       'scope'      => $scope,
+      'token'      => $secret,
     }.filter |$_key, $value| { $value =~ NotUndef }
     $content = discovery::json({ 'watches' => [$common + $viewed + $handling] })
   } else {

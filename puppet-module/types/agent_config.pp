@@ -5,7 +5,8 @@
 # `discovery::agent_config` refuses them.
 type Discovery::Agent_config = Struct[
   {
-    Optional['acl']                                  => Any,
+    Optional['access']                               => Discovery::Access,
+    Optional['acl']                                  => Discovery::Acl,
     Optional['acl_agent_master_token']               => Any,
     Optional['acl_agent_token']                      => Any,
     Optional['acl_datacenter']                       => Any,
@@ -42,6 +43,7 @@ type Discovery::Agent_config = Struct[
     Optional['config_entries']                       => Any,
     Optional['connect']                              => Any,
     Optional['crl_file']                             => Discovery::Absolute_path,
+    Optional['crl_url']                              => String,
     Optional['data_dir']                             => Discovery::Absolute_path,
     Optional['datacenter']                           => Discovery::Datacenter,
     Optional['default_query_time']                   => Any,
@@ -85,6 +87,7 @@ type Discovery::Agent_config = Struct[
     Optional['non_voting_server']                    => Any,
     Optional['performance']                          => Discovery::Performance,
     Optional['pid_file']                             => Discovery::Absolute_path,
+    Optional['policies']                             => Array[Hash[String[1], Any]],
     Optional['ports']                                => Discovery::Ports,
     Optional['primary_datacenter']                   => Any,
     Optional['primary_gateways']                     => Any,

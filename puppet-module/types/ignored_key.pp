@@ -5,7 +5,6 @@ type Discovery::Ignored_key = Enum[
   'advertise_addr_wan',
   'advertise_addr_wan_ipv4',
   'advertise_addr_wan_ipv6',
-  'audit',
   'auto_config',
   'cache',
   'check_output_max_size',

@@ -11,4 +11,19 @@ discovery::node_name: "%{trusted.certname}"
 discovery::server: true
 discovery::bootstrap_expect: 1
 
+# With `discovery::tls: puppet`, a machine may change only its own node, and these policies grant more.
+# Only servers act on this key.
+discovery::policies:
+  puppetserver:
+    description: Hiera reads documents, and `puppet node clean` removes nodes
+    certnames: puppet.example.test
+    read_keys: puppet/
+    operator: write
+    write_nodes: ''
+  alarms:
+    description: Machines with profile::alarms share a lock; servers need no policy for it
+    pp_roles: alarms
+    sessions: own
+    write_keys: discovery/watches/
+
 profile::web::greeting: It works.

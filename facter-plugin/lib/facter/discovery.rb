@@ -10,10 +10,12 @@ require 'timeout'
 #
 #   absent                     no agent is installed
 #   { running => false }       the agent is installed and does not answer
+#   { running => true, denied => true }    the agent denies access
 #   { running => true, version, node, datacenter, role => server | client, quarantined => [files] }
 #
 # The request goes to the address in DISCOVERY_HTTP_ADDR, as that of the agent's command, or else to the
-# one in the agent's configuration. It takes half a second at most.
+# one in the agent's configuration. It takes half a second at most. It has the token in DISCOVERY_HTTP_TOKEN, or
+# else the pseudo token `local`, with which the agent judges the local user.
 Facter.add(:discovery) do
   programs = ['/usr/bin/discovery', '/usr/lib/discovery/bin/discovery']
   configuration = '/etc/discovery/agent.json'
@@ -66,8 +68,9 @@ Facter.add(:discovery) do
   get = lambda do |http, path|
     body = String.new
     status = nil
-    http.request(Net::HTTP::Get.new(path, 'Accept-Encoding' => 'identity')) do |answer|
-      status = answer.code
+    token = ENV['DISCOVERY_HTTP_TOKEN'].to_s[/\S+/] || 'local'
+    http.request(Net::HTTP::Get.new(path, 'Accept-Encoding' => 'identity', 'X-Consul-Token' => token)) do |answer|
+      status = answer['X-Consul-Results-Filtered-By-ACLs'] == 'true' ? '403' : answer.code
       answer.read_body do |part|
         body << part
         raise IOError, 'the response is too long' if body.bytesize > longest
@@ -75,7 +78,12 @@ Facter.add(:discovery) do
       # Net::HTTP accepts a body that is shorter than its Content-Length.
       raise EOFError, 'the response is incomplete' if answer.content_length && body.bytesize < answer.content_length
     end
-    status == '200' ? JSON.parse(body) : nil
+    next JSON.parse(body) if status == '200'
+    next unless status == '403'
+
+    Facter.warn("discovery: the agent denied access to #{path}: run Facter as root, or set DISCOVERY_HTTP_TOKEN to a " \
+                'token with read access to the agent')
+    :denied
   end
 
   # The timeouts of Net::HTTP apply to single reads, so a server that sends byte by byte would block the
@@ -96,6 +104,8 @@ Facter.add(:discovery) do
 
   setcode do
     agent, definitions = ask.call(['/v1/agent/self', '/v1/agent/definitions'])
+    next { 'running' => true, 'denied' => true } if agent == :denied
+
     own = agent.is_a?(Hash) ? agent['Config'] : nil
     next { 'running' => false } unless own.is_a?(Hash)
 
@@ -106,6 +116,7 @@ Facter.add(:discovery) do
       'datacenter' => own['Datacenter'],
       'role' => own['Server'] ? 'server' : 'client'
     }
+    fact['denied'] = true if definitions == :denied
     if definitions.is_a?(Hash)
       fact['quarantined'] = Array(definitions['Quarantined']).map { |file| file['File'] }.sort
     end

@@ -19,7 +19,8 @@ require 'yaml'
 # of one catalog for the agent, whatever the number of levels, documents and keys. If a request fails or
 # times out, `on_error` applies: `fail` fails every lookup that needs the answer, `stale` uses the answer
 # that was stored for an earlier catalog, and `default` treats the document or service as missing. `stale`
-# and `default` log one warning.
+# and `default` log one warning. The same applies to a document or service if the agent denies access to it
+# or to a part of it.
 #
 # All options are optional:
 #
@@ -28,6 +29,8 @@ require 'yaml'
 # * `timeout`: seconds, more than 0 and at most 30; default 1.0
 # * `on_error`: `fail`, the default, `stale` or `default`
 # * `address` and `port` of the agent, an IP address and a number; default `127.0.0.1` and `8500`
+# * `token`, or `token_file`, the path of a file with it: the ACL token, if the agent has `acl.enabled`;
+#   `local` asks to be judged as a local user instead
 #
 # @example hiera.yaml
 #   version: 5
@@ -70,45 +73,69 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
     compiler = scope.compiler
     all = compiler.instance_variable_get(:@discovery_hiera_requests) ||
           compiler.instance_variable_set(:@discovery_hiera_requests, {})
-    all[agent(options)] ||= { answers: {}, waited: 0.0, failure: nil, warned: false }
+    all[agent(options)] ||= { answers: {}, denials: {}, waited: 0.0, failure: nil, warned: {} }
   end
 
   # Returns the agent's answer for a path; nil if the path does not exist.
   def ask(scope, what, path, options, context)
     requests = requests_of_catalog(scope, options)
-    unless requests[:answers].key?(path)
-      request(requests, path, options) unless requests[:failure]
-      return fallback(requests, what, path, options, context) if requests[:failure]
+    # Levels with different tokens may get different answers.
+    id = [path, options['token'], options['token_file']]
+    unless requests[:answers].key?(id)
+      request(requests, id, token_header(options), options) unless requests[:failure] || requests[:denials][id]
+      return fallback(requests, what, id, options, context) unless requests[:answers].key?(id)
 
       context.explain { "Requested #{what} from the agent at #{agent(options)}" }
     end
-    requests[:answers][path]
+    requests[:answers][id]
   end
 
-  def request(requests, path, options)
+  # Returns the header with the token of the options, if there is one. No message contains the token.
+  def token_header(options)
+    file = options['token_file']
+    # 4 KiB; a token has 36 characters.
+    token = file ? File.binread(file, 4096).to_s : options['token']
+    return {} if token.nil?
+
+    token = token.unwrap if token.respond_to?(:unwrap)
+    return { 'X-Consul-Token' => token.strip } if token.is_a?(String) && token.match?(/\A\s*[!-~]+\s*\z/)
+
+    refuse(file || "the option 'token'", 'has no valid token', 'use the secret of one token')
+  rescue SystemCallError => e
+    refuse("the token_file #{file}", "cannot be read (#{e.class.new.message})", 'give read access to the user that compiles catalogs')
+  end
+
+  def request(requests, id, headers, options)
     begun = now
-    answer = get(path, timeout(options) - requests[:waited], options)
-    requests[:answers][path] = answer
-    store(path, answer, options) if options['on_error'] == 'stale'
+    requests[:denials][id] = catch(:denied) do
+      requests[:answers][id] = get(id.first, headers, timeout(options) - requests[:waited], options)
+      store(id.first, requests[:answers][id], options) if options['on_error'] == 'stale'
+      nil
+    end
   rescue Puppet::Error => e
     requests[:failure] = e.message
   ensure
     requests[:waited] += now - begun
   end
 
-  # Applies `on_error` after a failed request.
-  def fallback(requests, what, path, options, context)
+  # Applies `on_error` after a failed or denied request. A denial does not fail every catalog, because the
+  # policy that ends it comes with a catalog.
+  def fallback(requests, what, id, options, context)
     policy = options.fetch('on_error', 'fail')
-    stored = stored_answer(path, options) if policy == 'stale'
-    problem = "the agent at #{agent(options)} #{requests[:failure]}"
+    stored = stored_answer(id.first, options) if policy == 'stale'
+    denial = requests[:denials][id]
+    problem = "the agent at #{agent(options)} #{denial || requests[:failure]}"
+    remedy = "grant this host read access with discovery::policy, or set the option 'token_file'" if denial
     unless stored || policy == 'default'
       raise Puppet::DataBinding::LookupError,
             "discovery_hiera: #{problem}, so #{what} is not available#{', and no answer is stored' if policy == 'stale'}: " \
-            "run 'discovery info' on its host, or set 'on_error: default' to continue without data"
+            "#{remedy || "run 'discovery info' on its host, or set 'on_error: default' to continue without data"}"
     end
     data = stored ? "the answer stored at #{stored[:at].strftime('%F %T')}" : 'no data of this level'
-    Puppet.warning("discovery_hiera: #{problem}; this catalog uses #{data}") unless requests[:warned]
-    requests[:warned] = true
+    warning = "discovery_hiera: #{problem}; this catalog uses #{data}#{" for #{what}: #{remedy}" if denial}"
+    subject = denial ? id : :agent
+    Puppet.warning(warning) unless requests[:warned][subject]
+    requests[:warned][subject] = true
     context.explain { "#{problem.sub('the', 'The')}, so this catalog uses #{data} (on_error: #{policy})" }
     stored ? stored[:answer] : context.not_found
   end
@@ -235,7 +262,7 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
   # The timeouts of Net::HTTP apply to single reads, so a server that sends byte by byte would block the
   # caller: Timeout.timeout limits the whole request. There is no proxy, no retry and no compression,
   # which could expand without limit.
-  def get(path, seconds, options)
+  def get(path, headers, seconds, options)
     raise Timeout::Error unless seconds.positive?
 
     body = nil
@@ -245,7 +272,7 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
       http.open_timeout = http.read_timeout = 2 * seconds
       http.max_retries = 0
       http.start do
-        http.request(Net::HTTP::Get.new(path, 'Accept-Encoding' => 'identity')) { |answer| body = text(answer) }
+        http.request(Net::HTTP::Get.new(path, headers.merge('Accept-Encoding' => 'identity'))) { |answer| body = text(answer) }
       end
     end
     body
@@ -270,6 +297,8 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
     raise EOFError, 'the response is incomplete' if answer.content_length && body.bytesize < answer.content_length
 
     body.force_encoding(Encoding::UTF_8)
+    throw :denied, "denied access (#{body.scrub[0, 400].strip})" if answer.code == '403'
+    throw :denied, 'denied access to a part of the answer' if answer['X-Consul-Results-Filtered-By-ACLs'] == 'true'
     # Agents send this header with every answer about a key, also if the key does not exist. A 404 without
     # it comes from another program.
     return if answer.code == '404' && answer.key?('X-Consul-Index')
@@ -313,7 +342,9 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
                     ->(value) { value.is_a?(Numeric) && value.positive? && value <= 30 }],
       'on_error' => ["'fail', 'stale' or 'default'", ->(value) { %w[fail stale default].include?(value) }],
       'address' => ['an IP address, because host names are not resolved', ->(value) { literal?(value) }],
-      'port' => ['a number from 1 to 65535', ->(value) { value.is_a?(Integer) && value.between?(1, 65_535) }]
+      'port' => ['a number from 1 to 65535', ->(value) { value.is_a?(Integer) && value.between?(1, 65_535) }],
+      'token' => ['a string', ->(_value) { true }], # token_header checks it without showing it.
+      'token_file' => ['an absolute path', ->(value) { value.is_a?(String) && value.start_with?('/') }]
     }
   end
 

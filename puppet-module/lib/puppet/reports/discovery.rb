@@ -12,7 +12,8 @@ Puppet::Reports.register_report(:discovery) do
     `reports = store,discovery`. It does not process reports.
 
     It sends the request to the agent on the same host, or to the one in DISCOVERY_HTTP_ADDR. If the agent
-    does not answer or refuses, Puppet prints a warning and cleans the node.
+    does not answer or refuses, Puppet prints a warning and cleans the node. The request has the token in
+    DISCOVERY_HTTP_TOKEN; without one, the agent judges the local user.
   TEXT
 
   def process; end
@@ -24,16 +25,27 @@ Puppet::Reports.register_report(:discovery) do
     answer = request(agent, Net::HTTP::Put.new("/v1/agent/force-leave/#{escaped(host)}?prune=1"))
     return if answer.code == '200'
     return warn_of_similar_names(host, agent) if answer.body.to_s.include?('No node found')
+    return warn_of_denial(host, agent, answer) if answer.code == '403'
 
     warn_of_failure(host, "the agent at #{agent} answered with status #{answer.code} (#{answer.body.to_s.scrub[0, 200].strip})")
   rescue StandardError => e
     warn_of_failure(host, "the agent at #{agent} did not answer (#{e.message})")
   end
 
+  def self.warn_of_denial(host, agent, answer)
+    warn_of_failure(host, "the agent at #{agent} denied access (#{answer.body.to_s.scrub[0, 400].strip}): clean nodes as root, and " \
+                          "give this host a discovery::policy with operator => 'write' and write_nodes => '', or set DISCOVERY_HTTP_TOKEN")
+  end
+
   # An unknown node needs no removal, unless it is registered with or without its domain. The operator has
   # to decide whether that is the same machine.
   def self.warn_of_similar_names(host, agent)
-    names = JSON.parse(request(agent, Net::HTTP::Get.new('/v1/agent/members')).body).map { |member| member['Name'] }
+    answer = request(agent, Net::HTTP::Get.new('/v1/agent/members'))
+    if answer.code == '403' || answer['X-Consul-Results-Filtered-By-ACLs'] == 'true'
+      return Puppet.warning("#{host} is not in service discovery, and similar names are unknown, because the agent at #{agent} " \
+                            'denied access to members: grant read access to all nodes in a policy')
+    end
+    names = JSON.parse(answer.body).map { |member| member['Name'] }
     names.select { |name| "#{host}.".start_with?("#{name}.") || name.start_with?("#{host}.") }.each do |name|
       Puppet.warning("#{host} is not in service discovery, but #{name} is: if that is the same machine, #{remedy(name)}")
     end
@@ -41,6 +53,7 @@ Puppet::Reports.register_report(:discovery) do
 
   def self.request(agent, request)
     address, port = server(agent)
+    request['X-Consul-Token'] = ENV.fetch('DISCOVERY_HTTP_TOKEN', '')[/\S+/] || 'local'
     # Limits the whole request, because the timeouts of Net::HTTP apply to single reads.
     Timeout.timeout(5) do
       http = Net::HTTP.new(address, port, nil)

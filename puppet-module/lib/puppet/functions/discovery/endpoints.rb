@@ -14,7 +14,7 @@ require 'timeout'
 # One call takes at most `timeout`, even if the agent answers byte by byte. After a timeout, further calls
 # of the same catalog fail at once for half a minute. With the option `default`, a failure causes a
 # warning, and the function returns the default; without it, a failure fails the catalog. `on_error`
-# overrides this.
+# overrides this. Denied access is a failure, and so is a list from which the agent omitted instances.
 #
 # Use healthy instances, the default, for decisions. Use `passing => false` for lists that are written
 # into files: declared instances change with the configuration, but healthy ones change at any time.
@@ -28,6 +28,8 @@ require 'timeout'
 # * `on_error`: `'default'` or `'fail'`; without the option `default`, `'default'` returns `[]`
 # * `timeout`: seconds, more than 0 and at most 30; default 1.0
 # * `address` and `port` of the agent, an IP address and a number; default `127.0.0.1` and `8500`
+# * `token`, or `token_file`, the path of a file with it: the ACL token, if the agent has `acl.enabled`;
+#   `local` asks to be judged as a local user instead
 #
 # @example on the server
 #   discovery::endpoints('db', { 'tag' => 'primary', 'default' => [] })
@@ -49,11 +51,13 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
   def endpoints(scope, name, options = {})
     settings = validated(options)
     begin
-      instances(JSON.parse(ask(scope, name, settings)))
+      denial = catch(:denied) { return instances(JSON.parse(ask(scope, name, settings))) }
     rescue JSON::ParserError
       failed(name, settings, 'sent a response that is not JSON')
     rescue Puppet::Error => e
       failed(name, settings, e.message)
+    else
+      failed(name, settings, denial, "grant read access to the service and its nodes in a policy, or set the option 'token'")
     end
   end
 
@@ -71,7 +75,23 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
                            "use #{form}"
     end
     { 'passing' => true, 'on_error' => given.key?('default') ? 'default' : 'fail', 'default' => [],
-      'timeout' => 1.0, 'address' => '127.0.0.1', 'port' => 8500 }.merge(given)
+      'timeout' => 1.0, 'address' => '127.0.0.1', 'port' => 8500, 'headers' => token_header(given) }.merge(given)
+  end
+
+  # Returns the header with the token of the options, if there is one. No message contains the token.
+  def token_header(options)
+    file = options['token_file']
+    # 4 KiB; a token has 36 characters.
+    token = file ? File.binread(file, 4096).to_s : options['token']
+    return {} if token.nil?
+
+    token = token.unwrap if token.respond_to?(:unwrap)
+    return { 'X-Consul-Token' => token.strip } if token.is_a?(String) && token.match?(/\A\s*[!-~]+\s*\z/)
+
+    raise ArgumentError, "discovery::endpoints: #{file || "the option 'token'"} has no valid token: use the secret of one token"
+  rescue SystemCallError => e
+    raise ArgumentError, "discovery::endpoints: the token_file #{file} cannot be read (#{e.class.new.message}): " \
+                         'give read access to the user that runs Puppet'
   end
 
   def forms
@@ -85,7 +105,9 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
       'timeout' => ['a number of seconds, more than 0 and at most 30',
                     ->(value) { value.is_a?(Numeric) && value.positive? && value <= 30 }],
       'address' => ['an IP address, because host names are not resolved', ->(value) { literal?(value) }],
-      'port' => ['a number from 1 to 65535', ->(value) { value.is_a?(Integer) && value.between?(1, 65_535) }]
+      'port' => ['a number from 1 to 65535', ->(value) { value.is_a?(Integer) && value.between?(1, 65_535) }],
+      'token' => ['a string', ->(_value) { true }], # token_header checks it without showing it.
+      'token_file' => ['an absolute path', ->(value) { value.is_a?(String) && value.start_with?('/') }]
     }
   end
 
@@ -138,7 +160,8 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
       http.open_timeout = http.read_timeout = 2 * settings['timeout']
       http.max_retries = 0
       http.start do
-        http.request(Net::HTTP::Get.new(path, 'Accept-Encoding' => 'identity')) { |answer| body = text(answer) }
+        headers = settings['headers'].merge('Accept-Encoding' => 'identity')
+        http.request(Net::HTTP::Get.new(path, headers)) { |answer| body = text(answer) }
       end
     end
     body
@@ -156,6 +179,8 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
     raise EOFError, 'the response is incomplete' if answer.content_length && body.bytesize < answer.content_length
 
     body.force_encoding(Encoding::UTF_8)
+    throw :denied, "denied access (#{body.scrub[0, 400].strip})" if answer.code == '403'
+    throw :denied, 'denied access to a part of the answer' if answer['X-Consul-Results-Filtered-By-ACLs'] == 'true'
     return body if answer.code == '200'
 
     raise Puppet::Error, "answered with status #{answer.code} (#{body.scrub[0, 200].strip})"
@@ -178,13 +203,13 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
     entry.is_a?(Hash) && entry['Node'].is_a?(Hash) && entry['Service'].is_a?(Hash)
   end
 
-  def failed(name, settings, problem)
+  def failed(name, settings, problem, remedy = nil)
     agent = "the agent at #{settings['address']}:#{settings['port']} #{problem}"
     if settings['on_error'] == 'fail'
-      raise Puppet::Error, "discovery::endpoints('#{name}'): #{agent}, so the endpoints are unknown: run " \
-                           "'discovery info' on its host, or set the option 'default'"
+      raise Puppet::Error, "discovery::endpoints('#{name}'): #{agent}, so the endpoints are unknown: " \
+                           "#{remedy || "run 'discovery info' on its host, or set the option 'default'"}"
     end
-    Puppet.warning("discovery::endpoints('#{name}'): #{agent}; the default is used")
+    Puppet.warning("discovery::endpoints('#{name}'): #{agent}; the default is used#{": #{remedy}" if remedy}")
     settings['default']
   end
 

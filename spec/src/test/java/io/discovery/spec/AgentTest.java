@@ -350,8 +350,11 @@ class AgentTest {
             + " has the key 'services', but services and checks have their own files: use"
             + " discovery::service and discovery::check, or the parameters services and checks",
         "config_hash => { 'verify_incoming' => 'yes' } | expects a Boolean value, got String",
-        "config_hash => { 'acl' => { 'enabled' => true } } | has acl, a security feature",
-        "config_hash => { 'acl_datacenter' => 'a' } | has acl_datacenter, a security feature",
+        "config_hash => { 'auto_encrypt' => { 'tls' => true } } | auto_encrypt, a security feature",
+        "access => { 'mode' => 'closed' } | entry 'mode' expects",
+        "acl => { 'enable' => true } | unrecognized key 'enable'",
+        "config_hash => { 'acl' => { 'enable' => true } } | unrecognized key 'enable'",
+        "acl => { 'tokens' => { 'agent' => 'x' } }, config_mode => '0644' | all users could read",
         "config_hash => { 'enable_agent_tls_for_checks' => true } | a security feature",
         "tls => 'puppet', retry_join => ['a.example.test', '10.0.0.2:8300'] |"
             + " retry_join has the address 10.0.0.2, and certificates contain only names: use"

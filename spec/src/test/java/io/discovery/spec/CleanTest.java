@@ -67,6 +67,15 @@ class CleanTest {
   }
 
   @Test
+  void deniedAccessCausesAWarningWithThePolicyThatIsNeeded() throws IOException {
+    try (FakeAgent agent = FakeAgent.answering().with(CALL, 403, "Permission denied")) {
+      String output = clean(PuppetVersion.PUPPET_7, agent.port());
+      assertTrue(output.contains("discovery::policy with operator => 'write'"), output);
+      assertEquals(List.of("local"), agent.tokens());
+    }
+  }
+
+  @Test
   void anHttpsAddressCausesAWarning() throws IOException {
     String output = clean(PuppetVersion.PUPPET_7, "https://127.0.0.1:8501");
     assertTrue(output.contains("HTTPS is not supported here: set DISCOVERY_HTTP_ADDR"), output);

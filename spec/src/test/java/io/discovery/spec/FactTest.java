@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -127,6 +128,16 @@ class FactTest {
     try (FakeAgent agent = FakeAgent.of(behavior)) {
       configured("{\"ports\": {\"http\": " + agent.port() + "}}");
       assertEquals("{\"running\":false}", fact(PuppetVersion.PUPPET_7));
+    }
+  }
+
+  @Test
+  void anAgentThatDeniesAccessIsRunning() throws IOException {
+    try (FakeAgent agent = FakeAgent.answering().with("/v1/agent/self", 403, "Permission denied")) {
+      address = "127.0.0.1:" + agent.port();
+      assertEquals(
+          "{\"denied\":true,\"running\":true}", factOfAnsweringAgent(PuppetVersion.PUPPET_7));
+      assertEquals(List.of("local"), agent.tokens());
     }
   }
 

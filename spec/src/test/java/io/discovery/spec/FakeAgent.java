@@ -43,6 +43,8 @@ final class FakeAgent implements AutoCloseable {
 
   private record Reply(int status, String body) {}
 
+  private static final String TOKEN = "X-Consul-Token: ";
+  private static final String FILTERED = "\r\nX-Consul-Results-Filtered-By-ACLs: true\r\n";
   private static final int BYTE_INTERVAL_MILLIS = 20;
   private static final int TOO_LONG_BYTES = 5 * 1024 * 1024;
 
@@ -51,6 +53,8 @@ final class FakeAgent implements AutoCloseable {
   private final List<Socket> open = new CopyOnWriteArrayList<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final Map<String, Reply> replies = new HashMap<>();
+  private final List<String> tokens = new CopyOnWriteArrayList<>();
+  private final List<String> filtered = new CopyOnWriteArrayList<>();
   private final Behavior behavior;
   private volatile @Nullable String leaderPath;
 
@@ -98,6 +102,17 @@ final class FakeAgent implements AutoCloseable {
     return with(path, "");
   }
 
+  /** Sets a response that is marked as filtered by ACLs. */
+  FakeAgent withFiltered(String path, int status, String body) {
+    filtered.add(path);
+    return with(path, status, body);
+  }
+
+  /** Returns the different tokens of all requests, in order. */
+  List<String> tokens() {
+    return tokens.stream().distinct().toList();
+  }
+
   int port() {
     return listener.getLocalPort();
   }
@@ -137,9 +152,12 @@ final class FakeAgent implements AutoCloseable {
   }
 
   /** Returns the path of the next request; null at the end of the connection. */
-  private static @Nullable String request(BufferedReader lines) throws IOException {
+  private @Nullable String request(BufferedReader lines) throws IOException {
     String first = lines.readLine();
     for (String line = first; line != null && !line.isEmpty(); ) {
+      if (line.startsWith(TOKEN)) {
+        tokens.add(line.substring(TOKEN.length()));
+      }
       line = lines.readLine();
     }
     return first == null ? null : first.split(" ", 3)[1];
@@ -152,7 +170,10 @@ final class FakeAgent implements AutoCloseable {
             leaderPath == null || requests.contains(leaderPath)
                 ? replies.getOrDefault(path, new Reply(404, ""))
                 : new Reply(500, "No cluster leader");
-        write(out, head(reply.status(), length(reply.body())) + reply.body());
+        String head = head(reply.status(), length(reply.body()));
+        write(
+            out,
+            (filtered.contains(path) ? head.replaceFirst("\r\n", FILTERED) : head) + reply.body());
       }
       case SILENT -> {}
       case SLOW_HEADERS -> sendSlowly(out, "HTTP/1.1 200 OK\r\nX-Long: ");

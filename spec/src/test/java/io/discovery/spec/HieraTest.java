@@ -174,7 +174,8 @@ class HieraTest extends HieraSpec {
       delimiter = '|',
       value = {
         "'options: { services: { x: { service: a } }, documents: [b] }' | the option 'documents' is"
-            + " unknown: use one of services, timeout, on_error, address, port; documents belong in"
+            + " unknown: use one of services, timeout, on_error, address, port, token, token_file;"
+            + " documents belong in"
             + " uris: ['kv:KEY'], outside of options",
         "'options: { timeout: 1 }' | the level has neither uris nor services: add uris:"
             + " ['kv:KEY'] or the option services",

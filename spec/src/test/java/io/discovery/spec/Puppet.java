@@ -64,6 +64,16 @@ final class Puppet {
     return outcome(call("compile", manifest, version.facts()));
   }
 
+  /** Returns the catalog of a manifest for a node with one more fact. */
+  Catalog catalog(String manifest, String fact, Object value) {
+    Map<String, Object> facts = version.facts();
+    facts.put(fact, value);
+    Outcome outcome = outcome(call("compile", manifest, facts));
+    return outcome instanceof Outcome.Compiled compiled
+        ? compiled.catalog()
+        : fail(outcome.toString());
+  }
+
   /** Sets the configuration of Hiera for all further catalogs; null removes it. */
   void useHiera(@Nullable Path configuration) {
     call("use_hiera", configuration == null ? "/dev/null/hiera.yaml" : configuration.toString());

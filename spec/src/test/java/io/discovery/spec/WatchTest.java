@@ -132,13 +132,22 @@ class WatchTest {
   }
 
   @Test
-  void aTokenIsNotWrittenAndCausesAWarning() {
-    Outcome.Compiled compiled = watch("type => 'nodes', handler => 'x', token => 's3cr3t'");
-    assertEquals(
-        List.of(
-            "discovery: Discovery::Watch['x'] has a token, which is not written: the agent has no"
-                + " access control yet"),
-        compiled.warnings());
+  void aTokenIsWrittenAndHidden() {
+    Catalog catalog = watch("type => 'nodes', handler => 'x', token => 's3cr3t'").catalog();
+    assertTrue(catalog.content(FILE).contains("\"token\": \"s3cr3t\""));
+    assertTrue(catalog.resource("File", FILE).isHidden());
+  }
+
+  @Test
+  void aTokenIsNotWrittenToAFileThatAllUsersMayRead() {
+    Outcome.Compiled compiled =
+        Puppet.any()
+            .compile(
+                """
+        class { 'discovery': config_mode => '0644' }
+        discovery::watch { 'x': type => 'nodes', handler => 'x', token => 's3cr3t' }
+        """);
+    assertTrue(compiled.warnings().getFirst().endsWith("set config_mode to 0640"));
     assertFalse(compiled.catalog().content(FILE).contains("s3cr3t"));
   }
 
@@ -170,7 +179,7 @@ class WatchTest {
       quoteCharacter = '`',
       value = {
         "{ 'ports' => { 'http' => 8501 } } |"
-            + " '/usr/bin/discovery' reload -http-addr='127.0.0.1:8501'",
+            + " '/usr/bin/discovery' reload -token=local -http-addr='127.0.0.1:8501'",
         "{ 'addresses' => { 'http' => 'unix:///run/discovery.sock' } } |"
             + " /usr/bin/systemctl reload 'discovery'",
         "{ 'ports' => { 'http' => -1, 'https' => 8501 } } | /usr/bin/systemctl reload 'discovery'",

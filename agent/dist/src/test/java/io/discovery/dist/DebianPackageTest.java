@@ -81,6 +81,7 @@ class DebianPackageTest {
     expected.put("/usr/lib/systemd/system/discovery-tls.service", plain);
     expected.put("/usr/lib/systemd/system/discovery.service", plain);
     expected.put("/usr/share/discovery/", directory);
+    expected.put("/usr/share/discovery/features", plain);
     expected.put("/usr/share/discovery/hardened.conf", plain);
     expected.put("/usr/share/doc/", directory);
     expected.put("/usr/share/doc/discovery/", directory);

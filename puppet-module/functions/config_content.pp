@@ -1,0 +1,32 @@
+# @summary Returns the text of the agent's configuration file.
+#
+# @param config
+#   The agent's configuration.
+#
+# @param sensitive
+#   Whether the text is Sensitive even without a token.
+#
+# @param mode
+#   The mode of the file. ACL tokens in a file that all users may read fail the catalog.
+#
+# @return [Variant[String, Sensitive[String]]]
+#   JSON; Sensitive if it contains a token or a Sensitive value.
+#
+# @example
+#   discovery::config_content({ 'acl' => { 'tokens' => { 'agent' => 's3cr3t' } } }, false, '0640') =~ Sensitive # => true
+function discovery::config_content(
+  Hash[String[1], Any] $config,
+  Boolean              $sensitive,
+  Discovery::Mode      $mode,
+) >> Variant[String, Sensitive[String]] {
+  $acl_tokens = [$config.get('acl.tokens'), $config.filter |$key, $_value| { $key =~ /\Aacl(_.*)?_token\z/ }]
+  if $acl_tokens !~ Discovery::Nothing and $mode =~ /[4-7]\z/ {
+    fail("discovery: the configuration has ACL tokens, and with config_mode ${mode} all users could read them: use 0640")
+  }
+  $watch_tokens = $config.get('watches', []).map |$watch| { $watch['token'] }
+  $hidden = $sensitive or [$acl_tokens, $watch_tokens] !~ Discovery::Nothing
+  $hidden ? {
+    true  => discovery::json(Sensitive($config)),
+    false => discovery::json($config),
+  }
+}

@@ -1,0 +1,73 @@
+# frozen_string_literal: true
+
+require 'openssl'
+
+# What the class `discovery` must know about a node to give Puppet's certificate to the agent.
+#
+#   certname    the name of Puppet's certificate; absent if the package could not copy a valid one
+#   crl_url     where the authority publishes its revocation lists; absent if Puppet does not use
+#               them, or finds the authority by SRV records
+#   own_tls     whether a file in conf.d configures certificates
+#   features    the features of the installed package; absent if it is not installed
+Facter.add(:discovery_host) do
+  confine kernel: 'Linux'
+
+  # The directories that the package's script puppet-certificates reads.
+  ssl_directories = ['/var/lib/puppet/ssl', '/etc/puppetlabs/puppet/ssl']
+  program = '/usr/lib/discovery/bin/discovery'
+  feature_list = '/usr/share/discovery/features'
+  own_files = '/etc/discovery/conf.d/*.{json,yaml,yml}'
+  # The limit for one file, in bytes; the agent reads no longer one.
+  longest = 1024 * 1024
+
+  read = lambda do |path|
+    File.file?(path) ? File.binread(path, longest).to_s : ''
+  rescue SystemCallError
+    ''
+  end
+
+  certname = lambda do
+    name = Puppet[:certname]
+    next unless ssl_directories.include?(Puppet[:ssldir]) && name.match?(/\A[\w-][\w.-]*\z/)
+
+    authority, certificate, key = ['certs/ca', "certs/#{name}", "private_keys/#{name}"].map do |file|
+      read.call("#{Puppet[:ssldir]}/#{file}.pem")
+    end
+    next if authority.empty? || key.empty? || key.include?('ENCRYPTED')
+
+    name if OpenSSL::X509::Certificate.new(certificate).not_after > Time.now
+  rescue OpenSSL::X509::CertificateError
+    nil
+  end
+
+  # An explicit ca_server has priority over SRV records and server_list, as in Puppet's agent.
+  crl_url = lambda do
+    next unless Puppet[:certificate_revocation]
+
+    explicit = Puppet.settings.set_by_config?(:ca_server)
+    next if Puppet[:use_srv_records] && !explicit
+
+    host, port = explicit ? nil : Puppet[:server_list].first
+    host ||= Puppet[:ca_server].to_s
+    next if host.empty?
+
+    host = "[#{host}]" if host.include?(':') && !host.start_with?('[')
+    "https://#{host}:#{port || Puppet[:ca_port]}/puppet-ca/v1/certificate_revocation_list/ca"
+  end
+
+  # Checks name certificates, too, but only the agent's configuration has a key that begins with verify_,
+  # or certificates without a check.
+  own_tls = lambda do
+    Dir.glob(own_files).map(&read).any? do |text|
+      text.match?(/\bverify_(incoming|outgoing|server_hostname)/) ||
+        (text.match?(/\b(cert_file|ca_file|ca_path)\b/) && !text.match?(/\bchecks?["']?\s*:/))
+    end
+  end
+
+  setcode do
+    next unless defined?(Puppet) && Puppet.respond_to?(:settings)
+
+    features = read.call(feature_list).dup.force_encoding('UTF-8').scrub.scan(/^\w+$/) if File.exist?(program)
+    { 'certname' => certname.call, 'crl_url' => crl_url.call, 'own_tls' => own_tls.call, 'features' => features }.compact
+  end
+end

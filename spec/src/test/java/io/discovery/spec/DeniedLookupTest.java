@@ -1,0 +1,84 @@
+package io.discovery.spec;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tokens and denied access in the Hiera level and in {@code discovery::endpoints}. */
+@Tag("puppet")
+class DeniedLookupTest extends HieraSpec {
+  private static final String OPTIONS = LONG_TIMEOUT + "\n      ";
+
+  private static String endpoints(FakeAgent agent, String options) {
+    return "notice(discovery::endpoints('app', { port => %d, timeout => 20, passing => false, %s }))"
+        .formatted(agent.port(), options);
+  }
+
+  @Test
+  void aTokenIsSentOnlyIfItIsConfigured(@TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("token"), "filed\r\n");
+    try (FakeAgent agent = FakeAgent.answering().with(COMMON, "a: b").with(APP, ONE)) {
+      for (String option : List.of("", "token: local", "token_file: " + file)) {
+        assertEquals(
+            "b", level(PuppetVersion.PUPPET_8, agent.port(), OPTIONS + option).lookup("'a'"));
+      }
+      puppet.compile(endpoints(agent, "token => Sensitive('s3cr3t')"));
+      assertEquals(List.of("local", "filed", "s3cr3t"), agent.tokens());
+    }
+  }
+
+  @Test
+  void anInvalidTokenFailsTheCatalogAndIsNotShown() {
+    try (FakeAgent agent = FakeAgent.answering()) {
+      String ofFunction = puppet.refuse(endpoints(agent, "token => \"s3cr3t\\nx\""));
+      level(PuppetVersion.PUPPET_8, agent.port(), "token: [s3cr3t]");
+      for (String message : List.of(ofFunction, refusal("a"))) {
+        assertTrue(message.contains("has no valid token") && !message.contains("s3cr3t"), message);
+      }
+      level(PuppetVersion.PUPPET_8, agent.port(), "token_file: /dev/null/token");
+      assertTrue(refusal("a").contains("the token_file /dev/null/token cannot be read"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {200, 403, 404})
+  void aDeniedOrFilteredAnswerFailsTheCatalogWithTheRemedy(int status) {
+    try (FakeAgent agent = FakeAgent.answering()) {
+      for (String path : List.of(NODE, APP)) {
+        var _ =
+            status == 403
+                ? agent.with(path, status, "Permission denied")
+                : agent.withFiltered(path, status, "[]");
+      }
+      String ofFunction = puppet.refuse(endpoints(agent, ""));
+      level(PuppetVersion.PUPPET_8, agent.port(), LONG_TIMEOUT);
+      for (String message : List.of(ofFunction, refusal("a"))) {
+        assertTrue(message.contains("denied access") && message.contains(": grant "), message);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void withDefaultsADeniedDocumentCausesOneWarningAndOthersAreRead(PuppetVersion version) {
+    try (FakeAgent agent =
+        FakeAgent.answering().with(NODE, 403, "Permission denied").with(COMMON, "a: b")) {
+      Outcome.Compiled compiled =
+          level(version, agent.port(), OPTIONS + "on_error: default").compile("'a'");
+      assertEquals("b", value(compiled));
+      assertEquals(1, compiled.warnings().size(), compiled.warnings()::toString);
+      assertTrue(compiled.warnings().getFirst().contains("discovery::policy"));
+      assertEquals(List.of(NODE, COMMON), agent.requests());
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package io.discovery.spec;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The fact {@code discovery_host}, with a directory that replaces the root of the host. */
+@Tag("puppet")
+@Tag("system")
+class HostFactTest {
+  private static final String CRL = "/puppet-ca/v1/certificate_revocation_list/ca";
+
+  @TempDir private Path home;
+
+  private void write(String path, String text) throws IOException {
+    Files.createDirectories(home.resolve(path).getParent());
+    Files.writeString(home.resolve(path), text);
+  }
+
+  private Map<?, ?> fact(PuppetVersion version, String certificate, String settings)
+      throws IOException {
+    write("conf/puppet.conf", "[main]\ncertname = a.lan\nserver = p.lan\n" + settings + "\n");
+    write(
+        "fact.rb",
+        Workplace.read(Workplace.MODULE.resolve("lib/facter/discovery_host.rb"))
+            .replaceAll("'/(etc|usr|var)/", "'" + home + "/$1/"));
+    String output =
+        Ruby.script(version, home, "host_fact.rb", home.toString(), certificate)
+            .run()
+            .expectSuccess()
+            .output();
+    return (Map<?, ?>) Objects.requireNonNull(Json.read(output.lines().toList().getLast()), output);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theFactNamesTheCertificateAndItsAuthority(PuppetVersion version) throws IOException {
+    assertEquals(
+        Map.of("certname", "a.lan", "crl_url", "https://p.lan:8140" + CRL, "own_tls", false),
+        fact(version, "valid", ""));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "expired, ca_server = ca.lan, https://ca.lan:8140",
+    "missing, 'server_list = b.lan:8141,c.lan', https://b.lan:8141",
+    "missing, use_srv_records = true, ''",
+    "missing, certificate_revocation = false, ''",
+  })
+  void theFactFollowsPuppetsSettings(String certificate, String setting, String authority)
+      throws IOException {
+    Map<?, ?> fact = fact(PuppetVersion.PUPPET_8, certificate, setting);
+    assertFalse(fact.containsKey("certname"));
+    assertEquals(authority.isEmpty() ? null : authority + CRL, fact.get("crl_url"));
+  }
+
+  @Test
+  void theFactDescribesTheInstalledPackageAndItsOwnFiles() throws IOException {
+    write("usr/lib/discovery/bin/discovery", "");
+    write("etc/discovery/conf.d/web.json", "{\"check\": {\"ca_file\": \"/ca.pem\"}}");
+    Map<?, ?> older = fact(PuppetVersion.PUPPET_8, "missing", "");
+    assertEquals(List.of(), older.get("features"));
+    assertEquals(false, older.get("own_tls"));
+
+    write(
+        "usr/share/discovery/features",
+        Workplace.read(Workplace.MODULE.resolveSibling("agent/dist/src/main/deb/features")));
+    write("etc/discovery/conf.d/tls.yaml", "cert_file: /cert.pem");
+    Map<?, ?> present = fact(PuppetVersion.PUPPET_8, "missing", "");
+    assertEquals(List.of("crl_url", "negotiate"), present.get("features"));
+    assertEquals(true, present.get("own_tls"));
+  }
+}
