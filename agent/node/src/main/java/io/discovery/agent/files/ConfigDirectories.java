@@ -1,6 +1,7 @@
 package io.discovery.agent.files;
 
 import io.discovery.agent.config.ConfigFile;
+import io.discovery.agent.config.PolicyFiles;
 import io.discovery.agent.config.WatchFiles;
 import io.discovery.agent.watches.Watch;
 import io.discovery.local.definition.Declaration;
@@ -27,7 +28,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the configuration directories, and passes the definitions and watches in force to its
+ * Watches the configuration directories, and passes the definitions, watches and policies to its
  * listener, at the start and after every change. All methods may be called from any thread and
  * return at once.
  */
@@ -58,11 +59,13 @@ public final class ConfigDirectories implements AutoCloseable {
    * @param inForce what each file declares, as far as it is in force
    * @param quarantined the problems of each file that is refused, in part or as a whole
    * @param watches the watches in force, of all files
+   * @param policies the policies that the files declare
    */
   public record Definitions(
       SortedMap<String, Declaration> inForce,
       SortedMap<String, List<Problem>> quarantined,
-      Set<Watch> watches) {}
+      Set<Watch> watches,
+      PolicyFiles.Declared policies) {}
 
   /** Receives changes. */
   @FunctionalInterface
@@ -85,6 +88,7 @@ public final class ConfigDirectories implements AutoCloseable {
   private final Listener listener;
   private final DefinitionSet set;
   private final WatchFiles watchFiles = new WatchFiles();
+  private final PolicyFiles policyFiles = new PolicyFiles();
   private final FileStates states;
   private final UnreadFiles unread = new UnreadFiles();
 
@@ -92,7 +96,11 @@ public final class ConfigDirectories implements AutoCloseable {
   private volatile boolean ended;
 
   private volatile Definitions latest =
-      new Definitions(Collections.emptySortedMap(), Collections.emptySortedMap(), Set.of());
+      new Definitions(
+          Collections.emptySortedMap(),
+          Collections.emptySortedMap(),
+          Set.of(),
+          PolicyFiles.Declared.NOTHING);
 
   // The fields below are used by the files thread only.
   private @Nullable InotifyWatches watches;
@@ -155,7 +163,10 @@ public final class ConfigDirectories implements AutoCloseable {
     return directories;
   }
 
-  /** Adopts earlier contents before the first scan, which finds how the files have changed. */
+  /**
+   * Adopts earlier contents before the first scan, which finds how the files have changed. Their
+   * policies are ignored, because the cluster has newer ones.
+   */
   private void adopt(Collection<ConfigFile> lastGood) {
     SortedMap<String, DefinitionSet.PathState> files = new TreeMap<>();
     for (ConfigFile file : lastGood) {
@@ -334,11 +345,13 @@ public final class ConfigDirectories implements AutoCloseable {
     DefinitionSet.Output output =
         take(
             input instanceof DefinitionSet.Input.Seen seen
-                ? new DefinitionSet.Input.Seen(watchFiles.observe(System.nanoTime(), seen.byPath()))
+                ? new DefinitionSet.Input.Seen(
+                    policyFiles.observe(watchFiles.observe(System.nanoTime(), seen.byPath())))
                 : input);
     Set<Watch> following = watchFiles.inForce();
     changed |= output.changed() || !output.quarantined().equals(quarantined) || !notified;
-    changed |= !following.equals(latest.watches());
+    PolicyFiles.Declared policies = policyFiles.declared(states.missingDirectories());
+    changed |= !following.equals(latest.watches()) || !policies.equals(latest.policies());
     quarantined = output.quarantined();
     if (!changed) {
       return;
@@ -346,7 +359,7 @@ public final class ConfigDirectories implements AutoCloseable {
     Changes.between(notified ? latest.inForce() : null, output.inForce())
         .forEach(DefinitionLog::log);
     notified = true;
-    latest = new Definitions(output.inForce(), quarantined, following);
+    latest = new Definitions(output.inForce(), quarantined, following, policies);
     try {
       listener.changed(latest);
     } catch (RuntimeException e) {
@@ -360,7 +373,7 @@ public final class ConfigDirectories implements AutoCloseable {
     watchRun = output.watchRun() || watchFiles.keepsForRun();
     setWakesAt =
         watchRun ? Math.min(output.wakeAt(), now + RUN_CHECK_INTERVAL.toNanos()) : output.wakeAt();
-    output.reports().forEach(report -> DefinitionLog.log(report, watchFiles));
+    output.reports().forEach(report -> DefinitionLog.log(report, watchFiles, policyFiles));
     return output;
   }
 }

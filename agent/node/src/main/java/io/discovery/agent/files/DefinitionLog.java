@@ -1,5 +1,6 @@
 package io.discovery.agent.files;
 
+import io.discovery.agent.config.PolicyFiles;
 import io.discovery.agent.config.WatchFiles;
 import io.discovery.local.definition.DeclaredId;
 import io.discovery.local.definition.DefinitionSet.InForce;
@@ -15,10 +16,14 @@ final class DefinitionLog {
 
   private DefinitionLog() {}
 
-  static void log(Report report, WatchFiles watches) {
+  static void log(Report report, WatchFiles watches, PolicyFiles policies) {
     switch (report) {
       case Report.Refused refused -> {
         for (Problem problem : refused.problems()) {
+          if (policies.isOfPolicy(problem)) {
+            LOG.log(Level.WARNING, line("policy file refused", problem, " in_force=unchanged"));
+            continue;
+          }
           boolean watch = watches.isOfWatch(problem);
           InForce kept =
               watch || refused.inForce() == InForce.NONE

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The last known state of every path, and the changes since then. Used by one thread. */
@@ -58,7 +59,10 @@ final class FileStates {
     this.roots = List.copyOf(roots);
   }
 
-  /** Adopts an earlier content of a file, before any path is examined. */
+  /**
+   * Adopts an earlier content of a file, before any path is examined. The first scan reports the
+   * file even if it is unchanged.
+   */
   PathState adopt(Path path, byte[] content, boolean trusted) {
     DefinitionPermissions trust = trusted ? DefinitionPermissions.FULL : NO_VISIBLE_COMMAND;
     seen.put(path, new Seen.Content(NO_ATTRIBUTES, hash(content), false, trust));
@@ -180,7 +184,7 @@ final class FileStates {
     DefinitionPermissions trust = NO_VISIBLE_COMMAND;
     try {
       bytes = FileProbe.read(path);
-      if (mayContainCommands(bytes)) {
+      if (mayNeedTrust(bytes)) {
         trust = trust(path);
         // Another user may have written the content that was read before the permissions were
         // checked.
@@ -198,6 +202,7 @@ final class FileStates {
     seen.put(path, new Seen.Content(stat, hash, Files.isSymbolicLink(path), trust));
     boolean same =
         last instanceof Seen.Content content
+            && !content.stat().equals(NO_ATTRIBUTES)
             && content.hash() == hash
             && content.trust().equals(trust);
     if (!same) {
@@ -205,9 +210,9 @@ final class FileStates {
     }
   }
 
-  /** Whether the content may contain a key for commands, in any spelling, of checks or watches. */
-  private static boolean mayContainCommands(byte[] bytes) {
-    return contains(bytes, "args") || contains(bytes, "handler");
+  /** Whether the content may contain a key for policies or for commands, in any spelling. */
+  private static boolean mayNeedTrust(byte[] bytes) {
+    return contains(bytes, "args") || contains(bytes, "handler") || contains(bytes, "policies");
   }
 
   /** Whether the letters occur in a row, in lower or upper case. */
@@ -250,6 +255,13 @@ final class FileStates {
   /** Whether a directory is missing, so that the next scan must follow soon. */
   boolean anyMissing() {
     return !missingSince.isEmpty();
+  }
+
+  /** The directories that do not exist. */
+  Set<String> missingDirectories() {
+    return missingSince.keySet().stream()
+        .map(root -> root.path().toString())
+        .collect(Collectors.toSet());
   }
 
   /** Whether files are reached through links, so that a change in another directory may matter. */

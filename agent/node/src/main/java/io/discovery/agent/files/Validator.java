@@ -1,5 +1,6 @@
 package io.discovery.agent.files;
 
+import io.discovery.agent.config.PolicyFiles;
 import io.discovery.agent.config.WatchFiles;
 import io.discovery.local.definition.Declaration;
 import io.discovery.local.definition.Declared;
@@ -174,7 +175,7 @@ public final class Validator {
       }
     }
     List<Problem> notices = new ArrayList<>();
-    seen = new WatchFiles().observe(0, seen);
+    seen = new PolicyFiles().observe(new WatchFiles().observe(0, seen));
     for (Report report : set.step(0, new DefinitionSet.Input.Seen(seen)).reports()) {
       if (report instanceof Report.Noticed noticed) {
         notices.addAll(noticed.notices());

@@ -41,7 +41,7 @@ final class WatchedDirectories implements AutoCloseable {
         ConfigDirectories.start(
             List.of(paths),
             List.of(),
-            Set.of("node_name", "watches"),
+            Set.of("node_name", "policies", "watches"),
             settleRemoved,
             puppetRuns,
             received::add);

@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.agent.policies;
+
+import org.jspecify.annotations.NullMarked;
