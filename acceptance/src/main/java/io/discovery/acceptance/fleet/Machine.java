@@ -103,6 +103,20 @@ final class Machine implements AutoCloseable {
         .orElseThrow();
   }
 
+  /** Returns the address from which connections of the tests arrive. */
+  String gateway() {
+    String network = Objects.requireNonNull(container.getNetwork()).getId();
+    return container
+        .getDockerClient()
+        .inspectNetworkCmd()
+        .withNetworkId(network)
+        .exec()
+        .getIpam()
+        .getConfig()
+        .getFirst()
+        .getGateway();
+  }
+
   Finished run(String... line) {
     String[] bounded = new String[line.length + 2];
     bounded[0] = "timeout";

@@ -141,6 +141,44 @@ public final class Node implements AutoCloseable {
     return Http.at(machine.address(), HTTP_PORT);
   }
 
+  /** Returns the address from which the requests of {@link #http()} arrive. */
+  public String gateway() {
+    return machine.gateway();
+  }
+
+  /** Sends a request to the node's own agent as a local user, and returns the status. */
+  public int status(String user, String method, String path, String body) {
+    String status =
+        machine
+            .run(
+                "runuser",
+                "-u",
+                user,
+                "--",
+                "curl",
+                "-sS",
+                "-o",
+                "/dev/null",
+                "-w",
+                "%{http_code}",
+                "-X",
+                method,
+                "--data-raw",
+                body,
+                "http://127.0.0.1:" + HTTP_PORT + path)
+            .requireSuccess()
+            .out();
+    return Integer.parseInt(status);
+  }
+
+  /** Waits until root's attempt to write the key ends with this status. */
+  public void awaitWrite(String key, int status) {
+    Eventually.await(
+        fqdn() + " writes " + key + " with status " + status,
+        () -> status("root", "PUT", "/v1/kv/" + key, "1"),
+        seen -> seen == status);
+  }
+
   /** Waits until the check with this id is as expected. */
   public Json check(String id, Predicate<Json> wanted, String words) {
     return Eventually.await(

@@ -58,6 +58,9 @@ class BridgesTest {
       node.puppet().requireSuccess();
       assertEquals("nothing [] []", node.read("/etc/probe"));
       compilesWithin(usual + NOISE, node);
+
+      start();
+      DefaultClusters.aClientAgentJoins(fleet, node, host);
     } finally {
       start();
     }
@@ -100,33 +103,37 @@ class BridgesTest {
           }
         }
         """);
-    for (boolean before : new boolean[] {true, false}) {
-      String name = before ? "beforehand" : "inrun";
-      environment.data(name, "role: role::deferred\n");
-      try (Node node = fleet.node(name, environment)) {
-        node.shell("echo 'preprocess_deferred = " + before + "' >> /etc/puppet/puppet.conf")
-            .requireSuccess();
-        node.puppet().requireSuccess();
-        if (before) {
-          assertEquals("[]", node.read("/etc/probe"), "there was no agent to ask");
-        }
-        node.dig("consul.service.discovery.", "SRV", "it answers", answer -> !answer.isEmpty());
-        node.puppet().requireSuccess();
-        assertEquals("[8300]", node.read("/etc/probe"));
-        assertEquals(0, node.puppet().status());
-
-        Json fact =
-            Eventually.await(
-                "the agent has answered in time",
-                () ->
-                    Json.of(node.run("puppet", "facts", "show", "discovery").requireSuccess().out())
-                        .get("discovery"),
-                actual -> actual.get("running").text().equals("true"));
-        assertEquals("home", fact.get("datacenter").text());
-        assertEquals("server", fact.get("role").text());
-        assertEquals(node.fqdn(), fact.get("node").text());
-      }
+    environment.replace("data/common.yaml", "role::machine", "role::deferred");
+    try (Node first = fleet.node("beforehand", environment);
+        Node second = fleet.node("inrun", environment)) {
+      queriesItsOwnAgent(first, /* before= */ true);
+      queriesItsOwnAgent(second, /* before= */ false);
+      DefaultClusters.serversAreJoinedByHand(fleet, first, second);
     }
+  }
+
+  private static void queriesItsOwnAgent(Node node, boolean before) {
+    node.shell("echo 'preprocess_deferred = " + before + "' >> /etc/puppet/puppet.conf")
+        .requireSuccess();
+    node.puppet().requireSuccess();
+    if (before) {
+      assertEquals("[]", node.read("/etc/probe"), "there was no agent to ask");
+    }
+    node.dig("consul.service.discovery.", "SRV", "it answers", answer -> !answer.isEmpty());
+    node.puppet().requireSuccess();
+    assertEquals("[8300]", node.read("/etc/probe"));
+    assertEquals(0, node.puppet().status());
+
+    Json fact =
+        Eventually.await(
+            "the agent has answered in time",
+            () ->
+                Json.of(node.run("puppet", "facts", "show", "discovery").requireSuccess().out())
+                    .get("discovery"),
+            actual -> actual.get("running").text().equals("true"));
+    assertEquals("home", fact.get("datacenter").text());
+    assertEquals("server", fact.get("role").text());
+    assertEquals(node.fqdn(), fact.get("node").text());
   }
 
   private Environment probing(String name, String policy, String options) {

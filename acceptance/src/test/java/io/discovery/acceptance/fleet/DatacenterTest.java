@@ -8,6 +8,7 @@ import io.discovery.acceptance.Command.Finished;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Load;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Puppet alone sets up a datacenter: three servers, which authenticate with certificates of
- * Puppet's authority, and a client agent.
+ * Puppet's authority, and a client agent with policies. Hiera contains no secret.
  */
 @Tag("container")
 @Tag("system")
@@ -24,6 +25,14 @@ class DatacenterTest {
   private static final String COMMON = "data/common.yaml";
   private static final String ALONE = "discovery::server: true\ndiscovery::bootstrap_expect: 1\n";
   private static final String SHOP = "shop.service.discovery.";
+
+  private static final String POLICIES = "discovery::policies:\n";
+  private static final String BY_ROLE = "  shops: { pp_roles: shop, write_keys: shop/ }\n";
+  private static final String BY_NAME =
+      "  inventory: { certnames: 'sh*.example.test', write_keys: 'inventory/${certname}/' }\n";
+
+  /** The documented time after which a revoked certificate is refused. */
+  private static final Duration REVOCATION = Duration.ofMinutes(1);
 
   /** The address at which every agent listens. */
   private static final int GOSSIP = 8301;
@@ -34,7 +43,7 @@ class DatacenterTest {
   private final Fleet fleet = Fleet.shared();
 
   @Test
-  void clusterFormsRunByRun_isReconfiguredAllAtOnce_andDisconnectsARevokedServer()
+  void clusterFormsRunByRun_isReconfiguredAllAtOnce_andDisconnectsRevokedMachines()
       throws Exception {
     Environment environment = fleet.server().environment("datacenter");
     environment.replace(
@@ -45,8 +54,10 @@ class DatacenterTest {
         discovery::tls: puppet
         discovery::ports: { https: 8501 }
         discovery::client_addr: 0.0.0.0
+        discovery::access: { trusted_addresses: [%2$s] }
         """
-            .formatted(Machine.DOMAIN));
+            .formatted(Machine.DOMAIN, fleet.server().node().gateway()));
+    environment.replace(COMMON, POLICIES, POLICIES + BY_ROLE + BY_NAME);
     for (String name : List.of("servera", "serverb", "serverc")) {
       environment.data(name, "role: role::discoveryserver\n");
     }
@@ -55,11 +66,15 @@ class DatacenterTest {
         Node a = fleet.node("servera", environment);
         Node b = fleet.node("serverb", environment);
         Node c = fleet.node("serverc", environment)) {
+      shop.write("/etc/puppet/csr_attributes.yaml", "extension_requests: { pp_role: shop }\n");
       forms(shop, a, b, c);
+      mayChangeOnlyItsNodeAndWhatPoliciesGrant(shop, a);
       isReconfigured(environment, shop, a, b, c);
       restartsWithoutLeaving(shop, a);
       proves(a);
-      disconnects(c, a, b);
+      aBrokenPolicyFileChangesNothing(shop, b);
+      aPolicyEndsWithItsRemovalFromOneServer(environment, shop, a);
+      disconnects(shop, c, a, b);
     }
   }
 
@@ -81,6 +96,50 @@ class DatacenterTest {
       shop.dig("consul.service." + domain + ".", "A", "the servers", answer -> answer.size() == 3);
     }
     together(shop, c).forEach(run -> assertEquals(0, run.status(), "the second run: " + run));
+  }
+
+  private static void mayChangeOnlyItsNodeAndWhatPoliciesGrant(Node shop, Node server) {
+    shop.awaitWrite("shop/open", 200);
+    shop.awaitWrite(inventory(shop), 200);
+    assertEquals(403, shop.status("root", "PUT", "/v1/kv/" + inventory(server), "1"));
+    assertEquals(403, shop.status("root", "GET", "/v1/kv/puppet/common", ""));
+    assertEquals(403, shop.status("nobody", "PUT", "/v1/kv/shop/open", "0"));
+    assertEquals(200, shop.status("nobody", "GET", "/v1/kv/shop/open", ""));
+    String other = "{\"Node\": \"%s\", \"Address\": \"127.0.0.1\"}".formatted(server.fqdn());
+    for (String path :
+        List.of("catalog/register", "catalog/deregister", "agent/force-leave/" + server.fqdn())) {
+      assertEquals(403, shop.status("root", "PUT", "/v1/" + path, other), path);
+    }
+  }
+
+  private static String inventory(Node node) {
+    return "inventory/" + node.fqdn() + "/disks";
+  }
+
+  private static void aBrokenPolicyFileChangesNothing(Node shop, Node server) {
+    String file = "/etc/discovery/puppet.d/policy_shops.json";
+    server.run("sed", "-i", "s/write/wrote/", file).requireSuccess();
+    String line = server.run("sed", "-n", "/wrote/=", file).out().strip();
+    Eventually.await(
+        "the log names the file",
+        () -> server.journal("discovery"),
+        log -> log.contains("policy file refused file=" + file + " line=" + line + " "));
+    String place = file + ":" + line + ":";
+    Eventually.await(
+        "the API names the file",
+        () -> server.http().get("/v1/agent/definitions").body(),
+        body -> body.contains(place));
+    Finished validation = server.run("discovery", "validate", file);
+    assertTrue(validation.err().contains(place), validation::output);
+    shop.awaitWrite("shop/open", 200);
+  }
+
+  private static void aPolicyEndsWithItsRemovalFromOneServer(
+      Environment environment, Node shop, Node server) {
+    environment.replace(COMMON, BY_ROLE, "");
+    assertTrue(server.puppet().changed());
+    shop.awaitWrite("shop/open", 403);
+    shop.awaitWrite(inventory(shop), 200);
   }
 
   /** No client request fails, neither at the client agent nor at the servers. */
@@ -141,24 +200,26 @@ class DatacenterTest {
     assertNotEquals(0, https(server).status(), "without a certificate");
   }
 
-  private void disconnects(Node revoked, Node... others) throws IOException {
+  /** No Puppet run follows the revocation, and both machines have open connections. */
+  private void disconnects(Node shop, Node revoked, Node... others) throws IOException {
     fleet
         .server()
         .node()
-        .run("puppetserver", "ca", "revoke", "--certname", revoked.fqdn())
+        .run("puppetserver", "ca", "revoke", "--certname", shop.fqdn() + "," + revoked.fqdn())
         .requireSuccess();
-    for (Node each : others) {
-      each.run("puppet", "agent", "-t", "--crl_refresh_interval=0");
-      Eventually.awaitTrue(
-          "the revoked server is disconnected",
-          () ->
-              each.journal("discovery")
-                  .contains("the certificate of " + revoked.fqdn() + " is revoked"));
-    }
+    String line = "the certificate of " + revoked.fqdn() + " is revoked";
+    Eventually.await(
+        "the revoked server is disconnected",
+        REVOCATION,
+        () -> Stream.of(others).allMatch(each -> each.journal("discovery").contains(line)),
+        all -> all);
     Eventually.awaitTrue(
         "the other servers accept writes",
         () -> others[0].http().put("/v1/kv/x", "").status() == 200);
     assertEquals(404, revoked.http().get("/v1/kv/x?stale").status());
+    assertNotEquals(200, shop.status("root", "PUT", "/v1/kv/" + inventory(shop), "revoked"));
+    assertEquals("1", others[0].http().get("/v1/kv/" + inventory(shop) + "?raw").body());
+    others[0].dig(SHOP, "SRV", "not answered", List::isEmpty);
   }
 
   /** Runs Puppet on all of them at the same time. */

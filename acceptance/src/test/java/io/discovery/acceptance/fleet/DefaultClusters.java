@@ -1,0 +1,76 @@
+package io.discovery.acceptance.fleet;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.acceptance.Eventually;
+import java.util.List;
+
+/**
+ * Clusters from manifests that do not mention TLS or access. These steps run on machines that
+ * another test has finished with, because booting and enrolling a machine takes longer than they
+ * do.
+ */
+final class DefaultClusters {
+  private DefaultClusters() {}
+
+  /** The manifest of the README. The server's configuration does not name the new machine. */
+  static void aClientAgentJoins(Fleet fleet, Node client, Node server) {
+    Environment environment = fleet.server().environment("default_client");
+    environment.write(
+        "manifests/site.pp",
+        """
+        class { 'discovery': datacenter => 'home', retry_join => ['%s'] }
+        discovery::service { 'web': port => 80 }
+        """
+            .formatted(server.fqdn()));
+    apply(environment, client);
+    server.dig("web.service.discovery.", "SRV", "answered", answer -> answer.size() == 1);
+    onlyRootWrites(client);
+    client.run("systemctl", "stop", "discovery").requireSuccess();
+  }
+
+  /** Servers without {@code retry_join} form their cluster after {@code discovery join}. */
+  static void serversAreJoinedByHand(Fleet fleet, Node first, Node second) {
+    Environment environment = fleet.server().environment("default_servers");
+    environment.write(
+        "manifests/site.pp",
+        """
+        class { 'discovery':
+          config_hash => {
+            datacenter       => 'home',
+            client_addr      => '0.0.0.0',
+            node_name        => $facts['networking']['fqdn'],
+            bootstrap_expect => 2,
+            server           => true,
+            data_dir         => '/opt/discovery',
+          },
+        }
+        """);
+    for (Node each : List.of(first, second)) {
+      each.run("systemctl", "stop", "discovery").requireSuccess();
+      apply(environment, each);
+    }
+    assertEquals(403, first.status("nobody", "PUT", "/v1/agent/join/" + second.fqdn(), ""));
+    first.run("discovery", "join", second.fqdn()).requireSuccess();
+    onlyRootWrites(second);
+    Eventually.await(
+        "another host may not write",
+        () -> second.http().put("/v1/kv/default", "").status(),
+        status -> status == 403);
+  }
+
+  private static void apply(Environment environment, Node node) {
+    environment.write("data/common.yaml", "--- {}\n");
+    assertTrue(node.puppet("--environment", environment.name()).changed());
+    assertTrue(node.read("/etc/discovery/agent.json").contains("\"negotiate\": true"));
+  }
+
+  private static void onlyRootWrites(Node node) {
+    node.awaitWrite("default", 200);
+    assertEquals(200, node.status("nobody", "GET", "/v1/kv/default", ""));
+    assertEquals(403, node.status("nobody", "PUT", "/v1/kv/default", ""));
+    assertEquals(
+        403, node.status("nobody", "PUT", "/v1/agent/service/register", "{\"Name\": \"x\"}"));
+  }
+}
