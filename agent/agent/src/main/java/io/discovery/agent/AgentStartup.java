@@ -19,6 +19,7 @@ import io.discovery.agent.local.LocalLoop;
 import io.discovery.agent.local.RegistrationStore;
 import io.discovery.agent.metrics.MetricsCollector;
 import io.discovery.agent.metrics.ProcessMetrics;
+import io.discovery.agent.policies.PolicySync;
 import io.discovery.agent.puppet.PuppetRuns;
 import io.discovery.agent.snapshots.AutomaticSnapshots;
 import io.discovery.agent.watches.Watches;
@@ -95,7 +96,8 @@ final class AgentStartup implements AutoCloseable {
     report = status;
     Watches watches = new Watches(runners, config.nodeName());
     CompletableFuture<@Nullable Void> loaded = new CompletableFuture<>();
-    ConfigDirectories definitions = followDefinitions(local, watches, status, puppetRuns, loaded);
+    ConfigDirectories definitions =
+        followDefinitions(backend, local, watches, status, puppetRuns, loaded);
 
     // The datacenter's members, and the ports for clients and other agents.
     Gossip members = gossip(backend, node, data, local);
@@ -157,6 +159,7 @@ final class AgentStartup implements AutoCloseable {
    * @param loaded completes when the definitions of the start are in the local state
    */
   private ConfigDirectories followDefinitions(
+      AgentBackend backend,
       LocalLoop local,
       Watches watches,
       StatusReport status,
@@ -167,6 +170,9 @@ final class AgentStartup implements AutoCloseable {
     sources.addAll(config.definitionSources().directories());
     // If the configuration is refused, its last good files also provide definitions and watches.
     List<ConfigFile> lastGood = config.refused().isEmpty() ? List.of() : config.files();
+    PolicySync policies = new PolicySync(backend.catalog(), config.nodeName(), config.server());
+    parts.started(policies::close);
+    var _ = backend.ready().thenRunAsync(policies::caughtUp);
     ConfigDirectories directories =
         ConfigDirectories.start(
             sources,
@@ -177,6 +183,7 @@ final class AgentStartup implements AutoCloseable {
             definitions -> {
               var _ = local.definitionsInForce(definitions.inForce()).thenAccept(loaded::complete);
               watches.use(definitions.watches());
+              policies.use(definitions.policies());
               status.definitionsChanged(definitions.quarantined().size());
             });
     parts.started(directories::close);

@@ -102,6 +102,7 @@ public final class ConfigKeys {
     act("node_name", "Name of this node. Default: the host's name.");
     act("performance", "raft_multiplier: factor for the timeouts between servers. Default: 1.");
     act("pid_file", "File that contains the agent's process id while it runs. Default: none.");
+    live("policies", "Permissions by certificate, read by servers: docs/policies.md.");
     act(
         "ports",
         "Ports: dns, http, https, server, serf_lan, serf_wan; -1: off. Default of https: -1.");

@@ -28,7 +28,7 @@ public final class ConfigReader {
   private final List<Problem> problems = new ArrayList<>();
   private final List<Problem> notices = new ArrayList<>();
 
-  /** Whether watches are checked, too. An agent reads them with the definitions instead. */
+  /** Whether watches and policies are checked, too. An agent reads them with the definitions. */
   private boolean checksWatches;
 
   private ConfigReader(AgentOptions options) {
@@ -185,17 +185,19 @@ public final class ConfigReader {
   private void read(String source, Value.Obj object) {
     Problems found = new Problems(source);
     draft.read(object, found);
-    problems.addAll(found.all());
     if (checksWatches) {
+      var _ = PolicyReader.readAll(object, found);
       WatchReader.readAll(source, object, DefinitionPermissions.FULL)
           .forEach(each -> problems.addAll(each.problems()));
     }
+    problems.addAll(found.all());
     notices.addAll(found.notices());
   }
 
-  /** Whether an object is meant as configuration: it has at least one configuration key. */
+  /** Whether an object has a configuration key other than policies, which never stop a start. */
   public static boolean isConfiguration(Value.Obj object) {
-    return object.members().keySet().stream().anyMatch(key -> ConfigKeys.find(key) != null);
+    return object.members().keySet().stream()
+        .anyMatch(key -> ConfigKeys.find(key) != null && !PolicyFiles.isKey(key));
   }
 
   private AgentConfig complete(String refused) throws ConfigException {

@@ -64,7 +64,8 @@ class PagesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"configuration", "cluster", "tls", "watches", "consul", "backups"})
+  @ValueSource(
+      strings = {"configuration", "cluster", "tls", "watches", "consul", "backups", "policies"})
   void theExamplesOfTheDocumentationAreValid(String page, @TempDir Path directory)
       throws IOException {
     Matcher example = EXAMPLE.matcher(Files.readString(DOCS.resolve(page + ".md")));
