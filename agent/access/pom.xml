@@ -8,7 +8,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
   <artifactId>discovery-access</artifactId>
-  <name>discovery: who may read and write what</name>
+  <name>discovery: access control</name>
 
   <dependencies>
     <dependency>

@@ -2,6 +2,9 @@ package io.discovery.dns;
 
 /**
  * Numbers of record types (RFC 1035 §3.2.2 and its successors). A question may contain any other.
+ *
+ * <p>A new type needs its number here, its encoding in {@link RecordData}, and a case in {@link
+ * NodeAnswers} or {@link ServiceAnswers}.
  */
 final class RecordType {
   static final int A = 1;

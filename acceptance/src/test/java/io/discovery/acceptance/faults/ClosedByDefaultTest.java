@@ -1,0 +1,154 @@
+package io.discovery.acceptance.faults;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.acceptance.Agent;
+import io.discovery.acceptance.Eventually;
+import io.discovery.acceptance.Servers;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine.Command;
+
+/** A new server without any setting for access, and clients without any identity. */
+@Tag("system")
+class ClosedByDefaultTest {
+  private static final Pattern ROUTE =
+      Pattern.compile("^\\| ([A-Z]+) \\| `(.*?)` \\| (.*?) \\|", Pattern.MULTILINE);
+  private static final Set<String> PUBLIC =
+      Set.of("none", "node:read", "service:read", "agent:read", "operator:read");
+  private static final String SECRET = "s3cr3t";
+  private static final int TIMEOUT_MILLIS = 60_000;
+
+  /** More numbers than there are methods, so that a new method is tried as well. */
+  private static final int RPC_METHODS = 100;
+
+  @Test
+  void anotherMachineAndAnotherUserCannotWrite() throws IOException {
+    Assumptions.assumeTrue(Namespaces.ALLOWED, "a second machine needs a network namespace");
+    try (Namespaces network = new Namespaces(2);
+        Servers servers =
+            new Servers(
+                    "closed", 1, 1, _ -> "\"client_addr\": \"0.0.0.0\", \"log_level\": \"info\"")
+                .on(network)) {
+      Agent server = servers.start().ready();
+      server.http().put("/v1/kv/x", SECRET).requireSuccess();
+      // The answer is in the cache from now on.
+      server.http().get("/v1/kv/x?raw").requireSuccess();
+      everyRoute(network, server.httpPort());
+      everyRpcMethod(network, servers.serverPort());
+      localUsers(network, server.httpPort());
+      assertEquals(SECRET, server.http().get("/v1/kv/x?raw").body());
+      Path audit = servers.data(1).resolve("audit.log");
+      String lines =
+          Eventually.await(
+              "the denials are in the audit log",
+              () -> Files.readString(audit),
+              text -> text.contains("local user nobody"));
+      assertTrue(lines.contains("host " + network.address(2)), lines);
+      assertEquals(1, lines.lines().filter(line -> line.contains("\"done\"")).count(), lines);
+      assertFalse((lines + server.logged()).contains(SECRET));
+    }
+  }
+
+  private static void everyRoute(Namespaces network, int port) throws IOException {
+    List<MatchResult> routes =
+        ROUTE.matcher(Files.readString(Path.of("../docs/routes.md"))).results().toList();
+    assertTrue(routes.size() > 70, "routes: " + routes.size());
+    for (MatchResult route : routes) {
+      String line =
+          route.group(1)
+              + " "
+              + route.group(2)
+              + (route.group(2).endsWith("/") ? "x" : "")
+              + "?raw";
+      try (Socket socket = network.connect(2, 1, port)) {
+        socket.setSoTimeout(TIMEOUT_MILLIS);
+        socket
+            .getOutputStream()
+            .write(
+                (line
+                        + " HTTP/1.1\r\nHost: localhost\r\nX-Consul-Token: local\r\nConnection: close\r\n\r\n")
+                    .getBytes(StandardCharsets.UTF_8));
+        String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        boolean denied = answer.startsWith("HTTP/1.1 403") || answer.startsWith("HTTP/1.1 401");
+        assertTrue(
+            denied || (route.group(1).equals("GET") && PUBLIC.contains(route.group(3))),
+            line + ": " + answer);
+        assertFalse(answer.contains(SECRET), line);
+      }
+    }
+  }
+
+  private static void everyRpcMethod(Namespaces network, int port) throws IOException {
+    try (Socket socket = network.connect(2, 1, port)) {
+      String refusal = exchange(socket, hello(/* role= */ 1));
+      assertTrue(refusal.contains("certificate"), refusal);
+    }
+    try (Socket socket = network.connect(2, 1, port)) {
+      assertTrue(exchange(socket, hello(/* role= */ 2)).contains("server1"));
+      int denied = 0;
+      for (int method = 1; method <= RPC_METHODS; method++) {
+        String reply = exchange(socket, "220408%1$02x10%1$02x".formatted(method));
+        assertTrue(
+            reply.contains("Permission denied") || reply.contains("unknown method"),
+            method + ": " + reply);
+        denied += reply.contains("Permission denied") ? 1 : 0;
+      }
+      assertTrue(denied >= 10, "methods: " + denied);
+    }
+  }
+
+  /**
+   * A Hello of rpc.proto for calls in the datacenter home, as a server (1) or as a client agent
+   * (2).
+   */
+  private static String hello(int role) {
+    return "0a200801100118032a10" + "07".repeat(16) + "3204686f6d65380" + role;
+  }
+
+  private static String exchange(Socket socket, String hex) throws IOException {
+    byte[] frame = HexFormat.of().parseHex(hex);
+    socket.setSoTimeout(TIMEOUT_MILLIS);
+    socket
+        .getOutputStream()
+        .write(
+            ByteBuffer.allocate(Integer.BYTES + frame.length)
+                .putInt(frame.length)
+                .put(frame)
+                .array());
+    DataInputStream in = new DataInputStream(socket.getInputStream());
+    return new String(in.readNBytes(in.readInt()), StandardCharsets.ISO_8859_1);
+  }
+
+  private static void localUsers(Namespaces network, int port) {
+    String curl =
+        "ip netns exec %s setpriv --reuid=nobody --regid=65534 --clear-groups curl -s http://127.0.0.1:%d/v1/"
+            .formatted(network.name(1), port);
+    assertEquals(SECRET, Command.of((curl + "kv/x?raw").split(" ")).run().out());
+    for (String request :
+        List.of(
+            "kv/x -XPUT -dchanged",
+            "agent/service/register -XPUT -d{}",
+            "snapshot",
+            "operator/keyring")) {
+      String answer = Command.of((curl + request).split(" ")).run().output();
+      assertTrue(
+          answer.startsWith("Permission denied: local user nobody"), request + ": " + answer);
+    }
+  }
+}
