@@ -7,10 +7,10 @@ import argparse
 import json
 import os
 import re
+import shutil
 import statistics
 import subprocess
 import sys
-import time
 
 sys.dont_write_bytecode = True
 from agents import Agent  # noqa: E402
@@ -26,13 +26,7 @@ RULES = {
 
 
 def put(agent, path, body):
-    """Repeats a write until the server has its management token."""
-    for _ in range(100):
-        status, answer = agent.http("PUT", path, json.dumps(body))
-        if status == 200:
-            return json.loads(answer)
-        time.sleep(0.1)
-    raise RuntimeError(f"{path}: {status} {answer}")
+    return json.loads(agent.put(path, json.dumps(body)))
 
 
 def load(agent, token, seconds):
@@ -77,8 +71,9 @@ def main():
     try:
         measure(plain, protected, options)
     finally:
-        plain.stop()
-        protected.stop()
+        for agent in plain, protected:
+            agent.stop()
+            shutil.rmtree(agent.home)
 
 
 if __name__ == "__main__":
