@@ -38,7 +38,7 @@ class CertificatesTest {
         + """
         ,
         "verify_incoming": true, "verify_outgoing": true, "verify_server_hostname": true,
-        "server_certnames": ["%s", "%s", "%s"],
+        "server_certnames": ["%s", "%s", "%s", "admin.example.test"],
         "addresses": {"https": "127.0.0.%d"}
         """
             .formatted(certname(1), certname(2), certname(3), slot)
@@ -52,6 +52,7 @@ class CertificatesTest {
       authority.issue(certname(slot));
     }
     authority.issue("web.example.test");
+    authority.issue("admin.example.test");
     try (Servers servers =
         new Servers("tls", SERVERS, SERVERS, this::configuration, "-https-port=" + https)
             .withRaftMultiplier(RAFT_MULTIPLIER)) {
@@ -74,10 +75,14 @@ class CertificatesTest {
     return Command.of(line.toArray(String[]::new));
   }
 
-  private String[] asWeb(String... more) {
+  private String[] asWeb() {
+    return as("web.example.test");
+  }
+
+  private String[] as(String certname, String... more) {
     List<String> all = new ArrayList<>(List.of(more));
-    all.addAll(List.of("--cert", authority.file("web.example.test.pem")));
-    all.addAll(List.of("--key", authority.file("web.example.test.key")));
+    all.addAll(List.of("--cert", authority.file(certname + ".pem")));
+    all.addAll(List.of("--key", authority.file(certname + ".key")));
     return all.toArray(String[]::new);
   }
 
@@ -121,7 +126,11 @@ class CertificatesTest {
                   () -> {
                     while (!over.get()) {
                       Command.Finished put =
-                          curl(at, "/v1/kv/load/" + at, asWeb("-X", "PUT", "-d", "x")).run();
+                          curl(
+                                  at,
+                                  "/v1/kv/load/" + at,
+                                  as("admin.example.test", "-X", "PUT", "-d", "x"))
+                              .run();
                       if (put.status() != 0 || !put.out().equals("true")) {
                         failed.add(put.output());
                       }

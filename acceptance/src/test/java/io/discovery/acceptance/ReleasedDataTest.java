@@ -55,7 +55,34 @@ class ReleasedDataTest {
               .text());
       a.command("snapshot", "restore", resource("released.snap").toString()).run().requireSuccess();
       keys(a);
+      staysOpenUntilItIsClosed(a, b, server);
     }
+  }
+
+  /** The request of another site's page stands for all that an enforcing agent refuses. */
+  private static void staysOpenUntilItIsClosed(Agent a, Agent b, Path server) throws IOException {
+    Command write =
+        Command.of(
+            "curl",
+            "-s",
+            "-XPUT",
+            "-HOrigin: http://old.example.test",
+            "http://127.0.0.1:" + b.httpPort() + "/v1/kv/open");
+    assertEquals("true", write.run().out());
+    assertTrue(b.logged().contains("allowed only because access.mode is permissive"));
+    assertTrue(
+        b.http()
+            .get("/v1/agent/metrics?format=prometheus")
+            .body()
+            .contains("discovery_access_tolerated_total{"));
+    assertTrue(b.command("why", "db").run().output().contains("header:origin"));
+    Files.writeString(
+        server.resolve("conf.d/access.json"), "{\"access\": {\"mode\": \"enforcing\"}}");
+    a.kill();
+    a.start();
+    Eventually.awaitTrue(
+        "the client agent follows its server",
+        () -> write.run().out().startsWith("Permission denied"));
   }
 
   private static void keysAndLocks(Agent a) throws IOException {

@@ -116,9 +116,14 @@ final class Namespace implements AutoCloseable {
 
   /** Connects to a loopback port inside the namespace. Any thread; blocks. */
   SocketChannel connect(int port) throws IOException {
+    return connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+  }
+
+  /** Connects from inside the namespace. Any thread; blocks. */
+  SocketChannel connect(InetSocketAddress to) throws IOException {
     SocketChannel socket = within(() -> SocketChannel.open());
     try {
-      socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+      socket.connect(to);
       return socket;
     } catch (IOException e) {
       socket.close();

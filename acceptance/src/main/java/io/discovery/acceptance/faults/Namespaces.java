@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,6 +67,11 @@ public final class Namespaces implements Network {
   /** Returns the name of a slot's namespace for ip-netns(8). */
   public String name(int slot) {
     return slots.get(slot - 1).name();
+  }
+
+  /** Connects from one slot to a port of another. */
+  public Socket connect(int from, int to, int port) throws IOException {
+    return slots.get(from - 1).connect(new InetSocketAddress(address(to), port)).socket();
   }
 
   /** Opens a UDP socket inside a slot's namespace. */

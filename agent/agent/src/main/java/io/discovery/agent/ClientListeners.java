@@ -85,7 +85,10 @@ final class ClientListeners {
                 "*." + config.dns().domain(),
                 "*." + config.dns().altDomain()));
     for (String each : config.cluster().addresses()) {
-      own.add(HostPort.of(each).host());
+      String host = HostPort.of(each).host();
+      own.add(host);
+      // This host's full name, if it is in the domain of the servers.
+      own.add(config.nodeName() + "." + host.substring(host.indexOf('.') + 1));
     }
     for (String each : own) {
       names.add(each.toLowerCase(Locale.ROOT));

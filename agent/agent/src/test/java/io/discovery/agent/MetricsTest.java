@@ -21,6 +21,8 @@ class MetricsTest {
   /** Metrics that a single agent without gossip, watches and snapshots does not report. */
   private static final Set<Metric> NOT_REPORTED =
       EnumSet.of(
+          Metric.ACCESS_DENIED,
+          Metric.ACCESS_TOLERATED,
           Metric.CATALOG_AGE,
           Metric.GOSSIP_PACKETS,
           Metric.GOSSIP_BYTES,

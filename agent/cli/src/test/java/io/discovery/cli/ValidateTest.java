@@ -69,7 +69,8 @@ class ValidateTest {
         new Example(
             "configuration", "{\"retry_join\": [\"a b\"]}", 1, "is not the address of a server"),
         new Example("configuration", "{\"client_addr\": \"localhost\"}", 1, "is not an IP address"),
-        new Example("configuration", "{\"acl\": {\"enabled\": true}}", 1, "enables protection"),
+        new Example(
+            "configuration", "{\"auto_encrypt\": {\"tls\": true}}", 1, "enables protection"),
         new Example(
             "configuration",
             DEFINITION,
@@ -184,8 +185,8 @@ class ValidateTest {
     for (String text :
         List.of(
             "{\"encrypt\": \"" + SECRET + "\"}",
-            "{\"acl_master_token\": \"" + SECRET + "\"}",
-            "{\"acl\": {\"tokens\": {\"agent\": \"" + SECRET + "\"}}}",
+            "{\"acl_master_token\": \"" + SECRET + "é\"}",
+            "{\"acl\": {\"tokens\": {\"agent\": \"" + SECRET + "é\"}}}",
             "{\"node_meta\": \"" + SECRET + "\"}",
             "{\"node_meta\": {\"a\": [\"" + SECRET + "\"]}}",
             "{\"retry_join\": [\"" + SECRET + "\"], \"server\": \"" + SECRET + "\"}",

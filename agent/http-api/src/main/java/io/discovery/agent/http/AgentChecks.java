@@ -3,6 +3,7 @@ package io.discovery.agent.http;
 import io.discovery.agent.local.LocalAgent;
 import io.discovery.catalog.Check;
 import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.Service;
 import io.discovery.local.definition.CheckDefinition;
 import io.discovery.local.definition.DefinitionParser;
 import io.discovery.local.definition.ParseResult;
@@ -10,6 +11,7 @@ import io.discovery.local.document.DocumentException;
 import io.discovery.local.document.Fields;
 import io.discovery.local.document.JsonDocument;
 import io.discovery.local.document.Problems;
+import io.discovery.local.state.LocalView;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -37,8 +39,10 @@ final class AgentChecks {
 
   void list(HttpExchange exchange) throws IOException {
     JsonText out = exchange.json().object();
-    for (Check check : local.view().checks().values()) {
-      if (!exchange.showsLocal(check.serviceName())) {
+    LocalView view = local.view();
+    for (Check check : view.checks().values()) {
+      Service service = view.services().get(check.serviceId());
+      if (!exchange.showsLocal(service == null ? check.serviceName() : service.name())) {
         continue;
       }
       exchange

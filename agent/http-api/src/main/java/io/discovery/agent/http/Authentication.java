@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,8 +114,11 @@ final class Authentication {
       then.run();
       return;
     }
+    CompletableFuture<Identity> answer = access.identities().fetch(missing).toCompletableFuture();
+    // A permissive agent needs no server to answer the holder of a certificate.
+    boolean optional = missing instanceof Credential.Certificate && !access.isEnforcing();
     exchange.afterPaused(
-        access.identities().fetch(missing).toCompletableFuture(),
+        optional ? answer.exceptionally(_ -> Identity.of(BuiltIn.MEMBER, BuiltIn.NONE)) : answer,
         identity -> {
           Map<Credential, Identity> more = new HashMap<>(fetched);
           more.put(missing, identity);

@@ -65,6 +65,14 @@ final class MemoryCatalog implements CatalogAccess {
     return published;
   }
 
+  /** Time since the last message of a leader, ms. */
+  volatile long lastContactMillis;
+
+  @Override
+  public long lastContactMillis() {
+    return lastContactMillis;
+  }
+
   /** All further commands fail with this kind. */
   synchronized void failWith(CommandFailure.Kind kind) {
     failing = kind;

@@ -147,7 +147,18 @@ class HttpChecksAndCurlTest {
     String here = "::127.0.0.1:" + server.getLocalPort();
     Process curl =
         new ProcessBuilder(
-                "curl", "-q", "-gsL", "-m", "50", "--noproxy", "*", "--connect-to", here, url)
+                "curl",
+                "-q",
+                "-gsL",
+                "-m",
+                "50",
+                "--noproxy",
+                "*",
+                "-H",
+                CheckRunners.CHECK_HEADER + ": 1",
+                "--connect-to",
+                here,
+                url)
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
     String output = new String(curl.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);

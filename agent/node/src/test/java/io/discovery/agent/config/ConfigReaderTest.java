@@ -200,8 +200,7 @@ class ConfigReaderTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "\"acl\": {\"enabled\": true}",
-        "\"acl_master_token\": \"s\"",
+        "\"enable_acl_replication\": true",
         "\"enable_agent_tls_for_checks\": true",
         "\"auto_encrypt\": {\"tls\": true}"
       })

@@ -197,7 +197,7 @@ class BrokenFilesTest {
 
   private static List<Broken> wrongChecks() {
     return List.of(
-        inCheck("no kind", "\"interval\": 5", "1:11: check: the check does not say what"),
+        inCheck("no kind", "\"interval\": 5", "1:11: check: the check has no key that selects"),
         inCheck(
             "several kinds",
             "\"http\": \"http://a/\", \"ttl\": 5",
