@@ -81,7 +81,8 @@ class NodeIdentityTest {
 
   private static List<List<String>> forbidden(String session) {
     String check =
-        "{'Node': 'server1', 'CheckID': 'service:db', 'Name': 'db', 'ServiceID': 'db', 'Status': 'passing'}";
+        "{'Node': 'server1', 'CheckID': 'service:db', 'Name': 'db', 'ServiceID': 'db', 'Status':"
+            + " 'passing'}";
     return List.of(
         List.of(
             "/v1/catalog/register",
@@ -109,7 +110,8 @@ class NodeIdentityTest {
     int http = Ports.free();
     int dns = Ports.free();
     String options =
-        "-config-file=agent.json -node=web -datacenter=home -data-dir=data -bind=127.0.0.2 -retry-join=127.0.0.1 -http-port=%d -dns-port=%d -server-port=%d -serf-lan-port=%d";
+        "-config-file=agent.json -node=web -datacenter=home -data-dir=data -bind=127.0.0.2"
+            + " -retry-join=127.0.0.1 -http-port=%d -dns-port=%d -server-port=%d -serf-lan-port=%d";
     return Agent.of(
             directory,
             http,

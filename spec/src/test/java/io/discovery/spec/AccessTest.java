@@ -32,11 +32,11 @@ class AccessTest {
     assertEquals(
         Json.read(
             """
-        {"data_dir": "/var/lib/discovery", "tls": {"internal_rpc": {"negotiate": true},
-          "defaults": {
-            "ca_file": "/etc/discovery/tls/ca.pem", "cert_file": "/etc/discovery/tls/cert.pem",
-            "crl_file": "/etc/discovery/tls/crl.pem", "key_file": "/etc/discovery/tls/key.pem"}}}
-        """),
+            {"data_dir": "/var/lib/discovery", "tls": {"internal_rpc": {"negotiate": true},
+              "defaults": {
+                "ca_file": "/etc/discovery/tls/ca.pem", "cert_file": "/etc/discovery/tls/cert.pem",
+                "crl_file": "/etc/discovery/tls/crl.pem", "key_file": "/etc/discovery/tls/key.pem"}}}
+            """),
         Json.read(catalog.content(FILE)));
     catalog.assertContent("/etc/discovery/tls/certname", "a.lan\n");
   }
@@ -91,19 +91,19 @@ class AccessTest {
     Catalog catalog =
         agent(
             """
-        config_defaults => {}, hardened => true,
-        access => { mode => enforcing, max_stale => 60 },
-        acl    => { enabled => true, token_ttl => '30' },
-        audit_log => { path => '/var/log/discovery/audit.jsonl' },
-        """,
+            config_defaults => {}, hardened => true,
+            access => { mode => enforcing, max_stale => 60 },
+            acl    => { enabled => true, token_ttl => '30' },
+            audit_log => { path => '/var/log/discovery/audit.jsonl' },
+            """,
             Map.of());
     assertEquals(
         Json.read(
             """
-        {"access": {"mode": "enforcing", "max_stale": "60s"},
-         "acl": {"enabled": true, "token_ttl": "30s"},
-         "audit": {"path": "/var/log/discovery/audit.jsonl"}}
-        """),
+            {"access": {"mode": "enforcing", "max_stale": "60s"},
+             "acl": {"enabled": true, "token_ttl": "30s"},
+             "audit": {"path": "/var/log/discovery/audit.jsonl"}}
+            """),
         Json.read(catalog.content(FILE)));
     String dropIn = catalog.content("/etc/systemd/system/discovery.service.d/places.conf");
     assertTrue(dropIn.contains("ReadWritePaths='-/var/log/discovery'"), dropIn);

@@ -179,7 +179,8 @@ class CheckTest {
     Outcome.Compiled compiled = check("ttl => 10, token => 's3cr3t'");
     assertEquals(
         List.of(
-            "discovery: Discovery::Check['x'] has a token, which is not written: definitions in files need none"),
+            "discovery: Discovery::Check['x'] has a token, which is not written: definitions in"
+                + " files need none"),
         compiled.warnings());
     assertTrue(
         !compiled.catalog().content("/etc/discovery/puppet.d/check_x.json").contains("s3cr3t"));

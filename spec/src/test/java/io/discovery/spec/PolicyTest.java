@@ -31,22 +31,22 @@ class PolicyTest {
         policy(
             version,
             """
-        description => 'd', certnames => '*.lan', pp_roles => ['web'], pp_auth_roles => 'ops',
-        read_keys => ['a/', 'b/'], write_keys => 'b/', sessions => true, operator => 'read',
-        read_events => '', write_events => 'deploy', write_nodes => 'db',
-        rules => { 'key_prefix' => { 'a/secret/' => { 'policy' => 'deny' } } },
-        """);
+            description => 'd', certnames => '*.lan', pp_roles => ['web'], pp_auth_roles => 'ops',
+            read_keys => ['a/', 'b/'], write_keys => 'b/', sessions => true, operator => 'read',
+            read_events => '', write_events => 'deploy', write_nodes => 'db',
+            rules => { 'key_prefix' => { 'a/secret/' => { 'policy' => 'deny' } } },
+            """);
     assertEquals(
         Json.read(
             """
-        {"policies": [{"name": "x", "description": "d", "certnames": ["*.lan"],
-          "pp_roles": ["web"], "pp_auth_roles": ["ops"], "rules": {
-            "key_prefix": {"a/": {"policy": "list"}, "b/": {"policy": "write"},
-                           "a/secret/": {"policy": "deny"}},
-            "event_prefix": {"": {"policy": "read"}, "deploy": {"policy": "write"}},
-            "node_prefix": {"db": {"policy": "write"}},
-            "session_prefix": {"": {"policy": "write"}}, "operator": "read"}}]}
-        """),
+            {"policies": [{"name": "x", "description": "d", "certnames": ["*.lan"],
+              "pp_roles": ["web"], "pp_auth_roles": ["ops"], "rules": {
+                "key_prefix": {"a/": {"policy": "list"}, "b/": {"policy": "write"},
+                               "a/secret/": {"policy": "deny"}},
+                "event_prefix": {"": {"policy": "read"}, "deploy": {"policy": "write"}},
+                "node_prefix": {"db": {"policy": "write"}},
+                "session_prefix": {"": {"policy": "write"}}, "operator": "read"}}]}
+            """),
         Json.read(catalog.content(FILE)));
     Map<String, Object> file = catalog.resource("File", FILE).parameters();
     assertTrue(String.valueOf(file.get("validate_cmd")).contains("--as-configuration '%'"));

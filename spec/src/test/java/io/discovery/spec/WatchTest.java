@@ -144,9 +144,9 @@ class WatchTest {
         Puppet.any()
             .compile(
                 """
-        class { 'discovery': config_mode => '0644' }
-        discovery::watch { 'x': type => 'nodes', handler => 'x', token => 's3cr3t' }
-        """);
+                class { 'discovery': config_mode => '0644' }
+                discovery::watch { 'x': type => 'nodes', handler => 'x', token => 's3cr3t' }
+                """);
     assertTrue(compiled.warnings().getFirst().endsWith("set config_mode to 0640"));
     assertFalse(compiled.catalog().content(FILE).contains("s3cr3t"));
   }

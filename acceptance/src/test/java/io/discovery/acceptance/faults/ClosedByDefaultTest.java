@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Agent;
+import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Servers;
 import java.io.DataInputStream;
@@ -22,7 +23,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine.Command;
 
 /** A new server without any setting for access, and clients without any identity. */
 @Tag("system")
@@ -82,7 +82,10 @@ class ClosedByDefaultTest {
             .getOutputStream()
             .write(
                 (line
-                        + " HTTP/1.1\r\nHost: localhost\r\nX-Consul-Token: local\r\nConnection: close\r\n\r\n")
+                        + " HTTP/1.1\r\n"
+                        + "Host: localhost\r\n"
+                        + "X-Consul-Token: local\r\n"
+                        + "Connection: close\r\n\r\n")
                     .getBytes(StandardCharsets.UTF_8));
         String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         boolean denied = answer.startsWith("HTTP/1.1 403") || answer.startsWith("HTTP/1.1 401");

@@ -80,7 +80,8 @@ final class AclChange {
 
   private @Nullable String createToken(AclToken token) {
     if (isReserved(token)) {
-      return "Invalid Token: the secrets \"anonymous\" and \"local\" are reserved; use a random UUID";
+      return "Invalid Token: the secrets \"anonymous\" and \"local\" are reserved; use a random"
+                 + " UUID";
     }
     // Only this command adds tokens, so expired ones cannot accumulate, and no timer is needed.
     for (Versioned<AclToken> each : before.tokens().values()) {
@@ -130,7 +131,8 @@ final class AclChange {
         && !(policy.text().equals(current.text())
             && policy.rules().equals(current.rules())
             && policy.datacenters().isEmpty())) {
-      return "the Rules and Datacenters of the built-in management policy cannot be changed; create another policy";
+      return "the Rules and Datacenters of the built-in management policy cannot be changed; create"
+                 + " another policy";
     }
     Versioned<AclPolicy> sameName = before.policyByName(policy.name());
     if (sameName != null && !sameName.value().id().equals(policy.id())) {
@@ -142,7 +144,8 @@ final class AclChange {
 
   private @Nullable String deletePolicy(String id) {
     if (id.equals(AclPolicy.MANAGEMENT_ID)) {
-      return "the built-in management policy cannot be deleted; remove it from tokens and roles instead";
+      return "the built-in management policy cannot be deleted; remove it from tokens and roles"
+                 + " instead";
     }
     changed = before.policies().containsKey(id);
     next.policy(id, null);

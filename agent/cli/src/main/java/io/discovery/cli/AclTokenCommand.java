@@ -93,7 +93,8 @@ final class AclTokenCommand {
       List<Value> linkedRoles = roles.links(client);
       if (grants.grantsNothing() && linkedRoles.isEmpty()) {
         throw new ApiException(
-            "A token needs -policy-name, -policy-id, -role-name, -role-id, -service-identity or -node-identity.");
+            "A token needs -policy-name, -policy-id, -role-name, -role-id, -service-identity or"
+                + " -node-identity.");
       }
       AclBody body =
           new AclBody()

@@ -152,7 +152,8 @@ final class ApiClient {
     if (answer.status() == 401 && answer.body().length == 0) {
       // The JDK discards the body of this status if the request had a streamed body.
       return new ApiException(
-          "Unexpected response code: 401 (ACL support disabled, or a proxy needs a password); check acl.enabled in the agent's configuration.");
+          "Unexpected response code: 401 (ACL support disabled, or a proxy needs a password); check"
+              + " acl.enabled in the agent's configuration.");
     }
     return new ApiException(
         "Unexpected response code: " + answer.status() + " (" + answer.text().strip() + ")");

@@ -153,12 +153,14 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
     if (client != null && !client.withoutAcls().allows(requirement)) {
       return caller instanceof Caller.LocalUser
           ? "run it as root, or add the user to access.trusted_users"
-          : "use the agent on that machine, or HTTPS with a certificate, or add the address to access.trusted_addresses";
+          : "use the agent on that machine, or HTTPS with a certificate, or add the address to"
+                + " access.trusted_addresses";
     }
     if (via instanceof Caller.Host) {
       return "give that agent a certificate, or add its address to access.trusted_addresses";
     }
-    return "a machine may write only the node that its certname names; run it on a server, or grant it with discovery::policy";
+    return "a machine may write only the node that its certname names; run it on a server, or grant"
+               + " it with discovery::policy";
   }
 
   private void record(

@@ -39,8 +39,8 @@ final class EventEndpoints {
             throw new HttpProblem(
                 413,
                 ("event refused: it has %d bytes with its name and filters, and at most %d are"
-                        + " allowed; shorten it, or store the payload in the key/value store and send"
-                        + " its key")
+                     + " allowed; shorten it, or store the payload in the key/value store and send"
+                     + " its key")
                     .formatted(event.size(), Limits.EVENT_BYTES));
           }
           exchange.after(

@@ -168,7 +168,8 @@ class FilteringTest {
             "web",
             "PUT",
             "/v1/txn",
-            "[{'KV': {'Verb': 'delete', 'Key': 'web/shown'}}, {'KV': {'Verb': 'get', 'Key': 'web/hidden'}}]");
+            "[{'KV': {'Verb': 'delete', 'Key': 'web/shown'}}, {'KV': {'Verb': 'get', 'Key':"
+                + " 'web/hidden'}}]");
     assertEquals(409, denied.statusCode());
     assertTrue(denied.body().contains("\"OpIndex\":1,\"What\":\"Permission denied"), denied::body);
     assertEquals(200, get("web", "/v1/kv/web/shown").statusCode());
@@ -201,7 +202,8 @@ class FilteringTest {
                 "web",
                 "PUT",
                 "/v1/catalog/register",
-                "{'Node': 'web', 'Address': '192.0.2.1', 'Service': {'Service': 'web', 'ID': 'hidden-service'}}")
+                "{'Node': 'web', 'Address': '192.0.2.1', 'Service': {'Service': 'web', 'ID':"
+                    + " 'hidden-service'}}")
             .statusCode());
   }
 

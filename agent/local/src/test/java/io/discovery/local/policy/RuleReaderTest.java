@@ -32,9 +32,12 @@ class RuleReaderTest {
             new AclRule(AclRule.Resource.OPERATOR, "", true, AclRule.Level.READ));
     for (String text :
         List.of(
-            "key_prefix 'a_b' { policy = 'list' } operator = 'READ' key_prefix AB { Policy = 'deny' }",
-            "{'key_prefix': {'a_b': {'policy': 'list'}, 'AB': {'policy': 'deny'}}, 'operator': 'read'}",
-            "{'key_prefix': [{'a_b': [{'policy': 'list'}]}, {'AB': [{'policy': 'deny'}]}], 'operator': 'read'}")) {
+            "key_prefix 'a_b' { policy = 'list' } operator = 'READ' key_prefix AB { Policy = 'deny'"
+                + " }",
+            "{'key_prefix': {'a_b': {'policy': 'list'}, 'AB': {'policy': 'deny'}}, 'operator':"
+                + " 'read'}",
+            "{'key_prefix': [{'a_b': [{'policy': 'list'}]}, {'AB': [{'policy': 'deny'}]}],"
+                + " 'operator': 'read'}")) {
       assertEquals(expected, read(text.replace('\'', '"')));
     }
   }
@@ -44,7 +47,8 @@ class RuleReaderTest {
     assertEquals(
         List.of(new AclRule(AclRule.Resource.SERVICE, "w", false, AclRule.Level.READ)),
         read(
-            "mesh = \"write\" peering = \"read\" acl = \"\" service w { policy = \"read\" intentions = \"write\" }"));
+            "mesh = \"write\" peering = \"read\" acl = \"\" service w { policy = \"read\""
+                + " intentions = \"write\" }"));
   }
 
   @Test
