@@ -90,6 +90,11 @@ public final class Servers implements AutoCloseable {
 
   /** Starts a client agent of these servers, with this node name. */
   public Agent client(String node) {
+    return client(node, "\"log_level\": \"info\"");
+  }
+
+  /** Starts a client agent with further configuration keys. */
+  public Agent client(String node, String keys) {
     int slot = slots + clients.size() + 1;
     int http = Ports.free();
     int dns = Ports.free();
@@ -102,7 +107,8 @@ public final class Servers implements AutoCloseable {
           "node_name": "%s",
           "datacenter": "home",
           "data_dir": "%s",
-          "ports": {"http": %d, "dns": %d, "server": %d, "serf_lan": %d}
+          "ports": {"http": %d, "dns": %d, "server": %d, "serf_lan": %d},
+          %s
         }
         """
             .formatted(
@@ -113,7 +119,8 @@ public final class Servers implements AutoCloseable {
                 http,
                 dns,
                 serverPort,
-                gossipPort);
+                gossipPort,
+                keys);
     try {
       Files.createDirectories(own.resolve("conf.d"));
       Files.writeString(own.resolve("agent.json"), text);
