@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -49,7 +50,15 @@ final class Cluster implements AutoCloseable {
     this.size = size;
     slots = IntStream.rangeClosed(1, size + clients).boxed().toList();
     network = Network.of(slots.size());
-    servers = new Servers(name, size, expect).on(network);
+    // Client agents without certificates are admitted by their addresses.
+    String trusted =
+        IntStream.rangeClosed(size + 1, size + clients)
+            .mapToObj(slot -> '"' + network.address(slot) + '"')
+            .collect(Collectors.joining(", "));
+    servers =
+        new Servers(
+                name, size, expect, _ -> "\"access\": {\"trusted_addresses\": [" + trusted + "]}")
+            .on(network);
   }
 
   /** Starts all servers. */

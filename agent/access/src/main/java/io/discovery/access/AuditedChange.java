@@ -47,6 +47,7 @@ public record AuditedChange(String action, String object, long oldIndex) {
       case Command.SessionCreate c -> one("session.create", c.session().id(), Optional.empty());
       case Command.SessionDestroy c ->
           one("session.destroy", c.session(), before.sessions().get(c.session()));
+      case Command.GossipKeysSet _ -> one("keyring.rotate", "", Optional.empty());
       case Command.AutopilotSet _ ->
           one("autopilot.write", "", Optional.ofNullable(before.autopilot()));
       case Command.RestoreEnd _ ->

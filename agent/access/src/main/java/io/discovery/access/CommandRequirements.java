@@ -42,7 +42,9 @@ public final class CommandRequirements {
 
   /** Whether only servers create the command, so that no permission allows it. */
   public static boolean isReservedForServers(Command command) {
-    return command instanceof Command.SessionExpire || command instanceof Command.DeclarePolicies;
+    return command instanceof Command.SessionExpire
+        || command instanceof Command.DeclarePolicies
+        || command instanceof Command.GossipKeysSet;
   }
 
   private List<Requirement> add(Command command) {
@@ -65,6 +67,7 @@ public final class CommandRequirements {
       case Command.SessionCreate c -> write(Resource.SESSION, c.session().node());
       case Command.SessionDestroy c -> required.add(ofSession(c.session(), state));
       case Command.SessionExpire c -> required.add(ofSession(c.session(), state));
+      case Command.GossipKeysSet _ -> write(Resource.KEYRING, "");
       case Command.AutopilotSet _ -> write(Resource.OPERATOR, "");
       case Command.Transaction c -> c.operations().forEach(this::operation);
       case Command.RestoreBegin _, Command.RestorePart _, Command.RestoreEnd _, Command.Acl _ ->

@@ -8,12 +8,15 @@ import io.discovery.agent.gossip.Gossip;
 import io.discovery.agent.http.HttpApi;
 import io.discovery.agent.http.ServerView;
 import io.discovery.agent.metrics.MetricsCollector;
+import io.discovery.agent.rpc.PeerConnections;
 import io.discovery.agent.sessions.Renewals;
 import io.discovery.agent.snapshots.AutomaticSnapshots;
+import io.discovery.agent.tls.Tls;
 import io.discovery.catalog.Node;
 import io.discovery.local.definition.Declaration;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -79,4 +82,10 @@ interface AgentBackend {
    * @param members are notified when the connection to an agent begins or ends
    */
   void listen(HttpApi api, Gossip members) throws IOException;
+
+  /** The connections that this agent opens to servers. */
+  PeerConnections connections();
+
+  /** Starts to follow the gossip keys that the servers manage, once gossip has started. */
+  void followKeys(Gossip members, Tls tls, Path data, ShutdownStack parts) throws IOException;
 }

@@ -22,6 +22,8 @@ import io.discovery.agent.metrics.ProcessMetrics;
 import io.discovery.agent.policies.PolicySync;
 import io.discovery.agent.puppet.PuppetRuns;
 import io.discovery.agent.snapshots.AutomaticSnapshots;
+import io.discovery.agent.tls.RevocationPoller;
+import io.discovery.agent.tls.Tls;
 import io.discovery.agent.watches.Watches;
 import io.discovery.catalog.Node;
 import io.discovery.local.state.Settings;
@@ -80,6 +82,7 @@ final class AgentStartup implements AutoCloseable {
     // The catalog: a replicated log on a server, connections to servers on a client agent.
     CompletableFuture<Vertx> loading = CompletableFuture.supplyAsync(EventLoops::create);
     Path data = dataDirectory();
+    RevocationPoller revocations = tls.revocations(config.server(), data);
     AgentBackend backend = openBackend(data, tls, loading);
     Vertx vertx = loading.join();
     Node node = node(backend);
@@ -100,7 +103,7 @@ final class AgentStartup implements AutoCloseable {
         followDefinitions(backend, local, watches, status, puppetRuns, loaded);
 
     // The datacenter's members, and the ports for clients and other agents.
-    Gossip members = gossip(backend, node, data, local);
+    Gossip members = gossip(backend, tls, node, data, local);
     AgentControl control = new AgentControl(backend, local, definitions, members, reloading, exit);
     HttpApi api = api(vertx, backend, node, local, definitions, members, control);
     // The first response must contain the services that were registered before the restart.
@@ -109,6 +112,7 @@ final class AgentStartup implements AutoCloseable {
     // A second agent fails to bind the ports above, and so leaves the first one's file unchanged.
     pid.write();
     DatacenterMembership.join(members, config);
+    followKeysAndRevocations(backend, members, tls.servers(), revocations, data);
     startWatches(watches, api);
     status.serving(loaded);
     LOG.log(
@@ -190,14 +194,17 @@ final class AgentStartup implements AutoCloseable {
     return directories;
   }
 
-  private Gossip gossip(AgentBackend backend, Node node, Path data, LocalLoop local)
+  private Gossip gossip(
+      AgentBackend backend, ListenerTls tls, Node node, Path data, LocalLoop local)
       throws IOException {
     DatacenterMembership.MemberListener listener = backend.memberListener(node);
+    AgentAdmission admission = new AgentAdmission(config, backend, tls.servers());
     Gossip members =
         DatacenterMembership.gossip(
             config,
             node.id(),
             data,
+            admission.gossipAccess(),
             local::view,
             all -> {
               listener.changed(all);
@@ -205,7 +212,25 @@ final class AgentStartup implements AutoCloseable {
             },
             exit::failed);
     parts.started(members::close);
+    admission.attach(members);
     return members;
+  }
+
+  /** In this order, so that the first download of revocations can cause a rotation of the key. */
+  private void followKeysAndRevocations(
+      AgentBackend backend,
+      Gossip members,
+      @Nullable Tls tls,
+      @Nullable RevocationPoller revocations,
+      Path data)
+      throws IOException {
+    if (tls != null && members.encryption().isManaged()) {
+      backend.followKeys(members, tls, data, parts);
+    }
+    if (revocations != null) {
+      parts.started(revocations::close);
+      revocations.start();
+    }
   }
 
   private void startWatches(Watches watches, HttpApi api) throws IOException {

@@ -11,6 +11,7 @@ import io.discovery.agent.gossip.Gossip;
 import io.discovery.agent.http.HttpApi;
 import io.discovery.agent.http.ServerView;
 import io.discovery.agent.info.RemoteServerInfo;
+import io.discovery.agent.members.KeyFollower;
 import io.discovery.agent.metrics.Metric;
 import io.discovery.agent.metrics.MetricsCollector;
 import io.discovery.agent.remote.RemoteCatalog;
@@ -18,6 +19,7 @@ import io.discovery.agent.rpc.PeerConnections;
 import io.discovery.agent.rpc.PeerIdentity;
 import io.discovery.agent.sessions.Renewals;
 import io.discovery.agent.snapshots.AutomaticSnapshots;
+import io.discovery.agent.tls.Tls;
 import io.discovery.catalog.Node;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Topic;
@@ -234,5 +236,18 @@ final class ClientBackend implements AgentBackend {
     // Only servers send requests to a client agent.
     connections.answerBy(new LocalAgentHandler(node, api)::called);
     directory.onReached(members::connectionRestored);
+  }
+
+  @Override
+  public PeerConnections connections() {
+    return connections;
+  }
+
+  @Override
+  public void followKeys(Gossip members, Tls tls, Path data, ShutdownStack parts)
+      throws IOException {
+    KeyFollower follower = new KeyFollower(members.encryption(), catalog::callAnyServer);
+    parts.started(follower::close);
+    follower.follow();
   }
 }

@@ -3,6 +3,7 @@ package io.discovery.agent;
 import io.discovery.agent.cluster.ServerMember;
 import io.discovery.agent.config.AgentConfig;
 import io.discovery.agent.gossip.Gossip;
+import io.discovery.agent.gossip.GossipAccess;
 import io.discovery.agent.gossip.GossipSettings;
 import io.discovery.agent.gossip.Tags;
 import io.discovery.agent.gossip.UserEvent;
@@ -43,6 +44,7 @@ final class DatacenterMembership {
       AgentConfig config,
       String id,
       Path data,
+      GossipAccess access,
       Supplier<LocalView> local,
       MemberListener listener,
       Consumer<String> fatal) {
@@ -70,6 +72,7 @@ final class DatacenterMembership {
                 given.encryption().kept()));
     return new Gossip(
         settings,
+        access,
         new Gossip.Listener() {
           @Override
           public void changed(List<Member> members) {

@@ -2,10 +2,11 @@ package io.discovery.agent;
 
 import io.discovery.agent.config.AgentConfig;
 import io.discovery.agent.tls.CertificateWatch;
+import io.discovery.agent.tls.RevocationPoller;
 import io.discovery.agent.tls.Tls;
 import io.discovery.agent.tls.TlsSettings;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -22,45 +23,55 @@ record ListenerTls(@Nullable Tls servers, @Nullable Tls https, @Nullable Certifi
   private static final System.Logger LOG = System.getLogger(ListenerTls.class.getName());
 
   /**
-   * Reads the certificates and watches them for changes. Logs a warning for each port that is open
-   * to other hosts without authentication.
+   * Reads the certificates and watches them for changes.
    *
    * @throws IOException if certificates are invalid
    */
   static ListenerTls open(AgentConfig config) throws IOException {
-    warnIfOpen("http", config.httpAddresses());
+
     TlsSettings httpsSettings = config.protection().https();
-    if (httpsSettings != null && !httpsSettings.verifyIncoming()) {
-      warnIfOpen("https", config.httpsAddresses());
-    }
+
     TlsSettings serverSettings = config.protection().servers();
     if (serverSettings == null && httpsSettings == null) {
       return new ListenerTls(null, null, null);
     }
-    Tls servers = serverSettings == null ? null : Tls.read("server", serverSettings);
+    Tls servers = serverSettings == null ? null : readForServers(serverSettings);
     Tls https = httpsSettings == null ? null : Tls.read("https", httpsSettings);
     List<Tls> all = Stream.of(servers, https).filter(Objects::nonNull).toList();
     return new ListenerTls(servers, https, CertificateWatch.start(all));
   }
 
-  private static void warnIfOpen(String scheme, List<String> addresses) {
-    List<String> open = new ArrayList<>();
-    for (String address : addresses) {
-      if (!address.startsWith("unix://")
-          && !address.startsWith("127.")
-          && !address.startsWith("[::1]")) {
-        open.add(address);
+  /** Certificates that are only negotiated must not stop an agent that has worked without them. */
+  private static @Nullable Tls readForServers(TlsSettings settings) throws IOException {
+    try {
+      return Tls.read("server", settings);
+    } catch (IOException e) {
+      if (!settings.negotiate() || settings.outgoing()) {
+        throw e;
       }
-    }
-    if (!open.isEmpty()) {
       LOG.log(
           System.Logger.Level.WARNING,
-          scheme
-              + " is open to other hosts on="
-              + open
-              + " without authentication: any client can write; set client_addr to 127.0.0.1 or use"
-              + " a firewall");
+          "this agent runs without a certificate, and admits other agents by address: "
+              + e.getMessage()
+              + ", and restart the agent");
+      return null;
     }
+  }
+
+  /**
+   * Puts the stored lists of {@code crl_url} in force. Returns null if it is not set, or if no port
+   * of this agent accepts certificates.
+   */
+  @Nullable RevocationPoller revocations(boolean server, Path data) {
+    if (!server && https == null) {
+      return null;
+    }
+    List<Tls> ports =
+        Stream.of(servers, https)
+            .filter(Objects::nonNull)
+            .filter(each -> !each.settings().revocationsUrl().isEmpty())
+            .toList();
+    return ports.isEmpty() ? null : new RevocationPoller(ports, data);
   }
 
   @Override

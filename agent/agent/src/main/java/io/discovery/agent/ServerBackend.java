@@ -23,11 +23,15 @@ import io.discovery.agent.http.HttpApi;
 import io.discovery.agent.http.ServerView;
 import io.discovery.agent.info.PeerInfo;
 import io.discovery.agent.info.SelfInfo;
+import io.discovery.agent.members.KeyDistributor;
+import io.discovery.agent.members.KeyRotationLoop;
 import io.discovery.agent.members.Reconciler;
 import io.discovery.agent.metrics.MetricsCollector;
+import io.discovery.agent.rpc.PeerConnections;
 import io.discovery.agent.sessions.Renewals;
 import io.discovery.agent.sessions.SessionKeeper;
 import io.discovery.agent.snapshots.AutomaticSnapshots;
+import io.discovery.agent.tls.Tls;
 import io.discovery.catalog.Node;
 import io.discovery.catalog.PendingRestore;
 import io.discovery.catalog.Service;
@@ -40,6 +44,7 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -64,6 +69,7 @@ final class ServerBackend implements AgentBackend {
   private final ReplicatedCatalog catalog;
   private final PeerInfo peers;
   private final ClientAuthorization authorization;
+  private @Nullable KeyDistributor distributor;
 
   private ServerBackend(
       AgentConfig config, ShutdownStack parts, ServerCluster cluster, AccessFiles access) {
@@ -265,6 +271,28 @@ final class ServerBackend implements AgentBackend {
     ClientRpcHandler clients =
         new ClientRpcHandler(
             catalog, authorization, status, api, agents::answer, members::connectionLost);
+    distributor = new KeyDistributor(catalog, members);
+    cluster.admitWith(distributor);
     ClientListeners.servers(cluster, clients, config);
+  }
+
+  @Override
+  public PeerConnections connections() {
+    return cluster.connections();
+  }
+
+  @Override
+  public void followKeys(Gossip members, Tls tls, Path data, ShutdownStack parts)
+      throws IOException {
+    KeyRotationLoop loop =
+        new KeyRotationLoop(
+            new ConfirmedLeadership(catalog, SelfInfo.serverAddress(config)),
+            members,
+            Objects.requireNonNull(distributor),
+            access(),
+            tls::revokedDigest,
+            data);
+    parts.started(loop::close);
+    loop.start();
   }
 }

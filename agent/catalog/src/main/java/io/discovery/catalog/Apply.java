@@ -64,6 +64,7 @@ public final class Apply {
       case Command.KvAcquire c -> Locking.acquire(before.at(index, time), c);
       case Command.KvRelease c -> Locking.release(before.at(index, time), c);
       case Command.AutopilotSet c -> autopilot(before.at(index, time), c);
+      case Command.GossipKeysSet c -> gossipKeys(before.at(index, time), c);
       case Command.Acl c -> AclChange.apply(before.at(index, time), c);
       case Command.Transaction c -> TransactionApplier.apply(before.at(index, time), c);
       case Command.RestoreBegin c -> Restore.begin(before, index, time, c);
@@ -126,6 +127,13 @@ public final class Apply {
     return casFails(c.cas(), old == null ? 0 : old.modifyIndex())
         ? new ApplyResult(at, CONFLICT, Set.of())
         : new ApplyResult(at.with(c.settings()), DONE, Set.of());
+  }
+
+  private static ApplyResult gossipKeys(Snapshot at, Command.GossipKeysSet c) {
+    long version = at.gossipKeys().version();
+    return version == c.expectedVersion() && c.keys().version() > version
+        ? new ApplyResult(at.with(c.keys()), DONE, Set.of())
+        : new ApplyResult(at, CONFLICT, Set.of());
   }
 
   private static ApplyResult delete(Snapshot before, long index, long time, Command.KvDelete c) {

@@ -180,6 +180,9 @@ public sealed interface Command {
    */
   record AutopilotSet(AutopilotSettings settings, OptionalLong cas) implements Command {}
 
+  /** Replaces the gossip keys if they still have that version. Only servers may submit it. */
+  record GossipKeysSet(long expectedVersion, GossipKeys keys) implements Command {}
+
   /** Applies several operations as a whole: either all of them take effect, or none. */
   record Transaction(List<Operation> operations) implements Command {
     /** Most operations in one transaction, as in Consul. Each operation may scan all keys. */

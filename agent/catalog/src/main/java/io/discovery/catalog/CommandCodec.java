@@ -1,7 +1,9 @@
 package io.discovery.catalog;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.discovery.catalog.wire.Entry;
+import io.discovery.catalog.wire.GossipKeysSet;
 import java.util.Arrays;
 import java.util.OptionalLong;
 
@@ -60,6 +62,7 @@ public final class CommandCodec {
         c.cas().ifPresent(set::setCas);
         entry.setAutopilotSet(set);
       }
+      case Command.GossipKeysSet c -> entry.setGossipKeysSet(gossipKeys(c));
       case Command.Acl c -> entry.setAcl(AclCodec.encode(c));
       case Command.Transaction c -> entry.setTransaction(TransactionCodec.encode(c));
       case Command.RestoreBegin c -> entry.setRestoreBegin(RestoreCodec.encode(c));
@@ -168,6 +171,7 @@ public final class CommandCodec {
         yield new Command.AutopilotSet(
             ModelCodec.decode(m.getSettings()), cas(m.hasCas(), m.getCas()));
       }
+      case GOSSIP_KEYS_SET -> gossipKeys(entry.getGossipKeysSet());
       case ACL -> AclCodec.decode(entry.getAcl());
       case TRANSACTION -> TransactionCodec.decode(entry.getTransaction());
       case RESTORE_BEGIN -> RestoreCodec.decode(entry.getRestoreBegin());
@@ -225,5 +229,17 @@ public final class CommandCodec {
 
   private static OptionalLong cas(boolean present, long value) {
     return present ? OptionalLong.of(value) : OptionalLong.empty();
+  }
+
+  private static GossipKeysSet gossipKeys(Command.GossipKeysSet c) {
+    return GossipKeysSet.newBuilder()
+        .setExpectedVersion(c.expectedVersion())
+        .setKeys(ByteString.copyFrom(c.keys().encode()))
+        .build();
+  }
+
+  private static Command gossipKeys(GossipKeysSet m) {
+    return new Command.GossipKeysSet(
+        m.getExpectedVersion(), GossipKeys.decode(m.getKeys().toByteArray()));
   }
 }

@@ -47,7 +47,7 @@ public final class FeatureLevel {
       case Command.AutopilotSet _ -> 1;
       case Command.UpdateCoordinate _ -> 2;
       case Command.Transaction _ -> 3;
-      case Command.Acl _ -> ACCESS_CONTROL;
+      case Command.Acl _, Command.GossipKeysSet _ -> ACCESS_CONTROL;
     };
   }
 

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param sessions the same object until a session changes
  * @param lockDelays keys that cannot be locked yet
  * @param autopilot how the leader manages the servers; null: never set
+ * @param gossipKeys secret; neither saved in backups nor changed by a restore
  * @param acl policies, roles and tokens; the same object until one of them changes
  * @param upgraded whether the cluster reached {@link FeatureLevel#ACCESS_CONTROL} from an older
  *     level; see {@link #isUpgraded}
@@ -30,6 +31,7 @@ public record Snapshot(
     Sessions sessions,
     LockDelays lockDelays,
     @Nullable Versioned<AutopilotSettings> autopilot,
+    GossipKeys gossipKeys,
     AclState acl,
     boolean upgraded,
     @Nullable PendingRestore restoring) {
@@ -45,6 +47,7 @@ public record Snapshot(
           Sessions.EMPTY,
           LockDelays.EMPTY,
           null,
+          GossipKeys.NONE,
           AclState.EMPTY,
           false,
           null);
@@ -61,6 +64,7 @@ public record Snapshot(
         sessions,
         lockDelays.at(newTime),
         autopilot,
+        gossipKeys,
         acl,
         upgraded,
         restoring);
@@ -77,6 +81,7 @@ public record Snapshot(
         sessions,
         lockDelays,
         autopilot,
+        gossipKeys,
         acl,
         upgraded,
         restoring);
@@ -97,6 +102,7 @@ public record Snapshot(
         others,
         delays,
         autopilot,
+        gossipKeys,
         acl,
         upgraded,
         restoring);
@@ -113,6 +119,7 @@ public record Snapshot(
         sessions,
         lockDelays,
         autopilot,
+        gossipKeys,
         acl,
         upgraded,
         another);
@@ -130,6 +137,7 @@ public record Snapshot(
         sessions,
         lockDelays,
         new Versioned<>(settings, created, index),
+        gossipKeys,
         acl,
         upgraded,
         restoring);
@@ -146,7 +154,25 @@ public record Snapshot(
         sessions,
         lockDelays,
         autopilot,
+        gossipKeys,
         another,
+        upgraded,
+        restoring);
+  }
+
+  Snapshot with(GossipKeys keys) {
+    return new Snapshot(
+        index,
+        clusterTime,
+        featureLevel,
+        termStart,
+        registry,
+        kv,
+        sessions,
+        lockDelays,
+        autopilot,
+        keys,
+        acl,
         upgraded,
         restoring);
   }
@@ -163,6 +189,7 @@ public record Snapshot(
         sessions,
         lockDelays,
         autopilot,
+        gossipKeys,
         acl,
         upgraded,
         restoring);
@@ -179,6 +206,7 @@ public record Snapshot(
         sessions,
         lockDelays,
         autopilot,
+        gossipKeys,
         acl,
         level >= FeatureLevel.ACCESS_CONTROL && isUpgraded(),
         restoring);

@@ -1,5 +1,6 @@
 package io.discovery.catalog;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.discovery.catalog.wire.LockDelay;
 import io.discovery.catalog.wire.NodeRecord;
@@ -90,6 +91,10 @@ public final class SnapshotCodec {
         .setAclIndex(s.acl().index())
         .setAclBootstrapIndex(s.acl().bootstrapIndex())
         .setUpgraded(s.upgraded())
+        .setGossipKeys(
+            s.gossipKeys().version() == 0
+                ? ByteString.EMPTY
+                : ByteString.copyFrom(s.gossipKeys().encode()))
         .build();
   }
 
@@ -357,6 +362,9 @@ public final class SnapshotCodec {
           sessions.withIndexes(h.getSessionsIndex(), h.getSessionFloor()),
           delays,
           autopilot(h),
+          h.getGossipKeys().isEmpty()
+              ? GossipKeys.NONE
+              : GossipKeys.decode(h.getGossipKeys().toByteArray()),
           acl,
           h.getUpgraded(),
           restoring == null ? null : restoring.finish());

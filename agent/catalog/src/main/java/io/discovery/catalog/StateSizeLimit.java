@@ -78,6 +78,7 @@ public record StateSizeLimit(long bytes) {
           Command.SessionDestroy _,
           Command.SessionExpire _,
           Command.AutopilotSet _,
+          Command.GossipKeysSet _,
           Command.UpdateCoordinate _ ->
           false;
     };

@@ -6,7 +6,8 @@ import java.util.Iterator;
 
 /**
  * Converts a snapshot to and from one stream of bytes: its records, each preceded by its length in
- * four bytes. Equal snapshots have equal streams.
+ * four bytes. Equal snapshots have equal streams. The stream is for backups, and contains no gossip
+ * keys.
  */
 public final class StateStream {
   /**
@@ -21,7 +22,8 @@ public final class StateStream {
 
   /** The stream in pieces of one record each, which are created when they are requested. */
   public static Iterator<byte[]> encode(Snapshot snapshot) {
-    Iterator<byte[]> records = SnapshotCodec.records(snapshot.withoutRestore());
+    Iterator<byte[]> records =
+        SnapshotCodec.records(snapshot.withoutRestore().with(GossipKeys.NONE));
     return new Iterator<>() {
       @Override
       public boolean hasNext() {

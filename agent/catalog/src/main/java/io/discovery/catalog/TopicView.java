@@ -116,6 +116,7 @@ public final class TopicView {
         Sessions.EMPTY,
         LockDelays.EMPTY,
         null,
+        GossipKeys.NONE,
         AclState.EMPTY,
         of.upgraded(),
         null);

@@ -4,6 +4,7 @@ import io.discovery.gossip.keys.Key;
 import io.discovery.local.document.Value;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +21,15 @@ import picocli.CommandLine.Spec;
     name = "keyring",
     description = {
       "Lists or changes the keys of the gossip encryption on all members.",
-      "To replace a key, run three commands: -install the new key, -use it, -remove the old one."
+      "-rotate replaces a key that the servers manage.",
+      "To replace a key of your own: -install the new key, -use it, -remove the old one."
     })
 final class KeyringCommand implements Callable<Integer> {
   private static final String PATH = "/v1/operator/keyring";
+  private static final String ROTATION = PATH + "/rotation";
+
+  /** Time for several rotations, because revocations may cause some first. */
+  private static final Duration ROTATION_TIMEOUT = Duration.ofMinutes(1);
 
   @Mixin private HttpOptions http;
   @Spec private CommandSpec spec;
@@ -46,6 +52,13 @@ final class KeyringCommand implements Callable<Integer> {
         fallbackValue = "true",
         description = "Lists the keys with which members encrypt.")
     private boolean listPrimary;
+
+    @Option(
+        names = "-rotate",
+        arity = "0..1",
+        fallbackValue = "true",
+        description = "Replaces the key that the servers manage, in about ten seconds.")
+    private boolean rotate;
 
     @Option(
         names = "-install",
@@ -83,6 +96,9 @@ final class KeyringCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String query = "?relay-factor=" + relayFactor;
+    if (action.rotate) {
+      return rotate();
+    }
     if (action.install != null) {
       return change("Installing new gossip encryption key", "POST", query, action.install);
     }
@@ -95,9 +111,32 @@ final class KeyringCommand implements Callable<Integer> {
     }
     if (!action.list && !action.listPrimary) {
       throw new ParameterException(
-          spec.commandLine(), "Name an action: -list, -list-primary, -install, -use or -remove.");
+          spec.commandLine(),
+          "Name an action: -list, -list-primary, -rotate, -install, -use or -remove.");
     }
     return list(query, action.listPrimary ? "PrimaryKeys" : "Keys");
+  }
+
+  private int rotate() {
+    PrintWriter out = spec.commandLine().getOut();
+    out.println("==> Rotating gossip encryption key...");
+    out.flush();
+    Deadline deadline = new Deadline(ROTATION_TIMEOUT);
+    ApiClient.Answer answer;
+    do {
+      answer = http.client().send("PUT", ROTATION, new byte[0]);
+      if (answer.status() != 200 && answer.status() != 409) {
+        throw ApiClient.refused(answer);
+      }
+      if (!deadline.until(
+          () -> Json.text(http.client().json(ROTATION), "Phase").equals("complete"))) {
+        throw new ApiException(
+            "The rotation is not complete after a minute, and continues. See the log of the"
+                + " leader.");
+      }
+    } while (answer.status() == 409);
+    out.println("The new key is in use, and the old one is no longer accepted.");
+    return 0;
   }
 
   private int change(String doing, String method, String query, String text) {
@@ -123,6 +162,9 @@ final class KeyringCommand implements Callable<Integer> {
       boolean wan = Json.text(pool, "WAN").equals("true");
       out.println();
       out.println(wan ? "WAN:" : Json.text(pool, "Datacenter") + " (LAN):");
+      if (Json.text(pool, "Managed").equals("true")) {
+        out.println("  The servers manage the keys. These are their SHA-256 fingerprints:");
+      }
       new TreeMap<>(Json.members(Json.member(pool, "Messages")))
           .forEach((node, message) -> out.println("  ===> " + node + ": " + Json.text(message)));
       String members = Json.text(pool, "NumNodes");

@@ -188,6 +188,7 @@ enum LockBug implements BugSeams {
             sessions,
             delays,
             now.autopilot(),
+            now.gossipKeys(),
             now.acl(),
             now.upgraded(),
             now.restoring());
@@ -205,6 +206,7 @@ enum LockBug implements BugSeams {
         state.sessions(),
         state.lockDelays(),
         state.autopilot(),
+        state.gossipKeys(),
         state.acl(),
         state.upgraded(),
         state.restoring());

@@ -119,6 +119,7 @@ enum ServerBug implements BugSeams {
           beforeLastEntry.sessions(),
           beforeLastEntry.lockDelays(),
           beforeLastEntry.autopilot(),
+          beforeLastEntry.gossipKeys(),
           beforeLastEntry.acl(),
           beforeLastEntry.upgraded(),
           beforeLastEntry.restoring());
@@ -152,6 +153,7 @@ enum ServerBug implements BugSeams {
               applied.next().sessions(),
               applied.next().lockDelays(),
               applied.next().autopilot(),
+              applied.next().gossipKeys(),
               applied.next().acl(),
               applied.next().upgraded(),
               null);
@@ -180,6 +182,7 @@ enum ServerBug implements BugSeams {
               applied.next().sessions(),
               applied.next().lockDelays(),
               applied.next().autopilot(),
+              applied.next().gossipKeys(),
               applied.next().acl(),
               applied.next().upgraded(),
               pending);

@@ -33,8 +33,8 @@ public final class ClientAuthorization {
   private static final int MAX_TOKENS = 4;
 
   private static final String REMEDY =
-      "give the agents certificates or a common key in encrypt, or add the address to"
-          + " access.trusted_addresses on the servers";
+      "give the agent a certificate (the key in encrypt, if the servers have none), or add the"
+          + " address to access.trusted_addresses on the servers";
 
   private final AccessControl access;
   private final ServerIdentities identities;

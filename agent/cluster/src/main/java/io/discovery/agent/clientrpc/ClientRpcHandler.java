@@ -109,7 +109,7 @@ public final class ClientRpcHandler {
                         nextPart -> pendingResponses.keep(from.server(), nextPart)),
                     Function.identity(),
                     _ -> {});
-        case BOOTSTRAP_STATUS, JOIN, SUBMIT, OPERATE, RENEW ->
+        case BOOTSTRAP_STATUS, JOIN, SUBMIT, OPERATE, RENEW, INTRODUCE, GOSSIP_KEYS ->
             throw new IllegalArgumentException("this method is not for client agents");
       };
     } catch (IllegalArgumentException e) {

@@ -71,7 +71,9 @@ final class LeaderOperations {
             NEXT_PART,
             FOLLOW,
             SERVER_STATE,
-            AUTHORIZE ->
+            AUTHORIZE,
+            INTRODUCE,
+            GOSSIP_KEYS ->
             throw new IllegalArgumentException("this method is not for the leader only");
       };
     } catch (IllegalArgumentException e) {

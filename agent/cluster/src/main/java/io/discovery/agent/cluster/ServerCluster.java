@@ -10,6 +10,7 @@ import io.discovery.agent.rpc.PeerConnections;
 import io.discovery.agent.rpc.PeerIdentity;
 import io.discovery.agent.rpc.RpcServer;
 import io.discovery.agent.sessions.Renewals;
+import io.discovery.agent.tls.Tls;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.FeatureLevel;
@@ -64,6 +65,7 @@ public final class ServerCluster
   private final ConnectedAgents agents;
   private final ServerMembers serverMembers = new ServerMembers();
   private volatile @Nullable Renewals renewals;
+  private volatile @Nullable GossipAdmission admission;
   private volatile @Nullable RpcServer server;
   private volatile @Nullable UUID cluster;
   private volatile @Nullable ReplicatedCatalog catalog;
@@ -181,6 +183,26 @@ public final class ServerCluster
   /** Returns the access to agents that are connected to this server or to another one. */
   public ConnectedAgents agents() {
     return agents;
+  }
+
+  /** Sets what admits agents to gossip. */
+  public void admitWith(GossipAdmission gossip) {
+    admission = gossip;
+  }
+
+  /** Returns the connections to other servers. */
+  public PeerConnections connections() {
+    return connections;
+  }
+
+  @Nullable GossipAdmission admission() {
+    return admission;
+  }
+
+  /** Whether agents are expected to have certificates, so that an address is no proof. */
+  boolean negotiatesTls() {
+    Tls tls = settings.tls();
+    return tls != null && tls.settings().negotiate();
   }
 
   @Nullable Renewals renewals() {

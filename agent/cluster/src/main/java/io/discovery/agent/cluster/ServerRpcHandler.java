@@ -33,7 +33,9 @@ final class ServerRpcHandler implements RpcHandler {
           Call.Method.NEXT_PART,
           Call.Method.FOLLOW,
           Call.Method.SERVER_STATE,
-          Call.Method.AUTHORIZE);
+          Call.Method.AUTHORIZE,
+          Call.Method.INTRODUCE,
+          Call.Method.GOSSIP_KEYS);
 
   private final ServerCluster cluster;
   private final ConnectionPolicy policy;
@@ -66,7 +68,24 @@ final class ServerRpcHandler implements RpcHandler {
     return LocalUsers.isLocal(client, server)
             && !authorization.access().isTrusted(client.getAddress())
         ? LocalUsers.byId(SocketOwners.ofTcp(client, server))
-        : RpcHandler.super.identify(client, server);
+        : new Caller.Host(client.getAddress().getHostAddress(), isProof(client.getAddress()));
+  }
+
+  private boolean isProof(InetAddress address) {
+    return cluster.negotiatesTls() ? authorization.access().isTrusted(address) : admits(address);
+  }
+
+  @Override
+  public void introduced(PeerIdentity peer, Call call, InetAddress address) {
+    GossipAdmission admission = cluster.admission();
+    // An address must not prove itself, or a pruned member would stay admitted.
+    PeerIdentity proof =
+        peer.caller() instanceof Caller.Host host
+            ? peer.withCaller(new Caller.Host(host.address(), false))
+            : peer;
+    if (admission != null && authorization.admits(proof, call)) {
+      admission.invite(address);
+    }
   }
 
   @Override
@@ -83,7 +102,7 @@ final class ServerRpcHandler implements RpcHandler {
   private PeerIdentity withCurrentTrust(PeerIdentity peer) {
     return peer.caller() instanceof Caller.Host(String address, boolean trusted)
             && !trusted
-            && admits(InetAddress.ofLiteral(address))
+            && isProof(InetAddress.ofLiteral(address))
         ? peer.withCaller(new Caller.Host(address, true))
         : peer;
   }
@@ -120,6 +139,7 @@ final class ServerRpcHandler implements RpcHandler {
       case BOOTSTRAP_STATUS -> exchangeBootstrapStatus(call.body());
       case SUBMIT -> from.client() ? forClient(from, call) : submitted(from, call.body());
       case FORWARD_HTTP, NEXT_PART, FOLLOW, SERVER_STATE, AUTHORIZE -> clients.called(from, call);
+      case INTRODUCE, GOSSIP_KEYS -> gossipKeys(from, call);
       case JOIN -> cluster.leader().call(call);
       case RENEW -> SessionRenewals.renewed(cluster.renewals(), call.body());
       case OPERATE ->
@@ -169,6 +189,16 @@ final class ServerRpcHandler implements RpcHandler {
     } catch (CommandFailure e) {
       return CompletableFuture.completedStage(LeaderCalls.reply(null, e));
     }
+  }
+
+  private CompletionStage<Reply> gossipKeys(PeerIdentity from, Call call) {
+    GossipAdmission admission = cluster.admission();
+    if (admission != null && from.caller() instanceof Caller.Certificate) {
+      return admission.keys(call);
+    }
+    return call.method() == Call.Method.INTRODUCE
+        ? CompletableFuture.completedStage(Reply.of(Reply.Status.DONE, ""))
+        : refused("only agents with a certificate get the gossip keys");
   }
 
   private static CompletionStage<Reply> refused(String why) {

@@ -157,6 +157,11 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     return identities;
   }
 
+  /** Sends a call that may be repeated to any server. */
+  public CompletableFuture<Reply> callAnyServer(Call call) {
+    return servers.call(call, true, false).thenApply(ServerClient.Answer::reply);
+  }
+
   /** Requests the state of a server. */
   private void poll() {
     if (closed || polling) {

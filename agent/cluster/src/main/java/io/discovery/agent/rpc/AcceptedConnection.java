@@ -5,11 +5,13 @@ import io.discovery.agent.host.RefusalLog;
 import io.discovery.agent.rpc.wire.Frame;
 import io.discovery.agent.rpc.wire.Refusal;
 import io.discovery.agent.rpc.wire.Request;
+import io.discovery.agent.rpc.wire.TlsOffer;
 import io.discovery.raft.Message;
 import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -192,6 +194,13 @@ final class AcceptedConnection {
     }
     ConnectionPurpose wanted = ConnectionPurpose.of(frame.getHello().getPurpose());
     PeerIdentity peer = PeerIdentity.of(frame.getHello()).withCaller(origin.caller().get());
+    if (needsTls(frame.getHello().getTlsOffer(), peer)) {
+      end(
+          Refusal.newBuilder()
+              .setWhy("this server requires a valid certificate of its authority")
+              .setUseTls(true));
+      return;
+    }
     String roleObjection =
         peer.client() ? clientRejectionReason(wanted) : serverRejectionReason(peer);
     String rejectionReason =
@@ -215,6 +224,16 @@ final class AcceptedConnection {
     purpose = wanted;
     reader.allow(wanted.maxFrameBytes);
     writer.write(Frame.newBuilder().setHello(self.get().hello(wanted)).build());
+  }
+
+  /** Returns whether the peer has to connect again with TLS; see {@link TlsNegotiation}. */
+  private boolean needsTls(TlsOffer offer, PeerIdentity peer) {
+    return origin.mutualTls()
+        && switch (offer) {
+          case TLS_OFFER_AVAILABLE -> true;
+          case TLS_OFFER_FAILED -> handler.rejectionReason(peer) != null;
+          case TLS_OFFER_NONE, UNRECOGNIZED -> false;
+        };
   }
 
   /** Returns why the peer is not accepted as a server, or null. */
@@ -242,8 +261,12 @@ final class AcceptedConnection {
       return;
     }
     refusals.add(address(), why);
+    end(Refusal.newBuilder().setWhy(why));
+  }
+
+  private void end(Refusal.Builder why) {
     reader.end();
-    Frame refusal = Frame.newBuilder().setRefusal(Refusal.newBuilder().setWhy(why)).build();
+    Frame refusal = Frame.newBuilder().setRefusal(why).build();
     socket.end(FrameReader.buffer(refusal)).onComplete(_ -> closeNow());
   }
 
@@ -285,6 +308,10 @@ final class AcceptedConnection {
           request.getId(),
           Reply.of(Reply.Status.BUSY, "the calls in progress use too much memory; try again"));
       return;
+    }
+    // Client agents poll the state, so one that the members have forgotten is admitted again.
+    if (call.method() == Call.Method.INTRODUCE || call.method() == Call.Method.SERVER_STATE) {
+      handler.introduced(from, call, InetAddress.ofLiteral(address()));
     }
     CompletableFuture<Reply> answer = handler.called(from, call).toCompletableFuture();
     registry.called(call);

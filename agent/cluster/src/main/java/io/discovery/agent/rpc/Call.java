@@ -65,7 +65,11 @@ public record Call(Method method, String token, int timeoutMillis, byte[] body) 
     /** Requests the state of a server and the addresses of all servers. */
     SERVER_STATE(9, "standing"),
     /** Requests the permissions of a token, of a certificate, or of the calling agent. */
-    AUTHORIZE(10, "authorize");
+    AUTHORIZE(10, "authorize"),
+    /** Proves the caller's identity before it joins by gossip. The reply may contain the keys. */
+    INTRODUCE(11, "introduce"),
+    /** Requests the gossip keys as soon as they differ from the version in the body. */
+    GOSSIP_KEYS(12, "gossip_keys");
 
     final int code;
 

@@ -48,7 +48,7 @@ final class Connector {
    */
   Connector(Supplier<Vertx> vertx, String bindAddress, @Nullable Tls tls) {
     this.vertx = vertx;
-    this.tls = tls != null && tls.settings().outgoing() ? tls : null;
+    this.tls = tls;
     if (!bindAddress.isEmpty() && !InetAddress.ofLiteral(bindAddress).isAnyLocalAddress()) {
       options.setLocalAddress(bindAddress);
     }
@@ -64,6 +64,11 @@ final class Connector {
     return known;
   }
 
+  /** Whether connections begin without TLS and offer it. */
+  boolean negotiates() {
+    return tls != null && tls.settings().negotiate() && !tls.settings().outgoing();
+  }
+
   synchronized boolean isUsed() {
     return client != null;
   }
@@ -77,7 +82,7 @@ final class Connector {
    * Connects to a server. Called on the event loop, which it does not block; the result arrives
    * there too.
    */
-  void connect(String address, Callback callback) {
+  void connect(String address, boolean negotiatedTls, Callback callback) {
     if (closed) {
       callback.accept(null, "this agent is stopping");
       return;
@@ -93,7 +98,7 @@ final class Connector {
             done -> {
               if (done.failed()) {
                 callback.accept(null, String.valueOf(done.cause().getMessage()));
-              } else if (tls == null) {
+              } else if (tls == null || !(negotiatedTls || tls.settings().outgoing())) {
                 callback.accept(done.result(), "");
               } else {
                 secure(tls, done.result(), callback);

@@ -2,8 +2,10 @@ package io.discovery.agent.rpc;
 
 import io.discovery.agent.rpc.wire.Frame;
 import io.discovery.agent.rpc.wire.Refusal;
+import io.discovery.agent.rpc.wire.TlsOffer;
 import io.vertx.core.Context;
 import io.vertx.core.net.NetSocket;
+import java.net.InetAddress;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -50,12 +52,12 @@ final class OutgoingConnection {
   }
 
   /** Sends the hello and starts to read. */
-  void start() {
+  void start(TlsOffer offer) {
     socket.handler(reader);
     socket.closeHandler(_ -> failed("the connection was closed"));
     // For example, the peer has refused this agent's certificate.
     socket.exceptionHandler(e -> failed(String.valueOf(e.getMessage())));
-    write(Frame.newBuilder().setHello(self.hello(purpose)).build());
+    write(Frame.newBuilder().setHello(self.hello(purpose).toBuilder().setTlsOffer(offer)).build());
     loop.owner()
         .setTimer(
             HELLO_MILLIS,
@@ -64,6 +66,10 @@ final class OutgoingConnection {
                 failed("it sent no hello within %d ms".formatted(HELLO_MILLIS));
               }
             });
+  }
+
+  InetAddress address() {
+    return InetAddress.ofLiteral(socket.remoteAddress().hostAddress());
   }
 
   private void failed(String why) {

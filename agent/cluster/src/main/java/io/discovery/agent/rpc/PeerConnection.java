@@ -1,8 +1,10 @@
 package io.discovery.agent.rpc;
 
 import io.discovery.agent.rpc.wire.Frame;
+import io.discovery.agent.rpc.wire.Refusal;
 import io.discovery.agent.rpc.wire.Request;
 import io.discovery.agent.rpc.wire.Response;
+import io.discovery.agent.rpc.wire.TlsOffer;
 import io.vertx.core.Context;
 import io.vertx.core.net.NetSocket;
 import java.util.ArrayDeque;
@@ -51,6 +53,7 @@ final class PeerConnection {
   private final PeerConnections connections;
   private final Context loop;
   private final ReconnectingDialer dialer;
+  private final TlsNegotiation negotiation;
   private final Deque<Frame> waiting = new ArrayDeque<>();
   private final Map<Long, Pending> calls = new HashMap<>();
   private long lastCall;
@@ -68,7 +71,10 @@ final class PeerConnection {
     this.purpose = purpose;
     this.connections = connections;
     this.loop = connector.loop();
-    dialer = new ReconnectingDialer(address, purpose.maxPauseMillis, connector, this::connected);
+    negotiation = new TlsNegotiation(connector.negotiates());
+    dialer =
+        new ReconnectingDialer(
+            address, purpose.maxPauseMillis, connector, negotiation, this::connected);
   }
 
   /** Sends a frame that may be lost. */
@@ -154,23 +160,49 @@ final class PeerConnection {
 
   private void connected(@Nullable NetSocket socket, String why) {
     if (socket == null) {
-      failed(why);
+      broken(why);
       return;
     }
     OutgoingConnection opened =
-        new OutgoingConnection(socket, purpose, connections.self(), loop, this::frame, this::lost);
+        new OutgoingConnection(
+            socket, purpose, connections.self(), loop, this::frame, this::broken);
     connection = opened;
-    opened.start();
+    opened.start(negotiation.offer());
+  }
+
+  private void broken(String why) {
+    if (negotiation.failed(why)) {
+      redial();
+    } else {
+      lost(why);
+    }
+  }
+
+  private void refused(Refusal refusal) {
+    if (refusal.getUseTls() && ready() == null && negotiation.requested()) {
+      redial();
+      return;
+    }
+    String why = refusal.getWhy() + negotiation.end();
+    connections.refused(address, why);
+    lost("it refused: " + why);
+  }
+
+  /** Takes the next step of the negotiation. Waiting frames are kept, because none was sent. */
+  private void redial() {
+    if (connection != null) {
+      connection.end();
+      connection = null;
+    }
+    dialer.retryAtOnce();
+    connect();
   }
 
   private void frame(OutgoingConnection from, Frame frame) {
     receivedAt = PeerConnections.millis();
     switch (frame.getContentCase()) {
       case HELLO -> hello(from, PeerIdentity.of(frame.getHello()));
-      case REFUSAL -> {
-        connections.refused(address, frame.getRefusal().getWhy());
-        lost("it refused: " + frame.getRefusal().getWhy());
-      }
+      case REFUSAL -> refused(frame.getRefusal());
       case RESPONSE -> response(frame.getResponse());
       case REQUEST -> reverseCall(from, frame.getRequest());
       case RAFT, CANCEL, CONTENT_NOT_SET ->
@@ -183,6 +215,12 @@ final class PeerConnection {
     if (rejectionReason != null) {
       connections.refused(address, rejectionReason);
       lost("it does not belong to this cluster: " + rejectionReason);
+      return;
+    }
+    boolean plain = negotiation.offer() != TlsOffer.TLS_OFFER_NONE;
+    String remark = negotiation.end();
+    if (plain && !connections.acceptsPlainServer(address, from.address())) {
+      lost("it has sent no certificate" + remark);
       return;
     }
     from.helloReceived();
@@ -208,6 +246,10 @@ final class PeerConnection {
 
   /** Answers a reverse call of the server. */
   private void reverseCall(OutgoingConnection from, Request request) {
+    if (!from.isHelloReceived()) {
+      throw new IllegalArgumentException("a call before the hello");
+    }
+
     // If too much data is waiting, the reply is dropped and the server's call times out.
     var _ =
         connections
@@ -284,7 +326,7 @@ final class PeerConnection {
    * others are not sent any more.
    */
   private void failed(String why) {
-    lastFailure = why;
+    lastFailure = why + negotiation.end();
     dialer.failed();
     waiting.clear();
     List<Pending> all = List.copyOf(calls.values());

@@ -8,6 +8,7 @@ import io.discovery.agent.tls.Tls;
 import io.discovery.raft.Member;
 import io.discovery.raft.Message;
 import io.vertx.core.Vertx;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +64,8 @@ public final class PeerConnections implements MetricValues.Source {
   /** Answers the reverse calls of servers. */
   private volatile Function<Call, CompletionStage<Reply>> handler = _ -> NOT_READY;
 
+  private volatile BiPredicate<String, InetAddress> plainServers = (_, _) -> false;
+
   /**
    * Creates an instance that uses no resources until something is sent.
    *
@@ -86,6 +90,19 @@ public final class PeerConnections implements MetricValues.Source {
    */
   public void answerBy(Function<Call, CompletionStage<Reply>> answering) {
     handler = answering;
+  }
+
+  /**
+   * Sets which servers are used although they do not answer an offer of TLS. Until then none is.
+   *
+   * @param accepted gets the dialed and the resolved address, on the event loop
+   */
+  public void acceptPlainServers(BiPredicate<String, InetAddress> accepted) {
+    plainServers = accepted;
+  }
+
+  boolean acceptsPlainServer(String dialed, InetAddress resolved) {
+    return plainServers.test(dialed, resolved);
   }
 
   /** Answers a reverse call of a server. */

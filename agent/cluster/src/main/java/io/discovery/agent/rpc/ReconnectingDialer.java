@@ -18,6 +18,7 @@ final class ReconnectingDialer {
   private final long maxPauseMillis;
   private final Connector connector;
   private final Context loop;
+  private final TlsNegotiation negotiation;
   private final Connector.Callback connected;
   private boolean connecting;
   private long pause = FIRST_PAUSE_MILLIS;
@@ -32,7 +33,12 @@ final class ReconnectingDialer {
    * @param connected called once for each attempt
    */
   ReconnectingDialer(
-      String address, long maxPauseMillis, Connector connector, Connector.Callback connected) {
+      String address,
+      long maxPauseMillis,
+      Connector connector,
+      TlsNegotiation negotiation,
+      Connector.Callback connected) {
+    this.negotiation = negotiation;
     this.address = address;
     this.maxPauseMillis = maxPauseMillis;
     this.connector = connector;
@@ -71,7 +77,7 @@ final class ReconnectingDialer {
   private void attempt() {
     next = NO_TIMER;
     if (!closed) {
-      connector.connect(address, this::connected);
+      connector.connect(address, negotiation.usesTls(), this::connected);
     }
   }
 

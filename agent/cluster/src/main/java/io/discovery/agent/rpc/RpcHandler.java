@@ -25,6 +25,9 @@ public interface RpcHandler {
     return null;
   }
 
+  /** Called before a call by which the agent at that address may prove its identity for gossip. */
+  default void introduced(PeerIdentity peer, Call call, InetAddress address) {}
+
   /** Returns whether the peer may answer requests about the agent of that node. */
   default boolean mayAnswerFor(PeerIdentity peer, String node) {
     return true;

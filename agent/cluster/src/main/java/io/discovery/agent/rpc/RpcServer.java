@@ -75,7 +75,10 @@ public final class RpcServer implements MetricValues.Source {
     boolean known = handler.admits(InetAddress.ofLiteral(from));
     ConnectionOrigin origin =
         new ConnectionOrigin(
-            known, () -> caller(channel), () -> tls != null && tls.namesServer(channel));
+            known,
+            () -> caller(channel),
+            () -> tls != null && tls.namesServer(channel),
+            tls != null && tls.settings().requestsCertificates());
     AcceptedConnection connection =
         new AcceptedConnection(socket, origin, loop, self, handler, refusals, registry, handshake);
     registry.opened(connection);

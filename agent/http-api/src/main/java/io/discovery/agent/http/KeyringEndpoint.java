@@ -1,16 +1,23 @@
 package io.discovery.agent.http;
 
+import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.gossip.Gossip;
+import io.discovery.agent.gossip.GossipAccess;
+import io.discovery.agent.gossip.GossipEncryption;
 import io.discovery.agent.gossip.KeyReport;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.GossipKeys;
 import io.discovery.gossip.keys.Key;
 import io.discovery.gossip.keys.KeyRequest;
 import io.discovery.local.document.DocumentException;
 import io.discovery.local.document.Fields;
 import io.discovery.local.document.JsonDocument;
 import io.discovery.local.document.Problems;
+import io.discovery.raft.ReadConsistency;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
@@ -25,9 +32,11 @@ final class KeyringEndpoint {
   private static final long MAX_RELAYS = 5;
 
   private final Gossip gossip;
+  private final CatalogAccess catalog;
   private final String datacenter;
 
-  KeyringEndpoint(Gossip gossip, String datacenter) {
+  KeyringEndpoint(Gossip gossip, CatalogAccess catalog, String datacenter) {
+    this.catalog = catalog;
     this.gossip = gossip;
     this.datacenter = datacenter;
   }
@@ -42,6 +51,9 @@ final class KeyringEndpoint {
           out.flag("WAN", false).text("Datacenter", datacenter).text("Segment", "");
           if (!report.messages().isEmpty()) {
             out.texts("Messages", report.messages());
+          }
+          if (gossip.encryption().isManaged()) {
+            out.flag("Managed", true);
           }
           counts(out, "Keys", report.keys());
           counts(out, "PrimaryKeys", report.primaries());
@@ -72,11 +84,59 @@ final class KeyringEndpoint {
     change(exchange, key -> gossip.useKey(key, relays(exchange), force));
   }
 
+  void rotation(HttpExchange exchange) {
+    exchange.after(
+        catalog.current(ReadConsistency.LEASE).thenApply(_ -> true),
+        _ -> answer(exchange, managedKeys()));
+  }
+
+  void rotate(HttpExchange exchange) {
+    GossipKeys before = managedKeys();
+    if (before.phase() != GossipKeys.Phase.COMPLETE) {
+      throw inProgress();
+    }
+    GossipKeys next = before.rotateTo(GossipEncryption.newKey(), System.currentTimeMillis());
+    exchange.after(
+        exchange.submit(catalog, new Command.GossipKeysSet(before.version(), next)),
+        applied -> {
+          if (!(applied.result() instanceof Command.Result.Done)) {
+            throw inProgress();
+          }
+          answer(exchange, next);
+        });
+  }
+
+  private static HttpProblem inProgress() {
+    return new HttpProblem(409, "another rotation is in progress; try again in ten seconds");
+  }
+
+  private GossipKeys managedKeys() {
+    if (gossip.encryption().management() != GossipAccess.KeyManagement.ON) {
+      throw HttpProblem.bad(
+          "the servers manage the gossip key only with verify_incoming and server_certnames, and"
+              + " without encrypt; replace a key of your own with -install, -use and -remove");
+    }
+    return catalog.published().snapshot().gossipKeys();
+  }
+
+  private static void answer(HttpExchange exchange, GossipKeys keys) throws IOException {
+    JsonText out = exchange.json().object();
+    out.number("Version", keys.version())
+        .text("Phase", keys.phase().name().toLowerCase(Locale.ROOT));
+    out.flag("Encrypted", !keys.accepts("")).end();
+    exchange.answer(ResponseContent.json(out));
+  }
+
   private interface Change {
     CompletionStage<KeyReport> with(Key key);
   }
 
   private void change(HttpExchange exchange, Change change) {
+    if (gossip.encryption().isManaged()) {
+      throw HttpProblem.bad(
+          "the servers manage the gossip key; replace it with `discovery keyring -rotate`");
+    }
+
     if (exchange.query().flag("local-only")) {
       throw HttpProblem.bad(
           "Invalid use of local-only: local-only can only be set for list requests");

@@ -43,7 +43,7 @@ final class Routes {
             of.renewals(),
             new SessionBody(of.datacenter(), of.info().identity().nodeName(), of.shortestTtl())));
     routes.membership(new Membership(of.gossip(), of.catalog()));
-    routes.keyring(new KeyringEndpoint(of.gossip(), of.datacenter()));
+    routes.keyring(new KeyringEndpoint(of.gossip(), of.catalog(), of.datacenter()));
     routes.events(new EventEndpoints(of.gossip()));
     routes.coordinates(new Coordinates(of.gossip(), of.catalog(), of.datacenter()));
     Snapshots snapshots = new Snapshots(of.catalog(), of.info(), of.servers());
@@ -274,6 +274,10 @@ final class Routes {
     call("POST", at, write, scope, keyring::install, "Installs a key.");
     call("PUT", at, write, scope, keyring::use, "Changes the primary key.");
     call("DELETE", at, write, scope, keyring::remove, "Removes a key.");
+    at += "/rotation";
+    scope = Route.Scope.CLUSTER;
+    call("GET", at, Permission.KEYRING_READ, scope, keyring::rotation, "Phase of the rotation.");
+    call("PUT", at, write, scope, keyring::rotate, "Replaces the key that the servers manage.");
   }
 
   private void events(EventEndpoints events) {

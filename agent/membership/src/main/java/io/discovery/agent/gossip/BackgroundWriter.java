@@ -6,6 +6,8 @@ import io.discovery.gossip.keys.Keyring;
 import io.discovery.raft.log.StorageFull;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ final class BackgroundWriter {
   private final GossipStore store;
   private @Nullable GossipSnapshot snapshot;
   private @Nullable Keyring keyring;
+  private @Nullable Map<InetAddress, Long> addresses;
   private boolean scheduled;
 
   BackgroundWriter(GossipStore store) {
@@ -35,6 +38,12 @@ final class BackgroundWriter {
   /** Writes the snapshot a little later. */
   synchronized void write(GossipSnapshot now) {
     snapshot = now;
+    schedule(PAUSE_MILLIS);
+  }
+
+  /** Writes the known addresses a little later. */
+  synchronized void write(Map<InetAddress, Long> now) {
+    addresses = now;
     schedule(PAUSE_MILLIS);
   }
 
@@ -106,10 +115,13 @@ final class BackgroundWriter {
     synchronized (store) {
       GossipSnapshot newSnapshot;
       Keyring newKeyring;
+      Map<InetAddress, Long> newAddresses;
       synchronized (this) {
         scheduled = false;
         newSnapshot = snapshot;
         newKeyring = keyring;
+        newAddresses = addresses;
+        addresses = null;
         snapshot = null;
         keyring = null;
       }
@@ -121,9 +133,12 @@ final class BackgroundWriter {
         if (newSnapshot != null) {
           store.store(newSnapshot);
         }
+        if (newAddresses != null) {
+          store.store(newAddresses);
+        }
         return null;
       } catch (IOException e) {
-        retain(newSnapshot, newKeyring);
+        retain(newSnapshot, newKeyring, newAddresses);
         LOG.log(
             System.Logger.Level.WARNING,
             "members and keys not stored for the next start: "
@@ -135,7 +150,10 @@ final class BackgroundWriter {
   }
 
   private synchronized void retain(
-      @Nullable GossipSnapshot unwrittenSnapshot, @Nullable Keyring unwrittenKeyring) {
+      @Nullable GossipSnapshot unwrittenSnapshot,
+      @Nullable Keyring unwrittenKeyring,
+      @Nullable Map<InetAddress, Long> unwrittenAddresses) {
+    addresses = addresses == null ? unwrittenAddresses : addresses;
     snapshot = snapshot == null ? unwrittenSnapshot : snapshot;
     keyring = keyring == null ? unwrittenKeyring : keyring;
   }

@@ -1,6 +1,8 @@
 package io.discovery.agent.gossip;
 
+import io.discovery.catalog.GossipKeys;
 import io.discovery.gossip.Output;
+import io.discovery.gossip.keys.Key;
 import io.discovery.gossip.keys.Keyring;
 import io.discovery.gossip.message.Message;
 import io.discovery.gossip.message.StreamMessage;
@@ -9,14 +11,19 @@ import io.discovery.gossip.wire.Packets;
 import io.discovery.gossip.wire.StreamMessageReader;
 import io.discovery.gossip.wire.StreamMessages;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
+import java.util.Base64;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Encodes and decodes messages with the current keys. Only the gossip thread uses it. */
 final class Codec {
   private final SecureRandom random = new SecureRandom();
-  private final boolean verifyIncoming;
-  private final boolean verifyOutgoing;
+  private boolean verifyIncoming;
+  private boolean verifyOutgoing;
+  private boolean managed;
   private Keyring keyring;
 
   /**
@@ -34,8 +41,47 @@ final class Codec {
     keyring = now;
   }
 
+  /** Replaces the keys by those that the servers manage. */
+  void use(GossipKeys keys) {
+    managed = true;
+    keyring =
+        new Keyring(
+            Stream.of(keys.primary(), keys.secondary())
+                .filter(each -> !each.isEmpty())
+                .distinct()
+                .map(Key::new)
+                .toList());
+    verifyIncoming = !keys.accepts("");
+    verifyOutgoing = !keys.primary().isEmpty();
+  }
+
+  boolean isManaged() {
+    return managed;
+  }
+
+  /** Whether only holders of a key can send a message that is decoded. */
+  boolean requiresKey() {
+    return verifyIncoming && keyring.encrypts();
+  }
+
+  /**
+   * Returns the keys for the core. It gets only fingerprints of managed keys, because it lists its
+   * keys to every member, also to a revoked one that still has the old key.
+   */
   Keyring keyring() {
-    return keyring;
+    return managed
+        ? new Keyring(keyring.keys().stream().map(Codec::fingerprint).toList())
+        : keyring;
+  }
+
+  private static Key fingerprint(Key key) {
+    try {
+      return new Key(
+          Base64.getEncoder()
+              .encodeToString(MessageDigest.getInstance("SHA-256").digest(key.bytes())));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("this Java runtime has no SHA-256", e);
+    }
   }
 
   byte[] encode(Output.Packet packet) {

@@ -35,12 +35,13 @@ import org.jspecify.annotations.Nullable;
  * unless they are documented otherwise. Stages fail with a {@link GossipFailure}.
  */
 public final class Gossip implements MetricValues.Source, AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(Gossip.class.getName());
 
   private static final String OFF =
       "this agent takes no part in gossip: see the reason in its log, or ports.serf_lan is -1";
 
   private final GossipSettings settings;
+  private final GossipAccess access;
+  private final GossipEncryption encryption;
   private final GossipStore store;
   private final BackgroundWriter writer;
   private final GossipEvents events;
@@ -62,14 +63,14 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
   }
 
   /** Creates it; {@link #start} joins the pool. */
-  public Gossip(GossipSettings settings, Listener listener) {
+  public Gossip(GossipSettings settings, GossipAccess access, Listener listener) {
+    this.access = access;
     this.settings = settings;
     store = new GossipStore(settings.data());
     writer = new BackgroundWriter(store);
     events = new GossipEvents(settings, listener, writer);
-    addresses =
-        new JoinAddresses(
-            new AddressBook(settings.listen(), settings.advertised()), events, this::post);
+    addresses = new JoinAddresses(settings, access, events, this::post);
+    encryption = new GossipEncryption(settings, store, writer, events);
     fatal = listener::fatal;
   }
 
@@ -79,17 +80,21 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
    * @throws IOException if the port is in use, or the stored keys cannot be used
    */
   public void start() throws IOException {
-    Keyring keyring = keyring();
+    Codec codec = encryption.open(access.keys());
     GossipSnapshot before = store.snapshot();
-    GossipSettings.Encryption encryption = settings.encryption();
-    Codec codec = new Codec(keyring, encryption.verifyIncoming(), encryption.verifyOutgoing());
     events.setSnapshot(before);
-    thread =
+    known().restore(store.addresses(), settings.reconnectTimeout());
+    // Older versions have stored only the snapshot.
+    before.others().forEach(each -> known().invite(each.address()));
+    GossipThread started =
         GossipThread.start(
             settings.listen(),
             keys -> new GossipCore(member(keys), events.snapshot()),
             codec,
+            new Admission(settings, access.enforcement(), known(), addresses::resolveAgain),
             events);
+    thread = started;
+    encryption.started(started);
     List<String> others = before.others().stream().map(Endpoint::toString).toList();
     JoinRetry retry = new JoinRetry(settings.joins(), others, addresses, fatal);
     joinRetry = retry;
@@ -100,7 +105,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
     return new Settings(
         settings.node(),
         settings.advertised(),
-        settings.tags(),
+        encryption.tags(),
         new SecureRandom().nextLong(),
         keyring,
         settings.timing(),
@@ -109,28 +114,14 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
         SwimRules.OF_SWIM);
   }
 
-  /** Returns the stored keys; the configured one is only for the first start. */
-  private Keyring keyring() throws IOException {
-    String configured = settings.encryption().key();
-    Keyring kept = settings.encryption().kept() ? store.keyring() : null;
-    if (kept != null) {
-      if (!configured.isEmpty() && !kept.keys().contains(new Key(configured))) {
-        LOG.log(
-            System.Logger.Level.WARNING,
-            "the key in encrypt is ignored, because it is not among the stored keys; use `discovery"
-                + " keyring -install` to add it, or remove serf/local.keyring from the data"
-                + " directory");
-      }
-      return kept;
-    }
-    if (configured.isEmpty()) {
-      return Keyring.NONE;
-    }
-    Keyring first = new Keyring(List.of(new Key(configured)));
-    if (settings.encryption().kept()) {
-      writer.write(first);
-    }
-    return first;
+  /** Returns the addresses whose gossip is accepted. */
+  public KnownAddresses known() {
+    return events.known();
+  }
+
+  /** Returns the source of the keys. */
+  public GossipEncryption encryption() {
+    return encryption;
   }
 
   /** Returns all members by name, this one included; the list is empty before the start. */
@@ -247,7 +238,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
    */
   public CompletionStage<List<String>> readKeys() {
     GossipThread running = thread;
-    return running == null || !settings.encryption().kept()
+    return running == null || !settings.encryption().kept() || encryption.isManaged()
         ? CompletableFuture.completedStage(List.of())
         : writer.read().handle((kept, failure) -> take(running, kept, failure));
   }
@@ -364,7 +355,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
    * receive that.
    */
   public CompletionStage<@Nullable Void> restart() {
-    return end(new Input.Restart(Tags.restarting(settings.tags())));
+    return end(new Input.Restart(Tags.restarting(encryption.tags())));
   }
 
   private CompletionStage<@Nullable Void> end(Input input) {

@@ -39,6 +39,7 @@ final class GossipEvents implements GossipThread.Events {
   private final Gossip.Listener listener;
   private final BackgroundWriter writer;
   private final MemberList members = new MemberList();
+  private final KnownAddresses known = new KnownAddresses(System::currentTimeMillis);
   private final UserEvents userEvents = new UserEvents();
 
   /**
@@ -74,6 +75,10 @@ final class GossipEvents implements GossipThread.Events {
 
   MemberList members() {
     return members;
+  }
+
+  KnownAddresses known() {
+    return known;
   }
 
   UserEvents userEvents() {
@@ -208,6 +213,9 @@ final class GossipEvents implements GossipThread.Events {
   public void iterationEnded(GossipCore core) {
     boolean changed = members.publish();
     if (changed) {
+      if (known.setMembers(members.members())) {
+        writer.write(known.snapshot());
+      }
       listener.changed(members.members());
     }
     long now = System.nanoTime();

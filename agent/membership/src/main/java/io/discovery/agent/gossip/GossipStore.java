@@ -2,6 +2,7 @@ package io.discovery.agent.gossip;
 
 import io.discovery.agent.host.FileFailure;
 import io.discovery.agent.host.PrivateFile;
+import io.discovery.catalog.GossipKeys;
 import io.discovery.gossip.GossipSnapshot;
 import io.discovery.gossip.keys.Key;
 import io.discovery.gossip.keys.Keyring;
@@ -21,7 +22,9 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 final class GossipStore {
   private static final String KEYRING = "local.keyring";
   private static final String MEMBERS = "members.json";
+  private static final String ADDRESSES = "addresses";
+  private static final String MANAGED = "managed.keyring";
 
   private static final FileAttribute<Set<PosixFilePermission>> DIRECTORY =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
@@ -112,6 +117,41 @@ final class GossipStore {
     return GossipSnapshot.NOTHING;
   }
 
+  /** Returns the stored {@link KnownAddresses#snapshot}, as far as it can be read. */
+  Map<InetAddress, Long> addresses() {
+    Path file = directory.resolve(ADDRESSES);
+    Map<InetAddress, Long> found = new HashMap<>();
+    try {
+      for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+        int space = Math.max(0, line.indexOf(' '));
+        found.put(
+            InetAddress.ofLiteral(line.substring(0, space)),
+            Long.parseLong(line.substring(space + 1)));
+      }
+    } catch (IOException | IllegalArgumentException e) {
+      warnUnreadable(file, "former members must be admitted again");
+    }
+    return found;
+  }
+
+  /** Returns the stored keys of the servers; none if they cannot be read. */
+  GossipKeys managedKeys() {
+    Path file = directory.resolve(MANAGED);
+    try {
+      return Files.exists(file) ? GossipKeys.decode(Files.readAllBytes(file)) : GossipKeys.NONE;
+    } catch (IOException | IllegalArgumentException e) {
+      warnUnreadable(file, "the agent fetches the keys from a server");
+      return GossipKeys.NONE;
+    }
+  }
+
+  private static void warnUnreadable(Path file, String consequence) {
+    System.getLogger(GossipStore.class.getName())
+        .log(
+            System.Logger.Level.WARNING,
+            "file is damaged or unreadable file=%s; %s".formatted(file, consequence));
+  }
+
   private static Value read(Path file) throws IOException, DocumentException {
     return JsonDocument.read(file.toString(), Files.readAllBytes(file));
   }
@@ -125,6 +165,20 @@ final class GossipStore {
   /** Stores the keys. */
   void store(Keyring keyring) throws IOException {
     write(KEYRING, list(keyring.keys().stream().map(Key::base64).toList()) + "\n");
+  }
+
+  /** Stores the keys of the servers. */
+  void store(GossipKeys keys) throws IOException {
+    write(MANAGED, new String(keys.encode(), StandardCharsets.US_ASCII));
+  }
+
+  /** Stores the known addresses, one in each line. */
+  void store(Map<InetAddress, Long> addresses) throws IOException {
+    StringBuilder text = new StringBuilder();
+    addresses.forEach(
+        (address, expiry) ->
+            text.append(address.getHostAddress()).append(' ').append(expiry).append('\n'));
+    write(ADDRESSES, text.toString());
   }
 
   /** Stores the snapshot. */

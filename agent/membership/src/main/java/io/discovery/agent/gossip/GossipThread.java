@@ -1,12 +1,14 @@
 package io.discovery.agent.gossip;
 
 import io.discovery.agent.metrics.MetricValues;
+import io.discovery.catalog.GossipKeys;
 import io.discovery.gossip.GossipCore;
 import io.discovery.gossip.Input;
 import io.discovery.gossip.Output;
 import io.discovery.gossip.keys.Keyring;
 import io.discovery.gossip.message.Endpoint;
 import io.discovery.gossip.message.Message;
+import io.discovery.gossip.message.StreamMessage;
 import io.discovery.gossip.wire.MalformedMessage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -64,6 +66,7 @@ final class GossipThread implements AutoCloseable {
   private final Selector selector;
   private final Function<Keyring, GossipCore> cores;
   private final Codec codec;
+  private final Admission admission;
   private final Events events;
   private final BlockingQueue<Runnable> tasks = new ArrayBlockingQueue<>(MAX_TASKS);
   private final Deque<Input> inputs = new ArrayDeque<>();
@@ -82,7 +85,9 @@ final class GossipThread implements AutoCloseable {
       Selector selector,
       Function<Keyring, GossipCore> cores,
       Codec codec,
+      Admission admission,
       Events events) {
+    this.admission = admission;
     this.datagrams = datagrams;
     this.streams = streams;
     this.selector = selector;
@@ -99,7 +104,11 @@ final class GossipThread implements AutoCloseable {
    * @throws IOException if the port is in use for packets or for streams
    */
   static GossipThread start(
-      InetSocketAddress at, Function<Keyring, GossipCore> cores, Codec codec, Events events)
+      InetSocketAddress at,
+      Function<Keyring, GossipCore> cores,
+      Codec codec,
+      Admission admission,
+      Events events)
       throws IOException {
     Streams streams = Streams.bind(at);
     Datagrams datagrams;
@@ -112,7 +121,8 @@ final class GossipThread implements AutoCloseable {
     Selector selector = Selector.open();
     streams.register(selector);
     datagrams.register(selector);
-    GossipThread started = new GossipThread(datagrams, streams, selector, cores, codec, events);
+    GossipThread started =
+        new GossipThread(datagrams, streams, selector, cores, codec, admission, events);
     // So the member list contains this member as soon as this method returns.
     started.updateTimeOfDay();
     events.iterationEnded(started.core);
@@ -138,6 +148,15 @@ final class GossipThread implements AutoCloseable {
                     "keys read again from their file number=" + keyring.keys().size());
               }
             });
+  }
+
+  /** Replaces the keys by those of the servers. Returns false if too many tasks wait. */
+  boolean use(GossipKeys keys) {
+    return submit(
+        () -> {
+          codec.use(keys);
+          step(new Input.Rekey(codec.keyring()));
+        });
   }
 
   /**
@@ -213,7 +232,7 @@ final class GossipThread implements AutoCloseable {
         return;
       }
       if (key.attachment() instanceof StreamConnection connection) {
-        streams.proceed(connection, malformed, this::step);
+        streams.proceed(connection, malformed, input -> received(connection, input));
       } else if (key.isAcceptable()) {
         streams.accept(selector, codec, now());
       } else {
@@ -235,7 +254,24 @@ final class GossipThread implements AutoCloseable {
       malformed.add(from, "packet", "a bug in this agent: " + e);
       return;
     }
-    step(new Input.Received(from, messages));
+    if (codec.requiresKey() || admission.admitsPacket(now(), from)) {
+      step(new Input.Received(from, messages));
+      return;
+    }
+    Output.Packet answer = admission.answer(from, messages);
+    if (answer != null) {
+      datagrams.send(from, codec.encode(answer));
+    }
+  }
+
+  private void received(StreamConnection connection, Input input) {
+    if (input instanceof Input.StreamRequest(long stream, Endpoint from, StreamMessage message)
+        && !connection.requiresKey()
+        && !admission.admitsStream(now(), from, connection.local(), message)) {
+      streams.answer(new Output.Answer(stream, admission.answer(from, message)), codec);
+    } else {
+      step(input);
+    }
   }
 
   /**
@@ -295,6 +331,11 @@ final class GossipThread implements AutoCloseable {
     wakeAt = output.wakeAt();
     for (Output.Event event : output.events()) {
       if (event instanceof Output.Event.Rekeyed rekeyed) {
+        if (codec.isManaged()) {
+          // A key request of another member does not change managed keys.
+          step(new Input.Rekey(codec.keyring()));
+          continue;
+        }
         codec.use(rekeyed.keyring());
       }
       events.onEvent(event);

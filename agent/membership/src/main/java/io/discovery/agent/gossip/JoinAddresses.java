@@ -5,7 +5,9 @@ import io.discovery.gossip.Output;
 import io.discovery.gossip.message.Endpoint;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -21,7 +23,13 @@ final class JoinAddresses implements JoinRetry.Members {
   /** Timeout, longer than that of the core, s. */
   private static final long TIMEOUT_SECONDS = 40;
 
+  /** Minimum time between two look-ups of the configured names for unknown senders, s. */
+  private static final long RESOLVE_SECONDS = 10;
+
   private final AddressBook addresses;
+  private final Set<String> configured = new HashSet<>();
+  private final GossipAccess access;
+  private final Semaphore resolving = new Semaphore(1);
   private final GossipEvents events;
   private final Post post;
   private final Semaphore joins = new Semaphore(MAX_JOINS);
@@ -31,8 +39,11 @@ final class JoinAddresses implements JoinRetry.Members {
     void post(Input input) throws GossipFailure;
   }
 
-  JoinAddresses(AddressBook addresses, GossipEvents events, Post post) {
-    this.addresses = addresses;
+  JoinAddresses(GossipSettings settings, GossipAccess access, GossipEvents events, Post post) {
+    addresses = new AddressBook(settings.listen(), settings.advertised());
+    configured.addAll(settings.joins().startJoin());
+    configured.addAll(settings.joins().retryJoin());
+    this.access = access;
     this.events = events;
     this.post = post;
   }
@@ -68,6 +79,7 @@ final class JoinAddresses implements JoinRetry.Members {
     try {
       List<Endpoint> found = addresses.find(address);
       List<Endpoint> others = found.stream().filter(each -> !addresses.isSelf(each)).toList();
+      others.forEach(each -> events.known().addNamed(each.address()));
       return others.isEmpty() ? found.size() : ask(others, new ArrayList<>());
     } catch (IOException e) {
       throw new GossipFailure(String.valueOf(e.getMessage()));
@@ -85,7 +97,7 @@ final class JoinAddresses implements JoinRetry.Members {
     List<String> errors = new ArrayList<>();
     for (String each : given) {
       try {
-        addresses.find(each).stream()
+        find(each).stream()
             .filter(found -> !addresses.isSelf(found) && !others.contains(found))
             .forEach(others::add);
       } catch (IOException e) {
@@ -101,11 +113,48 @@ final class JoinAddresses implements JoinRetry.Members {
     return ask(others, errors);
   }
 
+  private List<Endpoint> find(String address) throws IOException {
+    List<Endpoint> found = addresses.find(address);
+    if (configured.contains(address)) {
+      found.forEach(each -> events.known().addConfigured(each.address()));
+    }
+    return found;
+  }
+
+  /** Resolves the configured names in the background, because they may have new addresses. */
+  void resolveAgain() {
+    if (!configured.isEmpty() && resolving.tryAcquire()) {
+      Thread.ofPlatform().daemon().name("gossip-names").start(this::resolveConfigured);
+    }
+  }
+
+  private void resolveConfigured() {
+    for (String each : configured) {
+      try {
+        var _ = find(each);
+      } catch (IOException e) {
+        // A join reports this error.
+      }
+    }
+    CompletableFuture.delayedExecutor(RESOLVE_SECONDS, TimeUnit.SECONDS)
+        .execute(resolving::release);
+  }
+
+  /** A failure is ignored: the other member may be a client agent, or admit this one anyway. */
+  private CompletableFuture<?> introduce(List<Endpoint> others) {
+    return CompletableFuture.allOf(
+            others.stream()
+                .map(each -> access.introduction().apply(each.address()).toCompletableFuture())
+                .toArray(CompletableFuture[]::new))
+        .handle((_, _) -> true);
+  }
+
   private int ask(List<Endpoint> others, List<String> errors)
       throws GossipFailure, InterruptedException {
     long id = events.nextId();
     CompletableFuture<Output.Event.JoinEnded> ended = events.joined(id);
     try {
+      introduce(others).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       post.post(new Input.Join(id, others, true));
       Output.Event.JoinEnded result = ended.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       if (result.contacted() > 0) {

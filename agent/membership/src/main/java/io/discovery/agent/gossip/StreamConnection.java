@@ -6,6 +6,7 @@ import io.discovery.gossip.wire.MalformedMessage;
 import io.discovery.gossip.wire.StreamMessageReader;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
@@ -30,6 +31,7 @@ final class StreamConnection {
   private final SelectionKey key;
   private final StreamMessageReader reader;
   private final long until;
+  private final boolean requiresKey;
   private @Nullable ByteBuffer unsent;
   private long received;
 
@@ -38,19 +40,14 @@ final class StreamConnection {
    * @param key selection key of the channel, without any interest yet
    * @param until deadline by the clock of the thread
    */
-  StreamConnection(
-      Kind kind,
-      long id,
-      Endpoint other,
-      SelectionKey key,
-      StreamMessageReader reader,
-      long until) {
+  StreamConnection(Kind kind, long id, Endpoint other, SelectionKey key, Codec codec, long until) {
     this.kind = kind;
     this.id = id;
     this.other = other;
     this.channel = (SocketChannel) key.channel();
     this.key = key;
-    this.reader = reader;
+    reader = codec.reader();
+    requiresKey = codec.requiresKey();
     this.until = until;
   }
 
@@ -64,6 +61,15 @@ final class StreamConnection {
 
   Endpoint other() {
     return other;
+  }
+
+  /** Whether a key was required when the stream was opened. */
+  boolean requiresKey() {
+    return requiresKey;
+  }
+
+  InetSocketAddress local() {
+    return (InetSocketAddress) channel.socket().getLocalSocketAddress();
   }
 
   long until() {

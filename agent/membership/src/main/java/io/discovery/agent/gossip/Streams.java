@@ -9,6 +9,8 @@ import io.discovery.gossip.message.Limits;
 import io.discovery.gossip.message.StreamMessage;
 import io.discovery.gossip.wire.MalformedMessage;
 import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -103,12 +105,7 @@ final class Streams implements AutoCloseable {
         SelectionKey key = prepare(channel, selector);
         StreamConnection connection =
             new StreamConnection(
-                StreamConnection.Kind.INCOMING,
-                next++,
-                other,
-                key,
-                codec.reader(),
-                now + TIMEOUT_NANOS);
+                StreamConnection.Kind.INCOMING, next++, other, key, codec, now + TIMEOUT_NANOS);
         key.attach(connection);
         evictIfFull(connection);
         accepted.put(connection.id(), connection);
@@ -153,10 +150,11 @@ final class Streams implements AutoCloseable {
       SocketChannel channel = SocketChannel.open();
       SelectionKey key = prepare(channel, selector);
       StreamConnection connection =
-          new StreamConnection(kind, call.id(), call.to(), key, codec.reader(), call.until());
+          new StreamConnection(kind, call.id(), call.to(), key, codec, call.until());
       key.attach(connection);
       opened.add(connection);
       try {
+        bindSource(channel, call.to());
         boolean _ = channel.connect(new InetSocketAddress(call.to().address(), call.to().port()));
         connection.send(codec.encode(call.message()));
       } catch (IOException | RuntimeException e) {
@@ -164,6 +162,16 @@ final class Streams implements AutoCloseable {
       }
     } catch (IOException e) {
       report.accept(new Input.Unanswered(call.id(), "no stream can be opened: " + e.getMessage()));
+    }
+  }
+
+  /** Other members know this one by the address on which it listens. */
+  private void bindSource(SocketChannel channel, Endpoint to) throws IOException {
+    InetAddress own = listener.socket().getInetAddress();
+    if (!own.isAnyLocalAddress()
+        && !own.isLoopbackAddress()
+        && (own instanceof Inet4Address) == (to.address() instanceof Inet4Address)) {
+      channel.bind(new InetSocketAddress(own, 0));
     }
   }
 

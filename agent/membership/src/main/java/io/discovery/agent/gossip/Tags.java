@@ -28,6 +28,9 @@ public final class Tags {
   /** Marks an agent that restarts. Consul agents have no such tag and ignore it. */
   private static final String RESTARTS = "restarts";
 
+  /** Marks an agent that fetches the gossip keys from the servers. */
+  private static final String MANAGED_KEYS = "managed_keys";
+
   private Tags() {}
 
   /**
@@ -85,6 +88,22 @@ public final class Tags {
     Map<String, String> tags = new TreeMap<>(usual);
     tags.put(RESTARTS, "1");
     return tags;
+  }
+
+  /** Returns the tags of an agent that fetches the gossip keys from the servers. */
+  static Map<String, String> withManagedKeys(Map<String, String> usual) {
+    Map<String, String> tags = new TreeMap<>(usual);
+    tags.put(MANAGED_KEYS, "1");
+    return tags;
+  }
+
+  /** Whether the member fetches the gossip keys from the servers. */
+  public static boolean hasManagedKeys(Member member) {
+    return member.tags().containsKey(MANAGED_KEYS);
+  }
+
+  static boolean isServer(Member member) {
+    return SERVER.equals(member.tags().get("role"));
   }
 
   /** Whether the member announced a restart before it stopped. */

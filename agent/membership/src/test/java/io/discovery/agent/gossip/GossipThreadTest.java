@@ -53,7 +53,13 @@ class GossipThreadTest {
         };
     InetSocketAddress at = new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free());
     Codec codec = new Codec(Keyring.NONE, true, true);
-    GossipThread thread = GossipThread.start(at, this::core, codec, events);
+    GossipThread thread =
+        GossipThread.start(
+            at,
+            this::core,
+            codec,
+            AdmissionTest.admission(new FixedEnforcement(true), new KnownAddresses(() -> 1)),
+            events);
     thread.close();
     assertEquals(2, cores);
     assertEquals(List.of("restarted", "Changed"), reported);

@@ -34,6 +34,7 @@ public final class LoneMember {
             Timing.LAN,
             new GossipSettings.Joins(List.of(), List.of(), Duration.ofSeconds(30), 0, false),
             new GossipSettings.Encryption(key, true, true, true)),
+        FixedEnforcement.access(GossipAccess.KeyManagement.OFF),
         new Gossip.Listener() {
           @Override
           public void changed(List<Member> members) {}

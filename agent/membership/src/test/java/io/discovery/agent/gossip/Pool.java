@@ -84,6 +84,7 @@ public final class Pool implements AutoCloseable {
     private List<String> retryJoin = List.of();
     private int retryMax;
     private boolean rejoins;
+    private GossipAccess.KeyManagement keys = GossipAccess.KeyManagement.OFF;
 
     /** Sets the tags instead of its datacenter and id. */
     public Options tags(Map<String, String> all) {
@@ -104,6 +105,11 @@ public final class Pool implements AutoCloseable {
 
     Options key(String base64) {
       key = base64;
+      return this;
+    }
+
+    Options managedKeys() {
+      keys = GossipAccess.KeyManagement.ON;
       return this;
     }
 
@@ -153,6 +159,7 @@ public final class Pool implements AutoCloseable {
                     options.rejoins),
                 new GossipSettings.Encryption(
                     options.key, options.verified, options.verified, true)),
+            FixedEnforcement.access(options.keys),
             new Gossip.Listener() {
               @Override
               public void changed(List<Member> now) {

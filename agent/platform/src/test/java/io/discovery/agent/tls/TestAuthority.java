@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.CRLNumber;
 import org.bouncycastle.asn1.x509.CRLReason;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -47,6 +48,7 @@ public final class TestAuthority {
   private final Signer signing = signer("Puppet CA");
   private final Set<BigInteger> revoked = new LinkedHashSet<>();
   private long serial = 1;
+  private long listNumber;
   private Duration validity = VALIDITY;
 
   /** Writes {@code ca.pem} and {@code crl.pem} there. */
@@ -149,12 +151,14 @@ public final class TestAuthority {
     write("crl.pem", list(signing, revoked) + list(root, Set.of()));
   }
 
-  private static String list(Signer of, Set<BigInteger> revoked) {
+  private String list(Signer of, Set<BigInteger> revoked) {
     Instant now = Instant.now();
     X509v2CRLBuilder builder = new X509v2CRLBuilder(of.name(), Date.from(now));
     builder.setNextUpdate(Date.from(now.plus(VALIDITY)));
     revoked.forEach(each -> builder.addCRLEntry(each, Date.from(now), CRLReason.keyCompromise));
     try {
+      builder.addExtension(
+          Extension.cRLNumber, false, new CRLNumber(BigInteger.valueOf(++listNumber)));
       return pem("X509 CRL", builder.build(of.signer()).getEncoded());
     } catch (IOException | OperatorCreationException e) {
       throw new AssertionError(e);

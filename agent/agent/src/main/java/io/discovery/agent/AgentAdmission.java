@@ -1,0 +1,86 @@
+package io.discovery.agent;
+
+import io.discovery.agent.config.AgentConfig;
+import io.discovery.agent.gossip.Gossip;
+import io.discovery.agent.gossip.GossipAccess;
+import io.discovery.agent.gossip.GossipAccess.KeyManagement;
+import io.discovery.agent.host.HostPort;
+import io.discovery.agent.rpc.Call;
+import io.discovery.agent.rpc.Reply;
+import io.discovery.agent.tls.Tls;
+import io.discovery.agent.tls.TlsSettings;
+import io.discovery.catalog.GossipKeys;
+import java.net.InetAddress;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How this agent proves its identity before it joins, and which servers it accepts without a
+ * certificate. Any thread.
+ */
+final class AgentAdmission {
+  /** Timeout of an introduction, ms. It includes the first TLS handshake of a busy machine. */
+  private static final int INTRODUCTION_MILLIS = 5_000;
+
+  private final AgentConfig config;
+  private final AgentBackend backend;
+  private final @Nullable TlsSettings tls;
+  private volatile @Nullable Gossip gossip;
+
+  AgentAdmission(AgentConfig config, AgentBackend backend, @Nullable Tls tls) {
+    this.config = config;
+    this.backend = backend;
+    this.tls = tls == null ? null : tls.settings();
+  }
+
+  GossipAccess gossipAccess() {
+    return new GossipAccess(backend.access(), this::introduce, keyManagement());
+  }
+
+  private KeyManagement keyManagement() {
+    if (tls == null || !tls.outgoing() || config.access().serverCertnames().isEmpty()) {
+      return KeyManagement.OFF;
+    }
+    return tls.verifyIncoming() ? KeyManagement.ON : KeyManagement.OPTIONAL;
+  }
+
+  /** Sets the gossip, before it starts. */
+  void attach(Gossip members) {
+    gossip = members;
+    backend
+        .connections()
+        .acceptPlainServers(
+            (dialed, address) ->
+                config.cluster().addresses().contains(dialed)
+                    || members.known().isNamed(address)
+                    || backend.access().isTrusted(address)
+                    || backend
+                        .access()
+                        .tolerates(
+                            "host " + address.getHostAddress(),
+                            "rpc",
+                            "give that server a certificate and tls.internal_rpc.negotiate, or add"
+                                + " its address to access.trusted_addresses"));
+  }
+
+  private CompletionStage<?> introduce(InetAddress server) {
+    String tokens = config.server() ? "" : backend.access().tokens().forCalls();
+    if (tokens.isEmpty() && (tls == null || !tls.requestsCertificates())) {
+      return CompletableFuture.completedStage(false);
+    }
+    return backend
+        .connections()
+        .call(
+            new HostPort(server.getHostAddress(), config.ports().server()).toString(),
+            new Call(Call.Method.INTRODUCE, tokens, INTRODUCTION_MILLIS, new byte[0]))
+        .thenAcceptAsync(this::introduced);
+  }
+
+  private void introduced(Reply reply) {
+    Gossip members = gossip;
+    if (members != null && reply.status() == Reply.Status.DONE && reply.body().length > 0) {
+      members.encryption().offer(GossipKeys.decode(reply.body()));
+    }
+  }
+}

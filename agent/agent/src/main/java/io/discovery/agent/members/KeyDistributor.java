@@ -1,0 +1,103 @@
+package io.discovery.agent.members;
+
+import io.discovery.agent.catalog.CatalogAccess;
+import io.discovery.agent.cluster.GossipAdmission;
+import io.discovery.agent.gossip.Gossip;
+import io.discovery.agent.rpc.Call;
+import io.discovery.agent.rpc.Reply;
+import io.discovery.catalog.GossipKeys;
+import io.discovery.raft.ReadConsistency;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Admits agents to the gossip of a server, and gives them the keys. Any thread; returns at once.
+ */
+public final class KeyDistributor implements GossipAdmission {
+  /** Limit of waiting calls: more than one for each client agent that a server accepts. */
+  private static final int MAX_WAITING = 16_384;
+
+  private static final Reply NO_LEADER = Reply.of(Reply.Status.NOT_LEADER, "No cluster leader");
+
+  private final CatalogAccess catalog;
+  private final Gossip gossip;
+
+  /** Waiting calls, each with the version that its agent has. */
+  private final Map<CompletableFuture<Reply>, Long> waiting = new ConcurrentHashMap<>();
+
+  /** Creates it for the catalog and the gossip of this server. */
+  public KeyDistributor(CatalogAccess catalog, Gossip gossip) {
+    this.catalog = catalog;
+    this.gossip = gossip;
+  }
+
+  @Override
+  public void invite(InetAddress address) {
+    gossip.known().invite(address);
+  }
+
+  @Override
+  public CompletionStage<Reply> keys(Call call) {
+    GossipKeys keys = newest();
+    if (call.method() == Call.Method.INTRODUCE) {
+      return CompletableFuture.completedStage(reply(keys));
+    }
+    if (call.body().length != Long.BYTES) {
+      return CompletableFuture.completedStage(
+          Reply.of(Reply.Status.REFUSED, "invalid version of gossip keys"));
+    }
+    long held = ByteBuffer.wrap(call.body()).getLong();
+    if (held < keys.version()) {
+      return CompletableFuture.completedStage(reply(keys));
+    }
+    if (held > keys.version()) {
+      // This server lags behind, or the agent has the keys of a cluster that was replaced.
+      return catalog
+          .current(ReadConsistency.LEASE)
+          .handle(
+              (_, failure) ->
+                  failure == null ? reply(catalog.published().snapshot().gossipKeys()) : NO_LEADER);
+    }
+    if (!gossip.encryption().isManaged() || waiting.size() >= MAX_WAITING) {
+      return CompletableFuture.completedStage(
+          Reply.of(Reply.Status.BUSY, "this server cannot report changes of the gossip keys"));
+    }
+    CompletableFuture<Reply> answer = new CompletableFuture<>();
+    waiting.put(answer, held);
+    var _ = answer.whenComplete((_, _) -> waiting.remove(answer));
+    return answer.completeOnTimeout(reply(keys), call.timeoutMillis() / 2, TimeUnit.MILLISECONDS);
+  }
+
+  /** After a start the stored keys are newer until the log has been applied. */
+  private GossipKeys newest() {
+    GossipKeys replicated = catalog.published().snapshot().gossipKeys();
+    GossipKeys used = gossip.encryption().keys();
+    return replicated.version() >= used.version() ? replicated : used;
+  }
+
+  /**
+   * Answers the calls of agents whose keys are outdated.
+   *
+   * @param isolated whether this server may miss changes, so that agents should ask another one
+   */
+  void publish(boolean isolated) {
+    GossipKeys keys = newest();
+    waiting.forEach(
+        (answer, held) -> {
+          if (held < keys.version()) {
+            answer.complete(reply(keys));
+          } else if (isolated) {
+            answer.complete(NO_LEADER);
+          }
+        });
+  }
+
+  private static Reply reply(GossipKeys keys) {
+    return new Reply(Reply.Status.DONE, keys.encode());
+  }
+}

@@ -1,0 +1,65 @@
+package io.discovery.agent.members;
+
+import io.discovery.agent.gossip.GossipEncryption;
+import io.discovery.agent.rpc.Call;
+import io.discovery.agent.rpc.Reply;
+import io.discovery.catalog.GossipKeys;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Keeps the gossip keys of a client agent current: one call always waits for their next change. */
+public final class KeyFollower implements AutoCloseable {
+  /** Timeout of a call, ms. The server answers after half of it. */
+  private static final int CALL_MILLIS = 60_000;
+
+  /** Pause after a failed call, ms: a fraction of the shortest phase of a rotation. */
+  private static final long RETRY_MILLIS = 1_000;
+
+  private final GossipEncryption encryption;
+  private final Function<Call, CompletableFuture<Reply>> servers;
+  private volatile boolean closed;
+
+  /**
+   * @param servers calls any server
+   */
+  public KeyFollower(
+      GossipEncryption encryption, Function<Call, CompletableFuture<Reply>> servers) {
+    this.encryption = encryption;
+    this.servers = servers;
+  }
+
+  /** Follows the keys until it is closed; returns at once. */
+  public void follow() {
+    if (closed) {
+      return;
+    }
+    GossipKeys held = encryption.keys();
+    byte[] version = ByteBuffer.allocate(Long.BYTES).putLong(held.version()).array();
+    var _ =
+        servers
+            .apply(new Call(Call.Method.GOSSIP_KEYS, "", CALL_MILLIS, version))
+            .thenApplyAsync(reply -> adopt(held, reply))
+            .exceptionally(_ -> false)
+            .thenAccept(
+                adopted ->
+                    CompletableFuture.delayedExecutor(
+                            adopted ? 0 : RETRY_MILLIS, TimeUnit.MILLISECONDS)
+                        .execute(this::follow));
+  }
+
+  private boolean adopt(GossipKeys held, Reply reply) {
+    if (reply.status() != Reply.Status.DONE) {
+      return false;
+    }
+    GossipKeys keys = GossipKeys.decode(reply.body());
+    encryption.replace(held, keys);
+    return encryption.keys().equals(keys);
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+}

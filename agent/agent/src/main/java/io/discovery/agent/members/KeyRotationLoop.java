@@ -1,0 +1,206 @@
+package io.discovery.agent.members;
+
+import io.discovery.agent.catalog.CatalogAccess;
+import io.discovery.agent.catalog.PublishedState;
+import io.discovery.agent.cluster.ConfirmedLeadership;
+import io.discovery.agent.gossip.Gossip;
+import io.discovery.agent.gossip.GossipAccess;
+import io.discovery.agent.gossip.GossipEncryption;
+import io.discovery.agent.gossip.Tags;
+import io.discovery.agent.host.Enforcement;
+import io.discovery.agent.host.FileFailure;
+import io.discovery.agent.host.PrivateFile;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.GossipKeys;
+import io.discovery.catalog.leader.KeyRotation;
+import io.discovery.gossip.Member;
+import io.discovery.raft.ReadConsistency;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Puts the replicated gossip keys in use on a server, and runs {@link KeyRotation}, on a thread of
+ * its own.
+ */
+public final class KeyRotationLoop implements AutoCloseable {
+  private static final System.Logger LOG = System.getLogger(KeyRotationLoop.class.getName());
+
+  /** Interval between two steps, ms: a fraction of the shortest phase of a rotation. */
+  private static final long STEP_MILLIS = 250;
+
+  /**
+   * Time without a leader after which client agents are sent to other servers, ns: longer than an
+   * election.
+   */
+  private static final long ISOLATED_NANOS = 2_000_000_000L;
+
+  /** Limit of members that a warning names. */
+  private static final int MAX_NAMED = 10;
+
+  private final ConfirmedLeadership leadership;
+  private final CatalogAccess catalog;
+  private final Gossip gossip;
+  private final KeyDistributor distributor;
+  private final Enforcement enforcement;
+  private final Supplier<String> revoked;
+  private final Path file;
+  private final KeyRotation rotation;
+  private final CountDownLatch closed = new CountDownLatch(1);
+
+  /** The revocations at the time when this server last began a rotation, and those in the file. */
+  private volatile String handled;
+
+  private String stored = "";
+  private CompletableFuture<?> pending = CompletableFuture.completedFuture(true);
+  private long leaderSeenAt = System.nanoTime();
+  private String warning = "";
+
+  /**
+   * Creates it once gossip has started. Blocks.
+   *
+   * @param revoked returns a digest of the certificates that this server refuses
+   * @param data data directory of the agent
+   */
+  public KeyRotationLoop(
+      ConfirmedLeadership leadership,
+      Gossip gossip,
+      KeyDistributor distributor,
+      Enforcement enforcement,
+      Supplier<String> revoked,
+      Path data)
+      throws IOException {
+    this.leadership = leadership;
+    this.gossip = gossip;
+    this.distributor = distributor;
+    this.enforcement = enforcement;
+    this.revoked = revoked;
+    catalog = leadership.catalog();
+    file = data.resolve("revocations-handled");
+    rotation = new KeyRotation(gossip.encryption().management() == GossipAccess.KeyManagement.ON);
+    handled =
+        Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : revoked.get();
+  }
+
+  /** Starts the thread. */
+  public void start() {
+    Thread.ofPlatform().name("gossip-keys").daemon().start(this::run);
+  }
+
+  private void run() {
+    try {
+      do {
+        try {
+          step(System.nanoTime());
+          store();
+        } catch (IOException | RuntimeException e) {
+          warn(
+              "a step of the gossip key's rotation has failed and is repeated: "
+                  + FileFailure.why(e));
+        }
+      } while (!closed.await(STEP_MILLIS, TimeUnit.MILLISECONDS));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void step(long now) {
+    PublishedState published = catalog.published();
+    GossipKeys keys = published.snapshot().gossipKeys();
+    leaderSeenAt = published.knownLeader() ? now : leaderSeenAt;
+    distributor.publish(now - leaderSeenAt > ISOLATED_NANOS);
+    gossip.encryption().offer(keys);
+    String digest = revoked.get();
+    List<String> unsupported =
+        keys.phase() == GossipKeys.Phase.INSTALLING ? unsupported() : List.of();
+    KeyRotation.Action action =
+        rotation.step(
+            now,
+            new KeyRotation.Input(
+                keys,
+                leadership.leads(published),
+                enforcement.isEnforcing(),
+                unsupported.isEmpty(),
+                !digest.equals(handled)));
+    if (!pending.isDone()
+        || !published.knownLeader()
+        || published.snapshot().featureLevel() < FeatureLevel.ACCESS_CONTROL) {
+      return;
+    }
+    GossipKeys used = gossip.encryption().keys();
+    if (used.version() > keys.version()) {
+      // This server lags behind, or has the keys of a cluster that was replaced.
+      pending =
+          catalog
+              .current(ReadConsistency.LEASE)
+              .thenRunAsync(
+                  () ->
+                      gossip
+                          .encryption()
+                          .replace(used, catalog.published().snapshot().gossipKeys()))
+              .toCompletableFuture();
+      return;
+    }
+    long millis = System.currentTimeMillis();
+    switch (action) {
+      case NONE -> {}
+      case ROTATE -> submit(keys, keys.rotateTo(GossipEncryption.newKey(), millis), digest);
+      case REMOVE -> submit(keys, keys.rotateTo("", millis), digest);
+      case ADVANCE -> submit(keys, keys.advance(millis), handled);
+      case BLOCKED ->
+          warn(
+              "gossip is not encrypted yet, because these members fetch no key: "
+                  + unsupported
+                  + "; upgrade them and set server_certnames on them, or stop them");
+    }
+  }
+
+  private List<String> unsupported() {
+    return gossip.members().stream()
+        .filter(each -> each.status() == Member.Status.ALIVE && !Tags.hasManagedKeys(each))
+        .map(Member::name)
+        .limit(MAX_NAMED)
+        .toList();
+  }
+
+  /** After a failure or a conflict, a later step decides again. */
+  private void submit(GossipKeys before, GossipKeys next, String handledThen) {
+    pending =
+        catalog
+            .submit(new Command.GossipKeysSet(before.version(), next))
+            .thenAccept(
+                applied -> {
+                  if (applied.result() instanceof Command.Result.Done) {
+                    handled = handledThen;
+                  }
+                })
+            .toCompletableFuture();
+  }
+
+  private void store() throws IOException {
+    String now = handled;
+    if (!now.equals(stored)) {
+      PrivateFile.replace(file, now.getBytes(StandardCharsets.ISO_8859_1));
+      stored = now;
+    }
+  }
+
+  private void warn(String text) {
+    if (!text.equals(warning)) {
+      warning = text;
+      LOG.log(System.Logger.Level.WARNING, text);
+    }
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+  }
+}
