@@ -31,6 +31,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class Authentication {
   static final CharSequence TOKEN = HttpHeaders.createOptimized("X-Consul-Token");
+
+  /**
+   * Marks a forwarded request whose token is that of the agent, which its client must not learn.
+   */
+  static final String AGENT_TOKEN = "X-Discovery-Agent-Token";
+
   private static final String BEARER = "Bearer ";
 
   private final AccessControl access;
@@ -68,6 +74,12 @@ final class Authentication {
     return authorization != null && authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
         ? authorization.substring(BEARER.length()).strip()
         : secret;
+  }
+
+  /** Whether the client itself has sent the token in effect. */
+  static boolean isSentByClient(HttpExchange exchange) {
+    return exchange.secret().equals(sentSecret(exchange))
+        && exchange.request().getHeader(AGENT_TOKEN) == null;
   }
 
   /** The token in effect; {@link AclToken#LOCAL_SECRET} if the client acts as its agent. */

@@ -88,6 +88,9 @@ final class RequestForwarding {
       }
     }
     headers.add(new ForwardedRequest.Header(Authentication.TOKEN.toString(), exchange.secret()));
+    if (exchange.access().settings().acls() && !Authentication.isSentByClient(exchange)) {
+      headers.add(new ForwardedRequest.Header(Authentication.AGENT_TOKEN, "true"));
+    }
     // The server records the request.
     exchange.setAudited(false);
     CompletableFuture<ForwardedResponse> answer =

@@ -49,6 +49,7 @@ final class Routes {
     Snapshots snapshots = new Snapshots(of.catalog(), of.info(), of.servers());
     routes.snapshot(
         snapshots, new StoredSnapshotEndpoints(of.snapshots(), of.servers(), of.info(), snapshots));
+    routes.rows.addAll(AclRoutes.table(of.catalog()));
     routes.absent();
     return List.copyOf(routes.rows);
   }
@@ -353,9 +354,7 @@ final class Routes {
             "/v1/internal/ui/")) {
       absent(pattern, 404, LATER);
     }
-    for (String pattern : List.of("/v1/acl/", "/v1/internal/acl/authorize")) {
-      absent(pattern, 401, RouteGuard.NO_ACL);
-    }
+    absent("/v1/internal/acl/authorize", 401, RouteGuard.NO_ACL);
   }
 
   private void absent(String pattern, int status, String why) {

@@ -285,7 +285,10 @@ class ResponseWriterTest {
           table.find(row.isPrefix() ? row.pattern() + "x" : row.pattern());
       boolean open = row.pattern().equals("/") || row.pattern().startsWith("/v1/status/");
       boolean absent = row.action() instanceof Route.Action.Absent;
-      boolean free = open || absent || row.pattern().equals("/v1/catalog/datacenters");
+      boolean free =
+          open
+              || absent
+              || Set.of("/v1/catalog/datacenters", "/v1/acl/token/self").contains(row.pattern());
       assertEquals(free, row.permission() == Permission.NONE, row::toString);
       assertTrue(endpoint != null && endpoint.rows().contains(row), row::toString);
     }
