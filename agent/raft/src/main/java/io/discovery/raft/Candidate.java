@@ -149,10 +149,10 @@ final class Candidate implements RoleHandler {
     int consents = 0;
     int required = 0;
     for (Member member : server.electorate()) {
-      if (tailCut || member.suffrage() == Member.Suffrage.VOTER) {
+      if (server.rules.asksLearners(tailCut) || member.suffrage() == Member.Suffrage.VOTER) {
         required++;
         UUID id = member.id();
-        // A removed server has no vote in this configuration: it is enough that it does not object.
+        // A learner or a removed server has no vote: it is enough that it does not object.
         consents +=
             (server.voters().contains(id) ? granted.containsKey(id) : consenting.contains(id))
                 ? 1

@@ -66,6 +66,13 @@ final class Configurations {
     return logged.getLast().index();
   }
 
+  /** Index of the configuration before it, which is committed; 0 if that is unknown. */
+  long indexBefore() {
+    Iterator<Logged> newestFirst = logged.descendingIterator();
+    newestFirst.next();
+    return newestFirst.hasNext() ? newestFirst.next().index() : 0;
+  }
+
   /** Ids of the voters of the configuration before it; empty if that is unknown. */
   List<UUID> votersBefore() {
     Iterator<Logged> newestFirst = logged.descendingIterator();

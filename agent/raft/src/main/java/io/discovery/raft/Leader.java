@@ -200,7 +200,8 @@ final class Leader implements RoleHandler {
    */
   private void advanceCommitIndex() {
     long reached = followers.reached(server.durable.index, Progress::match);
-    if (server.rules.mayCommit(reached, termStartIndex)) {
+    if (server.rules.mayCommit(reached, termStartIndex)
+        && server.rules.holdsConfiguration(reached, server.configurations.index())) {
       server.commit(reached);
     }
   }

@@ -57,8 +57,8 @@ public sealed interface Message {
    *
    * @param tailCut {@link HardState#tailCut} of the sender
    * @param objects whether the sender refuses consent. False if the vote was refused only because
-   *     the sender has more entries while that log does not make it a voter: its additional entries
-   *     were never counted
+   *     the sender has more entries, and was counted for none of them ({@link
+   *     SafetyRules#nonVoterObjects})
    */
   record VoteReply(UUID from, UUID to, long term, boolean granted, boolean tailCut, boolean objects)
       implements Message {

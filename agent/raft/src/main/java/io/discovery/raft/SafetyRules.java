@@ -51,14 +51,12 @@ public class SafetyRules {
 
   /**
    * A server whose log's tail was cut may lack entries that it has acknowledged. Its vote counts
-   * only if all voters consent, because then the most complete log wins. If it is the candidate,
-   * the members that do not vote are asked too: an entry that it lacks may have made them voters.
-   * Departs from the paper.
+   * only if all members consent, because then the most complete log wins. Departs from the paper.
    *
    * @param whole votes of voters whose log was not cut
    * @param all members that consent
-   * @param asked members whose consent is needed: the voters, or all members if the candidate's own
-   *     log was cut, of every configuration that may be in effect
+   * @param asked members whose consent is needed: those of every configuration that may be in
+   *     effect
    */
   protected boolean isElected(int whole, int all, boolean candidateWasCut, int voters, int asked) {
     boolean majority = whole >= Quorum.majority(voters) && !candidateWasCut;
@@ -73,6 +71,36 @@ public class SafetyRules {
    */
   protected boolean asksRemovedMembers() {
     return true;
+  }
+
+  /**
+   * Members that do not vote are asked for their consent too, whichever server's log was cut: the
+   * lost entries may have made them voters. Departs from the paper.
+   */
+  protected boolean asksLearners(boolean candidateWasCut) {
+    return true;
+  }
+
+  /**
+   * Whether a server that has more entries than a candidate, and is no voter by its log, objects.
+   * It may have been a voter before. While its removal may be uncommitted, it objects and runs for
+   * election itself. After that, every entry for which it was counted is among those that it knows
+   * to be committed. It must not object because of later ones: it cannot be elected, so no server
+   * could. Departs from the paper.
+   *
+   * @param lacksCommitted whether the candidate lacks an entry that it knows to be committed
+   */
+  protected boolean nonVoterObjects(boolean mayCampaign, boolean lacksCommitted) {
+    return mayCampaign || lacksCommitted;
+  }
+
+  /**
+   * A majority of a new configuration commits nothing before it holds that configuration. So a
+   * server is counted only if its own log makes it a voter, on which {@link #nonVoterObjects}
+   * depends. Departs from the paper.
+   */
+  protected boolean holdsConfiguration(long reached, long configurationIndex) {
+    return reached >= configurationIndex;
   }
 
   /**

@@ -25,7 +25,7 @@ final class VoteHandler {
             granted ? m.term() : Math.max(server.term(), m.term() - 1),
             granted,
             server.hardState.tailCut(),
-            objects(server, eligible, granted)));
+            !granted && objects(server, eligible, m.lastIndex(), m.lastTerm())));
     if (eligible && server.roleHandler instanceof Follower follower) {
       if (granted) {
         follower.deferElection();
@@ -50,8 +50,15 @@ final class VoteHandler {
         && server.self.compareTo(m.from()) > 0;
   }
 
-  private static boolean objects(ServerState server, boolean eligible, boolean granted) {
-    return !granted && (!eligible || server.isVoter());
+  /** Whether a server that refuses its vote to a log with this last entry also refuses consent. */
+  private static boolean objects(ServerState server, boolean eligible, long index, long term) {
+    if (!eligible || server.isVoter()) {
+      return true;
+    }
+    long committed = Math.max(server.commitIndex, server.configurations.indexBefore());
+    boolean lacksCommitted =
+        !server.rules.isUpToDate(index, term, committed, server.log.term(committed));
+    return server.rules.nonVoterObjects(server.mayCampaign(), lacksCommitted);
   }
 
   private static boolean isUpToDate(ServerState server, long index, long term) {
@@ -90,7 +97,7 @@ final class VoteHandler {
             && server.now >= server.noVoteBefore;
     boolean granted = eligible && isUpToDate(server, m.lastIndex(), m.lastTerm());
     if (!granted) {
-      server.send(reply(server, m, false, objects(server, eligible, false)));
+      server.send(reply(server, m, false, objects(server, eligible, m.lastIndex(), m.lastTerm())));
       if (eligible && server.leader == null && server.roleHandler instanceof Follower follower) {
         // The request has ended this server's own candidacy, and only this server has the whole
         // log. If the term has a leader, this is the leader's own request, which arrives a second

@@ -84,6 +84,7 @@
  *   <li>A voter that refuses a candidate only because its own log has more entries soon runs for
  *       election itself. Of two candidates that send pre-votes at the same time with equal logs,
  *       one has priority.
+ *   <li>A majority of a new configuration commits nothing before it holds that configuration.
  *   <li>A log whose tail was cut restricts the server's vote; see below.
  * </ol>
  *
@@ -91,22 +92,37 @@
  * its log torn. The entries that it cuts off were most likely never acknowledged, but they cannot
  * be distinguished from acknowledged entries that were damaged. So the server begins another term,
  * in which a leader counts its acknowledgements anew ({@link io.discovery.raft.HardState#tailCut}).
- * Until a leader of its term has replicated everything to it, its vote counts only if every voter
- * consents. If it is the candidate, every member must consent, because an entry that it lacks may
- * have made a member a voter. If all servers lost the ends of their logs, the most complete log
- * wins. The price: where a majority needs such a server and a member is missing, no leader is
- * elected until the member returns or an operator recovers the cluster.
+ * Until a leader of its term has replicated everything to it, its vote counts only if every member
+ * consents, learners too, because an entry that it lacks may have made a learner a voter. If all
+ * servers lost the ends of their logs, the most complete log wins. The price: where a majority
+ * needs such a server and a member is missing, no leader is elected until the member returns or an
+ * operator recovers the cluster.
  *
- * <p><b>Which voters must consent.</b> Those of the newest configuration known to be committed, and
- * of every later one in the log. Otherwise a write could be lost: a leader that is cut off appends
- * the removal of its successor, which is never committed; a third server loses entries that it had
- * synced; these two elect the old leader, and the successor, the only server that still has the
- * entries, is not asked. Only one change is in progress at a time, so the log shows what is
+ * <p><b>Which members must consent.</b> Those of the newest configuration known to be committed,
+ * and of every later one in the log. Otherwise a write could be lost: a leader that is cut off
+ * appends the removal of its successor, which is never committed; a third server loses entries that
+ * it had synced; these two elect the old leader, and the successor, the only server that still has
+ * the entries, is not asked. Only one change is in progress at a time, so the log shows what is
  * committed: every configuration but the newest one ({@code Configurations}). For a removed server
  * that never returns this is not enough, so a leader appends the same configuration once more as
  * soon as the removal is committed ({@code Membership}), and answers the client after that. If the
  * log has the configuration once, the removed server must consent; if it has it twice, the removed
  * server is not asked.
+ *
+ * <p><b>What consent is.</b> A voter of the candidate's configuration consents with its vote. For
+ * any other member it is enough not to object. A server objects to a log that is behind its own if
+ * it may run for election itself, which includes a server whose removal may be uncommitted
+ * (dissertation §4.2.2). Otherwise it objects only to a log that is behind what it knows to be
+ * committed: if it insisted on more, a power failure could leave the longest log on a server that
+ * cannot be elected.
+ *
+ * <p><b>Why no committed entry is lost</b> while one of the servers that were counted for it still
+ * has it. Take the first commit that a candidate lacks, and the configuration that made it. The one
+ * before that was committed earlier (the correction of 2015), so the candidate has it. Servers join
+ * without a vote, so all counted servers are members of it, and are asked. Each of them had that
+ * commit's configuration in its log when it was counted. So it is still a voter by its log, or its
+ * removal follows the entry. If the removal may be uncommitted, the server may run for election; if
+ * not, it knows that the entry is committed. In all three cases it objects.
  *
  * <p>Alternatives: a commit index on disk needs a sync for each removal as well and a new file
  * format, and tells nothing to a server that has not written it yet, while the repeated entry is

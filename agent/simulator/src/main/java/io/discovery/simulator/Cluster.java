@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +40,6 @@ final class Cluster implements CommittedHistory.Watcher {
    * write.
    */
   private static final long MAX_BEHIND = 4;
-
-  private static final int MIN_VOTERS_TO_TEAR = 3;
 
   /** Machines that are not members at first. */
   static final int SPARES = 2;
@@ -298,16 +297,13 @@ final class Cluster implements CommittedHistory.Watcher {
     servers.forEach(each -> each.disk().countdown().cancel());
   }
 
-  /**
-   * Whether a disk may lose synced data: only in clusters of three voters or more, at one server at
-   * a time, and while all others are complete. A cluster need not survive more.
-   */
-  boolean mayTear() {
-    return !fragile && voters().size() >= MIN_VOTERS_TO_TEAR && isSettled();
-  }
-
   /** Whether all members are up, complete, and use the newest committed configuration. */
   boolean isSettled() {
+    return isSettled(Configuration::equals);
+  }
+
+  /** The same, if configurations need only be alike. */
+  boolean isSettled(BiPredicate<Configuration, Configuration> alike) {
     Configuration committed = checks.history().configuration();
     for (Member each : committed.members()) {
       Server server = find(each.id());
@@ -316,7 +312,7 @@ final class Cluster implements CommittedHistory.Watcher {
           || process == null
           || !server.id().equals(each.id())
           || server.checker().isTailCut()
-          || !process.configuration().equals(committed)) {
+          || !alike.test(process.configuration(), committed)) {
         return false;
       }
     }

@@ -1,9 +1,12 @@
 package io.discovery.simulator;
 
+import io.discovery.raft.Configuration;
+import io.discovery.raft.Member;
 import io.discovery.simulator.world.RandomSource;
 import io.discovery.simulator.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * Causes one fault after the other, with pauses in which the cluster can work. Each run leaves out
@@ -41,6 +44,8 @@ final class FaultSchedule {
 
   /** One in so many kinds of faults is left out of a run. */
   private static final int ONE_IN_IS_LEFT_OUT = 4;
+
+  private static final int MIN_VOTERS_TO_TEAR = 3;
 
   private enum Fault {
     KILL,
@@ -93,6 +98,21 @@ final class FaultSchedule {
     kinds.add(Fault.SCRIPTED);
     kinds.add(Fault.SCRIPTED);
     kinds.add(Fault.SCRIPTED);
+  }
+
+  /**
+   * Whether a disk may lose synced data: only in clusters of three voters or more, at one server at
+   * a time, and while all others are complete and know the same members. They may disagree on which
+   * of them vote.
+   */
+  static boolean mayTear(Cluster cluster) {
+    return !cluster.hasLostVoter()
+        && cluster.voters().size() >= MIN_VOTERS_TO_TEAR
+        && cluster.isSettled((one, other) -> ids(one).equals(ids(other)));
+  }
+
+  private static List<UUID> ids(Configuration configuration) {
+    return configuration.members().stream().map(Member::id).toList();
   }
 
   /** Schedules the next fault. */

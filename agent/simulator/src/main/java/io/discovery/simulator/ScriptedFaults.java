@@ -1,6 +1,5 @@
 package io.discovery.simulator;
 
-import io.discovery.raft.MemberChange;
 import io.discovery.simulator.world.RandomSource;
 import io.discovery.simulator.world.World;
 import java.util.ArrayList;
@@ -28,6 +27,7 @@ final class ScriptedFaults {
   private final Partitions partitions;
   private final World world;
   private final RandomSource random;
+  private final MembershipFaults changes;
   private boolean stopped;
 
   ScriptedFaults(Cluster cluster, List<Client> clients, Partitions partitions) {
@@ -36,6 +36,7 @@ final class ScriptedFaults {
     this.partitions = partitions;
     world = cluster.world();
     random = world.random();
+    changes = new MembershipFaults(cluster, clients, partitions);
   }
 
   /** Starts a random sequence. Returns how long it takes, ns; 0 if it is not possible now. */
@@ -45,7 +46,7 @@ final class ScriptedFaults {
     if (leader == null || others.isEmpty()) {
       return 0;
     }
-    return switch (random.below(12)) {
+    return switch (random.below(13)) {
       case 0 -> isolatedLeader(leader, others);
       case 1 -> pausedLeader(leader, others);
       case 2 -> forgottenLeader(leader, others);
@@ -54,9 +55,10 @@ final class ScriptedFaults {
       case 5 -> leadershipTransfer(leader, others);
       case 6 -> successiveLeaders();
       case 7 -> restartedFollowers(others);
-      case 8 -> isolatedRemoval(leader);
+      case 8 -> changes.isolatedRemoval(leader);
       case 9 -> blockedDisk(leader, others);
-      case 10 -> removedSuccessor(leader, others);
+      case 10 -> changes.removedSuccessor(leader, others);
+      case 11 -> changes.lostPromotion(leader, others);
       default -> tornTail(leader, others);
     };
   }
@@ -89,6 +91,7 @@ final class ScriptedFaults {
   /** Cancels the remaining faults of all sequences. */
   void stop() {
     stopped = true;
+    changes.stop();
   }
 
   /** Half of the clients read from one server; the others write through another one. */
@@ -304,56 +307,6 @@ final class ScriptedFaults {
           });
     }
     later(random.between(50 * MILLI, 300 * MILLI), () -> endNextLeader(end));
-  }
-
-  /**
-   * A leader removes itself, and hardly any other server receives the change (dissertation §4.2.2).
-   */
-  private long isolatedRemoval(Server leader) {
-    if (cluster.hasLostVoter()) {
-      return 0;
-    }
-    log("isolated removal");
-    long takes = 2 * ELECTION;
-    if (random.nextBoolean()) {
-      partitions.isolate(leader, takes);
-    } else {
-      later(random.between(0, 3 * MILLI), () -> partitions.isolate(leader, takes));
-    }
-    leader.endpoint().change(new MemberChange.Remove(leader.id()));
-    return takes;
-  }
-
-  /**
-   * A leader that was paused does not know its successor and removes it. The third server has lost
-   * the entries that it acknowledged since. So only the removed server has them.
-   */
-  private long removedSuccessor(Server paused, List<Server> others) {
-    if (others.size() != 2 || cluster.hasLostVoter()) {
-      return 0;
-    }
-    log("removal of the successor");
-    long takes = 10 * ELECTION;
-    cluster.pauseOperator(takes);
-    clients.forEach(each -> each.behave(Client.Workload.SLEEP, paused.slot(), takes / 2));
-    partitions.isolate(paused, takes / 2);
-    paused.pause(takes / 2);
-    awaitSuccessor(paused, others, world.now() + takes / 2);
-    return takes;
-  }
-
-  private void awaitSuccessor(Server paused, List<Server> others, long until) {
-    Server successor = cluster.leader();
-    CommittedHistory history = cluster.checks().history();
-    if (successor != null
-        && successor != paused
-        && history.term(history.lastIndex()) == successor.term()) {
-      others.get(successor == others.get(0) ? 1 : 0).tear();
-      partitions.isolate(successor, 8 * ELECTION);
-      paused.endpoint().change(new MemberChange.Remove(successor.id()));
-    } else if (world.now() < until) {
-      later(MILLI, () -> awaitSuccessor(paused, others, until));
-    }
   }
 
   /**

@@ -276,7 +276,7 @@ final class Server {
 
   /** Cuts the power, and loses data that the disk had confirmed: the tail of the log is torn. */
   void tear() {
-    if (running != null && cluster.mayTear()) {
+    if (running != null && FaultSchedule.mayTear(cluster)) {
       log(() -> "power lost, last sync undone");
       coverage().add(Coverage.Counter.CRASHES);
       coverage().add(Coverage.Counter.POWER_LOSSES);

@@ -34,6 +34,9 @@ final class ServerChecker {
    */
   private long committable;
 
+  /** The first entry that this leader appended in that step. */
+  private long changedAt;
+
   ServerChecker(Server server) {
     this.server = server;
     checks = server.checks();
@@ -105,13 +108,21 @@ final class ServerChecker {
         now.writable() || server.world().now() < server.freeSpaceSince() + FULL_NANOS,
         () -> "the disk has free space again, but the server has not noticed it");
     lease.stepped(input, before, output);
+    if (input instanceof Input.Received(Message.PreVote request)
+        && output.messages().stream()
+            .anyMatch(
+                each -> each instanceof Message.PreVoteReply m && !m.granted() && !m.objects())) {
+      consentsWithoutVote(request);
+    }
     if (now.leads()) {
       if (!before.leads() || before.term() != now.term()) {
         checks.terms().elected(process, server.id(), now.term(), logModel.requested());
         coverage.add(Coverage.Counter.ELECTIONS);
         committable = 0;
+        changedAt = 0;
       } else if (!now.configuration().equals(before.configuration())) {
         committable = newestOnMajority(now.term(), before.configuration());
+        changedAt = logModel.requested().last() + 1;
       }
       if (!output.apply().isEmpty()) {
         committed(output.apply().getLast(), before, now);
@@ -130,6 +141,26 @@ final class ServerChecker {
     }
   }
 
+  /**
+   * The candidate must have each committed entry that this server stored as a voter. Waiting for
+   * the loss of such an entry would take thousands of runs.
+   */
+  private void consentsWithoutVote(Message.PreVote request) {
+    CommittedHistory history = checks.history();
+    LogTerms log = logModel.durable();
+    for (long i = Math.min(log.last(), history.lastIndex()); i > 0; i--) {
+      long index = i;
+      long term = history.term(index);
+      if (term < request.lastTerm()
+          || (term == request.lastTerm() && index <= request.lastIndex())) {
+        return;
+      }
+      Violation.unless(
+          log.term(index) != term || !history.configuration(index).voters().contains(server.id()),
+          () -> "a former voter consents to a log that lacks committed entry %d".formatted(index));
+    }
+  }
+
   private long newestOnMajority(long term, Configuration configuration) {
     long index = logModel.requested().last();
     while (index > checks.history().lastIndex()
@@ -141,6 +172,14 @@ final class ServerChecker {
 
   private void committed(Entry last, Status before, Status now) {
     if (last.index() > Math.max(checks.history().lastIndex(), committable)) {
+      Violation.unless(
+          last.index() >= changedAt
+              || !now.configuration().equals(before.configuration())
+              || ElectionChecker.isOnMajority(
+                  server.cluster(), changedAt, now.term(), now.configuration()),
+          () ->
+              "entry %d is committed by voters that lack their configuration"
+                  .formatted(last.index()));
       checks
           .terms()
           .committed(

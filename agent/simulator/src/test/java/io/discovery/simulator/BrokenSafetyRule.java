@@ -81,6 +81,42 @@ record BrokenSafetyRule(String name, SafetyRules rules) implements BugSeams {
                   return false;
                 }
               }),
+          // Its own uncommitted removal counts as committed.
+          new BrokenSafetyRule(
+              "leaving server does not object",
+              new SafetyRules() {
+                @Override
+                protected boolean nonVoterObjects(boolean mayCampaign, boolean lacksCommitted) {
+                  return lacksCommitted;
+                }
+              }),
+          // A server that is no voter is taken for one that never was.
+          new BrokenSafetyRule(
+              "former voter does not object",
+              new SafetyRules() {
+                @Override
+                protected boolean nonVoterObjects(boolean mayCampaign, boolean lacksCommitted) {
+                  return mayCampaign;
+                }
+              }),
+          // Only the candidate is expected to have lost a promotion.
+          new BrokenSafetyRule(
+              "learner not asked for consent",
+              new SafetyRules() {
+                @Override
+                protected boolean asksLearners(boolean candidateWasCut) {
+                  return candidateWasCut;
+                }
+              }),
+          // A new voter counts before it has its promotion.
+          new BrokenSafetyRule(
+              "commit before the configuration",
+              new SafetyRules() {
+                @Override
+                protected boolean holdsConfiguration(long reached, long configurationIndex) {
+                  return true;
+                }
+              }),
           // Half of the votes is enough.
           new BrokenSafetyRule(
               "half is a majority",

@@ -29,13 +29,15 @@ class PlantedBugTest {
   private static final Map<String, Integer> DETECTED_AT =
       Map.of(
           "votes twice in a term", 14,
-          "wiped server keeps its id", 11,
-          "lease valid while sending", 24,
-          "session renewed by a deposed leader", 29,
-          "expiry by an earlier leader", 29,
-          "recovered from the longest log", 10,
-          "recovery ignores damage", 193,
-          "registration confirmed before it is stored", 15);
+          "removed server not asked for consent", 29,
+          "replaces committed entries", 28,
+          "lease kept over a pause", 29,
+          "valid tail cut", 46,
+          "wiped server keeps its id", 25,
+          "session renewed by a deposed leader", 42,
+          "recovered from the longest log", 27,
+          "recovery ignores damage", 155,
+          "registration confirmed before it is stored", 11);
 
   @Test
   void everyPlantedBugIsDetected() throws InterruptedException {
