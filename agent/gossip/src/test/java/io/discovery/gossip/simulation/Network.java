@@ -15,6 +15,9 @@ final class Network {
 
   private static final long LATE_NANOS = 50_000_000;
 
+  /** No packet takes longer. */
+  static final long MAX_LATENCY_NANOS = MIN_NANOS + SPREAD_NANOS + LATE_NANOS;
+
   private final SplittableRandom random;
 
   /** Fractions of packets that are lost, and that arrive twice. */

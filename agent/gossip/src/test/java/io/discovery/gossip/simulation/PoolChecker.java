@@ -53,7 +53,7 @@ final class PoolChecker implements World.Observer {
   private static final double MAX_LOSS = 0.05;
 
   private final Deque<String> trace = new ArrayDeque<>();
-  private final Map<Machine, View> views = new LinkedHashMap<>();
+  private final Map<Machine, MemberView> views = new LinkedHashMap<>();
 
   /** The machine to which each name belongs; it may have replaced another one. */
   private final Map<String, Machine> owners = new TreeMap<>();
@@ -74,19 +74,6 @@ final class PoolChecker implements World.Observer {
 
   /** Time of the last change of the network. */
   long changedAt;
-
-  private static final class View {
-    final int run;
-    final Map<String, Member> members = new TreeMap<>();
-    final Set<String> events = new HashSet<>();
-
-    /** When each member was suspected or failed. */
-    final Map<String, Long> suspicions = new HashMap<>();
-
-    View(int run) {
-      this.run = run;
-    }
-  }
 
   PoolChecker(World world) {
     this.world = world;
@@ -130,7 +117,7 @@ final class PoolChecker implements World.Observer {
    * @param orTries whether a failed member at that address is sufficient, because it is tried again
    */
   private boolean knows(Machine one, Machine other, boolean orTries) {
-    View view = views.get(one);
+    MemberView view = views.get(one);
     Member member = view == null ? null : view.members.get(other.name());
     return member != null
         && member.endpoint().equals(other.endpoint)
@@ -186,6 +173,16 @@ final class PoolChecker implements World.Observer {
       if (message instanceof Message.Claim claim) {
         check(from, claim);
       }
+      if (message instanceof Message.Alive alive) {
+        view(from).announced.merge(alive.node(), alive.incarnation(), Math::max);
+      }
+      // A member reads all queued packets at the moment at which its pause ends.
+      if (message instanceof Message.Dead dead && world.now() == from.pausedUntil) {
+        long since = view(from).suspicions.getOrDefault(dead.node(), world.now());
+        if (isOldSuspicion(from, since)) {
+          view(world.find(packet.to())).oldFailureSent(dead, since, world.now());
+        }
+      }
     }
     if (packet.messages().size() > FEW_MESSAGES) {
       int size = Overhead.of(packet.messages().size(), packet.checksum(), from.settings.keyring());
@@ -217,7 +214,7 @@ final class PoolChecker implements World.Observer {
 
   @Override
   public void reported(Machine at, Output.Event event) {
-    View view = view(at);
+    MemberView view = view(at);
     switch (event) {
       case Changed changed -> changed(at, view, changed);
       case Output.Event.Fired fired -> {
@@ -229,16 +226,16 @@ final class PoolChecker implements World.Observer {
     }
   }
 
-  private View view(Machine at) {
-    View view = views.get(at);
+  private MemberView view(Machine at) {
+    MemberView view = views.get(at);
     if (view == null || view.run != at.run) {
-      view = new View(at.run);
+      view = new MemberView(at.run);
       views.put(at, view);
     }
     return view;
   }
 
-  private void changed(Machine at, View view, Changed changed) {
+  private void changed(Machine at, MemberView view, Changed changed) {
     Member member = changed.member();
     note(at.name() + " " + changed.change() + " " + member.name() + " " + member.endpoint().port());
     Member before = view.members.get(member.name());
@@ -322,14 +319,14 @@ final class PoolChecker implements World.Observer {
    */
   private boolean isOldFailure(Machine at, Machine about) {
     String name = about.name();
-    for (Map.Entry<Machine, View> each : views.entrySet()) {
+    for (Map.Entry<Machine, MemberView> each : views.entrySet()) {
       Long since = each.getValue().suspicions.get(name);
       if (since != null && isOldSuspicion(each.getKey(), since)) {
         view(at).suspicions.merge(name, since, Math::min);
         return true;
       }
     }
-    return isOldSuspicion(at, world.now());
+    return view(at).acceptsOldFailure(name, world.now()) || isOldSuspicion(at, world.now());
   }
 
   private boolean isOldSuspicion(Machine of, long since) {
@@ -351,7 +348,7 @@ final class PoolChecker implements World.Observer {
           throw violation(machine.name() + " has " + member.name() + " twice");
         }
       }
-      View view = views.get(machine);
+      MemberView view = views.get(machine);
       if (view == null || !view.members.equals(list)) {
         throw violation(
             machine.name() + " has a member list that differs from its events: " + list);

@@ -29,10 +29,11 @@ class SimulationTest {
    * before the end of a partition counted as a new one on members that received it late (2814,
    * 5763, 9508, 14680), also if its accuser had just received the refutation (9424). The checker
    * reported a too short suspicion of a paused successor, although it was that of the predecessor
-   * (5017919).
+   * (5017919), and overlooked an old failure that was in flight when its sender, back from a pause,
+   * read the refutation (12009718).
    */
   @ParameterizedTest
-  @ValueSource(longs = {9192, 11589, 11799, 2814, 5026, 5763, 9508, 14680, 9424, 5017919})
+  @ValueSource(longs = {9192, 11589, 11799, 2814, 5026, 5763, 9508, 14680, 9424, 5017919, 12009718})
   void fixedBugsDoNotReturn(long seed) {
     run(seed);
   }
