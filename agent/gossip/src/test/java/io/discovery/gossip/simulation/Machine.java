@@ -56,7 +56,7 @@ final class Machine {
   long inheritedAt = Long.MIN_VALUE / 2;
 
   final Deque<Input> backlog = new ArrayDeque<>();
-  private long startedAt;
+  long startedAt;
 
   /**
    * The next timer of the core, and the time at which the next wake-up is scheduled, by the clock

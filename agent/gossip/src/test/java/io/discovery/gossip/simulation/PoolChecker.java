@@ -49,6 +49,9 @@ final class PoolChecker implements World.Observer {
   /** Time after which no member may consider a stopped member alive. */
   private static final long STOPPED_NANOS = 60 * World.SECOND;
 
+  /** Time until the join of a restarted member arrives; its last run may fail until then. */
+  private static final long JOIN_NANOS = 2 * Network.MAX_LATENCY_NANOS;
+
   /** If more packets are lost, all refutations of a member may be lost. */
   private static final double MAX_LOSS = 0.05;
 
@@ -287,6 +290,7 @@ final class PoolChecker implements World.Observer {
     long now = world.now();
     if (!world.network.isConnected(at, about)
         || world.network.loss > MAX_LOSS
+        || now - about.startedAt < JOIN_NANOS
         || isFailureOfPredecessor(about)
         || isOldFailure(at, about)) {
       return;

@@ -30,10 +30,14 @@ class SimulationTest {
    * 5763, 9508, 14680), also if its accuser had just received the refutation (9424). The checker
    * reported a too short suspicion of a paused successor, although it was that of the predecessor
    * (5017919), and overlooked an old failure that was in flight when its sender, back from a pause,
-   * read the refutation (12009718).
+   * read the refutation (12009718). It also expected a restart to be known before the join had
+   * arrived (13010269).
    */
   @ParameterizedTest
-  @ValueSource(longs = {9192, 11589, 11799, 2814, 5026, 5763, 9508, 14680, 9424, 5017919, 12009718})
+  @ValueSource(
+      longs = {
+        9192, 11589, 11799, 2814, 5026, 5763, 9508, 14680, 9424, 5017919, 12009718, 13010269
+      })
   void fixedBugsDoNotReturn(long seed) {
     run(seed);
   }
