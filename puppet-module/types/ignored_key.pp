@@ -1,5 +1,7 @@
 # @summary A key of Consul's configuration that the agent accepts and ignores.
 type Discovery::Ignored_key = Enum[
+  'acl_enforce_version_8',
+  'acl_replication_token',
   'advertise_addr_ipv4',
   'advertise_addr_ipv6',
   'advertise_addr_wan',
