@@ -7,6 +7,10 @@ package io.discovery.catalog;
  * is read only for the very first stamp of a cluster, so that the number is readable as a date.
  * While no server runs, cluster time does not advance; that makes a delay longer and never shorter.
  *
+ * <p>So the clocks of two servers may differ by the whole time that one of them was down, and a
+ * leader must have applied the stamps of all its predecessors before it assigns one. Otherwise its
+ * stamp could follow a much earlier one, and end the lock delay that began with that.
+ *
  * <p>The clock starts with the first stamp that is applied. Before that, a leader uses a clock of
  * its own, which it sets by the wall clock at its first stamp and which later changes of the wall
  * clock do not affect. It discards this clock when a stamp is applied, because the first applied
@@ -21,9 +25,12 @@ package io.discovery.catalog;
 public record ClusterClock(long millis, long atNanos) {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** The stamp for a command that is proposed now. */
+  /**
+   * The stamp for a command that is proposed now. It is later than the stamp that set this clock,
+   * because followers set their clocks only to a stamp that is new to them.
+   */
   public long stamp(long nowNanos) {
-    return millis + Math.max(0, nowNanos - atNanos) / NANOS_PER_MILLI;
+    return millis + Math.max(1, (nowNanos - atNanos) / NANOS_PER_MILLI);
   }
 
   /**
@@ -32,9 +39,12 @@ public record ClusterClock(long millis, long atNanos) {
    * follower sets its clock to each new stamp. Otherwise a fast clock would be ahead by its whole
    * error since the start of the server when the follower becomes leader, and every lock delay
    * would be shorter by as much.
+   *
+   * @param own whether this server leads and had applied all entries of earlier terms before this
+   *     one. Until then it sets its clock as a follower does
    */
-  public ClusterClock applied(long stamp, long nowNanos, boolean leads) {
-    boolean counts = stamp > (leads ? stamp(nowNanos) : millis);
+  public ClusterClock applied(long stamp, long nowNanos, boolean own) {
+    boolean counts = stamp > (own ? stamp(nowNanos) : millis);
     return counts ? new ClusterClock(stamp, nowNanos) : this;
   }
 }

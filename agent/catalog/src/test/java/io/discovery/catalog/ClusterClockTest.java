@@ -12,8 +12,15 @@ class ClusterClockTest {
   @Test
   void afterARestartTheClockContinuesFromTheLastStamp() {
     ClusterClock clock = new ClusterClock(1_000, 0);
-    assertEquals(1_000, clock.stamp(0));
     assertEquals(1_250, clock.stamp(250 * MILLI));
+  }
+
+  @Test
+  void aFollowerAdoptsTheFirstStampOfARestartedLeader() {
+    long minute = 60_000 * MILLI;
+    long first = new ClusterClock(1_000, 0).stamp(0);
+    ClusterClock follower = new ClusterClock(1_000, 0).applied(first, minute, false);
+    assertEquals(first + 10, follower.stamp(minute + 10 * MILLI));
   }
 
   @Test

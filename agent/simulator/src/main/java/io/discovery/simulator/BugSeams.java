@@ -85,6 +85,11 @@ public interface BugSeams extends AgentBugSeams {
     return true;
   }
 
+  /** Whether a new leader applies the stamps of its predecessors before it assigns one. */
+  default boolean awaitsEarlierStamps() {
+    return true;
+  }
+
   /**
    * Until when a read may use the published state while the messages of a step are being sent.
    *

@@ -5,28 +5,24 @@ import java.util.Map;
 
 /**
  * Compares the cluster's time, which leaders stamp on commands, with the real time. A new leader
- * must continue from the last stamp; a jump would end lock delays too early. The check requires a
- * steady flow of commands, because the simulated clocks drift apart during a long pause.
+ * must continue from the last stamp; a jump would end lock delays too early.
  */
 final class ClusterTimeChecker {
   private static final long FASTEST_CLOCK_PERCENT = 110;
 
-  /**
-   * How far ahead a new leader may be, ms: the difference between a fast and a slow clock over
-   * about ten seconds of stamps that it had not applied when it was elected.
-   */
-  private static final long MAX_AHEAD_MILLIS = 2_000;
+  /** How far ahead a stamp may be because times are rounded, ms. */
+  private static final long MAX_AHEAD_MILLIS = 5;
 
   private static final long NANOS = 1_000_000;
 
-  private final boolean busy;
+  private final boolean enabled;
   private final Map<Long, Long> stampedAt = new HashMap<>();
 
   /**
-   * @param busy whether there is a steady flow of commands
+   * @param enabled whether the run has lock delays
    */
-  ClusterTimeChecker(boolean busy) {
-    this.busy = busy;
+  ClusterTimeChecker(boolean enabled) {
+    this.enabled = enabled;
   }
 
   /**
@@ -36,7 +32,7 @@ final class ClusterTimeChecker {
    * @param now real time, ns
    */
   void stamped(long stamp, long applied, long now) {
-    Long then = busy ? stampedAt.get(applied) : null;
+    Long then = enabled ? stampedAt.get(applied) : null;
     if (then != null) {
       long since = (now - then) / NANOS;
       Violation.unless(

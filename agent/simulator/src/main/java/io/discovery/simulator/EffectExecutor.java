@@ -52,7 +52,7 @@ final class EffectExecutor implements StepEffects.Handler {
     if (snapshot != null) {
       catalog.put(read(snapshot));
       appliedTerm = snapshot.term();
-      publishedStates.publish(catalog.state(), appliedTerm, false);
+      publishedStates.publish(catalog.state(), appliedTerm, status);
       server.coverage().add(Coverage.Counter.RESTORED_SNAPSHOTS);
     }
     log = new LogThread(server, process, store, each -> received = read(each), answers);
@@ -145,7 +145,7 @@ final class EffectExecutor implements StepEffects.Handler {
   @Override
   public void publish() {
     countEffect();
-    publishedStates.publish(catalog.state(), appliedTerm, status.leads());
+    publishedStates.publish(catalog.state(), appliedTerm, status);
   }
 
   @Override

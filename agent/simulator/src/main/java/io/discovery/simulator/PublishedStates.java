@@ -32,12 +32,12 @@ final class PublishedStates {
    * Publishes a state.
    *
    * @param term the term of the last entry that it contains
-   * @param leads whether the process is the leader
    */
-  void publish(Snapshot state, long term, boolean leads) {
+  void publish(Snapshot state, long term, Status status) {
     Violation.unless(
         state.index() >= now.index(),
         () -> "the published index went back to %d".formatted(state.index()));
+    boolean own = server.seams().awaitsEarlierStamps() ? knowsAllStamps(status) : status.leads();
     before = now;
     now = state;
     appliedTerm = term;
@@ -47,17 +47,18 @@ final class PublishedStates {
       time =
           known == null
               ? new ClusterClock(stamp, clock.now())
-              : known.applied(stamp, clock.now(), leads || !server.seams().followsTime());
+              : known.applied(stamp, clock.now(), own || !server.seams().followsTime());
     }
   }
 
-  /**
-   * Whether the process knows the cluster's time. If it has not applied any stamp, it must be the
-   * leader and have applied all entries committed before its term, so that no stamp can exist that
-   * it does not know.
-   */
-  boolean mayStamp(Status status) {
-    return time != null || (status.leads() && appliedTerm == status.term());
+  /** Whether the process leads and has applied all entries committed before its term. */
+  boolean knowsAllStamps(Status status) {
+    return status.leads() && appliedTerm == status.term();
+  }
+
+  /** Whether the process has applied a stamp. */
+  boolean hasClock() {
+    return time != null;
   }
 
   /** The cluster's time, ms. The wall clock is read only once, and only if no stamp was applied. */

@@ -148,8 +148,26 @@ final class ServerProcess {
     return may;
   }
 
+  /**
+   * A new leader waits until it has applied the stamps of its predecessors, as in the agent. Runs
+   * without forwarding have no lock delays, and test the core with proposals in every state.
+   */
   private void write(int client, Call.Write write) {
-    if (!publishedStates.mayStamp(status)) {
+    if (publishedStates.knowsAllStamps(status)) {
+      propose(client, write, true);
+    } else if (!server.cluster().kind().forwards() || !server.seams().awaitsEarlierStamps()) {
+      propose(client, write, publishedStates.hasClock());
+    } else if (status.leads()) {
+      confirm(
+          ReadConsistency.LEASE,
+          led -> propose(client, write, led && publishedStates.knowsAllStamps(status)));
+    } else {
+      propose(client, write, false);
+    }
+  }
+
+  private void propose(int client, Call.Write write, boolean mayStamp) {
+    if (!mayStamp) {
       server
           .endpoint()
           .answer(client, new Call.Refused(write.number(), "not the leader yet", null));

@@ -86,6 +86,13 @@ enum LockBug implements BugSeams {
       return false;
     }
   },
+  /** A new leader stamps by its own clock, although a restarted predecessor was far behind it. */
+  STAMPS_BEFORE_EARLIER_STAMPS_ARE_APPLIED {
+    @Override
+    public boolean awaitsEarlierStamps() {
+      return false;
+    }
+  },
   /** A restore ends the lock delay of earlier holders. */
   LOCK_DELAY_DROPPED_AT_RESTORE {
     @Override

@@ -27,17 +27,18 @@ class PlantedBugTest {
    * If a change has moved it, all runs are tried in order, and the table shows the new number.
    */
   private static final Map<String, Integer> DETECTED_AT =
-      Map.of(
-          "votes twice in a term", 14,
-          "removed server not asked for consent", 29,
-          "replaces committed entries", 28,
-          "lease kept over a pause", 29,
-          "valid tail cut", 46,
-          "wiped server keeps its id", 25,
-          "session renewed by a deposed leader", 42,
-          "recovered from the longest log", 27,
-          "recovery ignores damage", 155,
-          "registration confirmed before it is stored", 11);
+      Map.ofEntries(
+          Map.entry("votes twice in a term", 14),
+          Map.entry("removed server not asked for consent", 29),
+          Map.entry("replaces committed entries", 28),
+          Map.entry("lease kept over a pause", 29),
+          Map.entry("valid tail cut", 46),
+          Map.entry("wiped server keeps its id", 25),
+          Map.entry("session renewed by a deposed leader", 38),
+          Map.entry("recovered from the longest log", 29),
+          Map.entry("recovery ignores damage", 75),
+          Map.entry("stamps before earlier stamps are applied", 105),
+          Map.entry("registration confirmed before it is stored", 11));
 
   @Test
   void everyPlantedBugIsDetected() throws InterruptedException {

@@ -53,8 +53,14 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   /** The clock for timestamps until an entry with a timestamp was applied. */
   private @Nullable ClusterClock initialClock;
 
-  /** Term of the last applied entry. */
-  private volatile long appliedTerm;
+  /** Term of the last applied entry. Used by the log's thread only. */
+  private long appliedTerm;
+
+  /**
+   * Whether this server has applied the timestamps of all other leaders: it leads and has applied
+   * an entry of its term, or it has been the sole voter since then or since its start.
+   */
+  private volatile boolean knowsAllStamps = true;
 
   private volatile @Nullable Consensus<Command.Result> consensus;
 
@@ -237,9 +243,9 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   }
 
   /**
-   * Proposes a command with a timestamp, which only the leader assigns. A new leader without a
-   * cluster time may have entries with later timestamps that it has not applied yet, so it rejects
-   * commands until it has applied an entry of its own term.
+   * Proposes a command with a timestamp, which only the leader assigns. A new leader may have
+   * entries with timestamps that it has not applied yet. So the command waits as a read does, until
+   * an entry of the leader's own term is applied.
    */
   private CompletionStage<Applied> propose(
       Consensus<Command.Result> log, Command command, byte[] unstamped) {
@@ -248,10 +254,20 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
       return CompletableFuture.failedStage(
           new CommandFailure(CommandFailure.Kind.STORAGE_FULL, full));
     }
-    ClusterClock now = clock;
-    if (now == null && !isSoleVoter(log) && appliedTerm != log.status().term()) {
-      return CompletableFuture.failedStage(noLeader());
+    if (knowsAllStamps) {
+      return stampAndPropose(log, unstamped);
     }
+    return currentNow(ReadConsistency.LEASE)
+        .thenCompose(
+            _ ->
+                knowsAllStamps
+                    ? stampAndPropose(log, unstamped)
+                    : CompletableFuture.failedStage(noLeader()));
+  }
+
+  private CompletionStage<Applied> stampAndPropose(
+      Consensus<Command.Result> log, byte[] unstamped) {
+    ClusterClock now = clock;
     long stamp = (now == null ? initialClock() : now).stamp(System.nanoTime());
     return log.propose(CommandCodec.stamp(unstamped, stamp))
         .thenCompose(ReplicatedCatalog::outcome);
@@ -324,8 +340,11 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   /** Publishes a state. Called by the log only, never by two threads at once. */
   private void publish(
       Snapshot snapshot, long term, Status status, Set<Topic> changed, boolean replaced) {
-    updateClock(snapshot.clusterTime(), System.nanoTime(), status.leads());
+    boolean own = status.leads() && appliedTerm == status.term();
+    updateClock(snapshot.clusterTime(), System.nanoTime(), own);
     appliedTerm = term;
+    knowsAllStamps =
+        (status.leads() && term == status.term()) || (knowsAllStamps && hasNoOtherLeader(status));
     published = new PublishedState(snapshot, status.term(), leaderAddress.apply(status));
     if (replaced) {
       watches.wakeAll(snapshot);
@@ -335,10 +354,15 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
     applyWaiters.reached(snapshot.index());
   }
 
-  private void updateClock(long applied, long now, boolean leads) {
+  private static boolean hasNoOtherLeader(Status status) {
+    return status.configuration().voters().size() == 1
+        && (status.leads() || status.leader() == null);
+  }
+
+  private void updateClock(long applied, long now, boolean own) {
     ClusterClock before = clock;
     if (applied > 0) {
-      clock = before == null ? new ClusterClock(applied, now) : before.applied(applied, now, leads);
+      clock = before == null ? new ClusterClock(applied, now) : before.applied(applied, now, own);
     }
   }
 
