@@ -39,6 +39,15 @@ class AgentSimulationTest {
                 what + ": " + coverage.of(what) + " in " + RUNS + " runs"));
   }
 
+  /**
+   * The removal of a restored check is lost, and then the agent changes the tags of its service.
+   * The seed leads there only if new leaders propose at once, which is harmless without locks.
+   */
+  @Test
+  void aRestoredCheckIsDeregisteredAfterItsServiceHasChanged() {
+    var _ = SimulationRunner.seed(2_013_015_499L, LockBug.STAMPS_BEFORE_EARLIER_STAMPS_ARE_APPLIED);
+  }
+
   @Test
   void aSeedAlwaysGivesTheSameRun() {
     List<String> once = SimulationRunner.trace(FIRST);

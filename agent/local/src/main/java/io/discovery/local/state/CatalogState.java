@@ -83,6 +83,12 @@ final class CatalogState {
     return found == null ? -1 : found.modifyIndex();
   }
 
+  /** Log index at which the check was created; -1 if it is not in the catalog. */
+  long checkCreatedAt(String id) {
+    Versioned<Check> found = checks(entry).get(id);
+    return found == null ? -1 : found.createIndex();
+  }
+
   @Nullable Node node() {
     return entry == null ? null : entry.node().value();
   }

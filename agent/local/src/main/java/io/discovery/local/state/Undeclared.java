@@ -1,5 +1,6 @@
 package io.discovery.local.state;
 
+import io.discovery.catalog.Check;
 import io.discovery.local.definition.AnnouncePolicy;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -101,7 +102,19 @@ final class Undeclared {
   boolean isDue(SyncItem subject) {
     boolean reserved =
         subject instanceof SyncItem.OfCheck check && AnnouncePolicy.isCheckId(check.id());
-    return reserved || own.containsKey(subject) || catalog.writtenAt(subject) <= comparedUpTo;
+    return reserved || own.containsKey(subject) || writtenAt(subject) <= comparedUpTo;
+  }
+
+  /**
+   * Log index at which another client may have written the item. For a check of one of the agent's
+   * services only the creation counts: the check contains the name and tags of the service, so the
+   * agent itself modifies it when it changes those.
+   */
+  private long writtenAt(SyncItem subject) {
+    Check check = subject instanceof SyncItem.OfCheck c ? catalog.check(c.id()) : null;
+    return check != null && own.containsKey(new SyncItem.OfService(check.serviceId()))
+        ? catalog.checkCreatedAt(check.id())
+        : catalog.writtenAt(subject);
   }
 
   /** Keeps an entry of another client until the next comparison. Returns whether this is new. */

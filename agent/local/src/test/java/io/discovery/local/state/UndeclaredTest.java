@@ -155,6 +155,36 @@ class UndeclaredTest {
   }
 
   @Test
+  void aRestoredCheckIsDeregisteredAlthoughTheAgentHasRenamedItsService() {
+    m.apply(new Command.DeregisterNode(SimulatedMachine.NAME));
+    m.apply(
+        new Command.Register(
+            SimulatedMachine.NODE,
+            false,
+            List.of(Service.of("web", "old_name", 80)),
+            List.of(external("restored", "web"))));
+    m.observe();
+    for (Output.Submission each : List.copyOf(m.submitted)) {
+      if (each.command() instanceof Command.DeregisterCheck) {
+        m.submitted.remove(each);
+        m.take(new Input.Settled(each.number(), new CommandOutcome.Failed("no answer")));
+      }
+    }
+    m.commit();
+    assertNotNull(m.inCatalog("restored"));
+    pass(SECOND);
+    assertNull(m.inCatalog("restored"));
+  }
+
+  @Test
+  void aCheckFromTheCatalogApiStaysWhenTheAgentRenamesItsService() {
+    registerInCatalog(List.of(), List.of(external("probe", "web")));
+    m.file("web.json", declares(new ServiceDefinition(Service.of("web", "www", 80), List.of())));
+    pass(FullComparison.INTERVAL - SECOND);
+    assertNotNull(m.inCatalog("probe"));
+  }
+
+  @Test
   void aRestartWithoutChangesLogsNothing() {
     m.notices.clear();
     m.restart(new Settings(SimulatedMachine.NODE, Declaration.NONE, Duration.ZERO, 8));
