@@ -1,6 +1,7 @@
 package io.discovery.simulator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.EnumMap;
@@ -40,6 +41,23 @@ class LockSimulationTest {
             assertTrue(
                 coverage.of(what) * 100 >= count * RUNS,
                 what + ": " + coverage.of(what) + " in " + RUNS + " runs"));
+  }
+
+  @Test
+  void clusterTimeDoesNotJumpAfterTheTermOfARestartedLeader() {
+    long seed = 1_013_000_318L;
+    Violation violation =
+        assertThrows(
+            Violation.class,
+            () -> SimulationRunner.seed(seed, LockBug.STAMPS_BEFORE_EARLIER_STAMPS_ARE_APPLIED));
+    assertTrue(String.valueOf(violation.getMessage()).contains("cluster time jumps"));
+    var _ = SimulationRunner.seed(seed);
+  }
+
+  /** The seed leads to that restore only if new leaders propose at once. */
+  @Test
+  void aSessionMayHoldAKeyBeforeAndAfterARestore() {
+    var _ = SimulationRunner.seed(1_013_001_892L, LockBug.STAMPS_BEFORE_EARLIER_STAMPS_ARE_APPLIED);
   }
 
   @Test

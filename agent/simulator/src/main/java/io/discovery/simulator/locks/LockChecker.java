@@ -142,9 +142,20 @@ public final class LockChecker {
     return numbers.getOrDefault(key + session, 0L);
   }
 
-  /** A client has held a key and cannot be certain of it any more. */
+  /**
+   * A client has held a key and cannot be certain of it any more. A session that holds a key before
+   * and after a restore gets a new number for it. It does not exclude itself, so its earlier tenure
+   * ends where the later one begins.
+   */
   void held(String key, LockTenure tenure) {
-    tenures.computeIfAbsent(key, _ -> new ArrayList<>()).add(tenure);
+    List<LockTenure> history = tenures.computeIfAbsent(key, _ -> new ArrayList<>());
+    history.replaceAll(
+        each ->
+            each.holder().equals(tenure.holder()) && each.until() > tenure.from()
+                ? new LockTenure(
+                    each.holder(), each.number(), each.from(), tenure.from(), each.delay())
+                : each);
+    history.add(tenure);
   }
 
   /** How often a key got a new holder. */
