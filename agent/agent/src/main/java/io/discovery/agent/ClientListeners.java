@@ -19,6 +19,9 @@ import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -69,6 +72,13 @@ final class ClientListeners {
       throw new IOException(scheme + " could not listen within " + BIND_TIMEOUT_S + " s", e);
     } catch (Exception e) {
       throw withPortHolder(e, port);
+    }
+    for (SocketAddress each : addresses) {
+      if (each.isDomainSocket()) {
+        // Connecting requires write permission, which the usual umask denies to the group.
+        Files.setPosixFilePermissions(
+            Path.of(each.path()), PosixFilePermissions.fromString("rw-rw----"));
+      }
     }
     LOG.log(System.Logger.Level.INFO, scheme + " listening on=" + on);
   }
