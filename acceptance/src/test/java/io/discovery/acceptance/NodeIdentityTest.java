@@ -1,6 +1,8 @@
 package io.discovery.acceptance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -12,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * With Puppet's certificates, neither a node's certificate nor its root changes anything of another
- * node over HTTP.
+ * node over HTTP. Neither agent is given a gossip key.
  */
 @Tag("system")
 class NodeIdentityTest {
@@ -73,10 +75,35 @@ class NodeIdentityTest {
           assertDenied(path, withCertificate("/v1/agent/" + path, "{'Name': 'db'}"));
         }
         assertEquals(403, web.http().get("/v1/kv/?recurse").status());
+        theClusterCreatesAndRotatesTheGossipKey(server, web);
       }
       assertEquals(
           "critical", server.http().get("/v1/health/checks/db").json().get(0).get("Status").text());
     }
+  }
+
+  private static void theClusterCreatesAndRotatesTheGossipKey(Agent server, Agent web) {
+    String first = gossipKey(server);
+    assertDenied("rotation", web.command("keyring", "-rotate").run().output());
+    server.command("keyring", "-rotate").run().requireSuccess();
+    assertNotEquals(first, gossipKey(server));
+    assertFalse((server.logged() + web.logged()).contains(first));
+  }
+
+  /** Waits until both agents use the same key, and accept no other. */
+  private static String gossipKey(Agent server) {
+    return Eventually.await(
+            "both agents use one key",
+            () -> server.http().get("/v1/operator/keyring").requireSuccess().json().get(0),
+            ring ->
+                ring.get("Keys").names().size() == 1
+                    && ring.get("PrimaryKeys")
+                        .get(ring.get("Keys").names().getFirst())
+                        .text()
+                        .equals("2"))
+        .get("Keys")
+        .names()
+        .getFirst();
   }
 
   private static List<List<String>> forbidden(String session) {

@@ -10,11 +10,16 @@ import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Servers;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +28,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A new server without any setting for access, and clients without any identity. */
 @Tag("system")
@@ -38,22 +44,23 @@ class ClosedByDefaultTest {
   private static final int RPC_METHODS = 100;
 
   @Test
-  void anotherMachineAndAnotherUserCannotWrite() throws IOException {
+  void anotherMachineAndAnotherUserCannotWrite(@TempDir Path sockets) throws IOException {
     Assumptions.assumeTrue(Namespaces.ALLOWED, "a second machine needs a network namespace");
+    Files.setPosixFilePermissions(sockets, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Path socket = sockets.resolve("http");
+    String addresses = "\"addresses\": {\"http\": \"0.0.0.0 unix://%s\"}".formatted(socket);
     try (Namespaces network = new Namespaces(2);
-        Servers servers =
-            new Servers(
-                    "closed", 1, 1, _ -> "\"client_addr\": \"0.0.0.0\", \"log_level\": \"info\"")
-                .on(network)) {
+        Servers servers = new Servers("closed", 1, 1, _ -> addresses).on(network)) {
       Agent server = servers.start().ready();
       server.http().put("/v1/kv/x", SECRET).requireSuccess();
       // The answer is in the cache from now on.
       server.http().get("/v1/kv/x?raw").requireSuccess();
       everyRoute(network, server.httpPort());
       everyRpcMethod(network, servers.serverPort());
+      gossip(network, servers, server);
       localUsers(network, server.httpPort());
       assertEquals(SECRET, server.http().get("/v1/kv/x?raw").body());
-      Path audit = servers.data(1).resolve("audit.log");
+      Path audit = servers.data(0).resolve("audit.log");
       String lines =
           Eventually.await(
               "the denials are in the audit log",
@@ -62,6 +69,7 @@ class ClosedByDefaultTest {
       assertTrue(lines.contains("host " + network.address(2)), lines);
       assertEquals(1, lines.lines().filter(line -> line.contains("\"done\"")).count(), lines);
       assertFalse((lines + server.logged()).contains(SECRET));
+      unixSocket(socket);
     }
   }
 
@@ -136,6 +144,51 @@ class ClosedByDefaultTest {
                 .array());
     DataInputStream in = new DataInputStream(socket.getInputStream());
     return new String(in.readNBytes(in.readInt()), StandardCharsets.ISO_8859_1);
+  }
+
+  /** Serf's own agent tries to join, and then a datagram announces an event. */
+  private static void gossip(Namespaces network, Servers servers, Agent server) throws IOException {
+    String join =
+        "ip netns exec %s serf agent -node=stranger -bind=%s -tag=role=node -tag=dc=home -join=%s:%d"
+            .formatted(
+                network.name(2), network.address(2), network.address(1), servers.gossipPort());
+    String refusal = Command.of(join.split(" ")).run().output();
+    assertTrue(refusal.contains("is not admitted"), refusal);
+    InetSocketAddress port =
+        new InetSocketAddress(InetAddress.ofLiteral(network.address(1)), servers.gossipPort());
+    try (DatagramSocket other = network.datagrams(2);
+        DatagramSocket local = network.datagrams(1)) {
+      // The event of root on the agent's machine shows that such a datagram is valid.
+      Eventually.await(
+          "only the local event is accepted",
+          () -> {
+            other.send(event("other", port));
+            local.send(event("local", port));
+            return server.http().get("/v1/event/list").json().elements().stream()
+                .map(event -> event.get("Name").text())
+                .toList();
+          },
+          List.of("local")::equals);
+    }
+    assertEquals(1, server.http().get("/v1/agent/members").json().elements().size());
+  }
+
+  /** A user message (8) with an event (3) in MessagePack. The name has five letters. */
+  private static DatagramPacket event(String name, InetSocketAddress to) {
+    byte[] bytes =
+        ("\10\3\204\245LTime\11\244Name\245" + name + "\247Payload\240\242CC\302")
+            .getBytes(StandardCharsets.ISO_8859_1);
+    return new DatagramPacket(bytes, bytes.length, to);
+  }
+
+  /** The group of the process opens the socket, but the groups of the user decide on writes. */
+  private static void unixSocket(Path socket) {
+    String curl = "curl -sS --unix-socket %s http://localhost/v1/kv/x".formatted(socket);
+    String nobody = "setpriv --reuid=nobody --regid=0 --clear-groups " + curl;
+    assertEquals("true", Command.of((curl + " -XPUT -dnew").split(" ")).run().output());
+    assertEquals("new", Command.of((nobody + "?raw").split(" ")).run().output());
+    String answer = Command.of((nobody + " -XPUT -dother").split(" ")).run().output();
+    assertTrue(answer.startsWith("Permission denied: local user nobody"), answer);
   }
 
   private static void localUsers(Namespaces network, int port) {
