@@ -3,7 +3,6 @@ package io.discovery.acceptance.consul;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.faults.Namespaces;
 import java.nio.file.Path;
@@ -43,10 +42,7 @@ class MoveFromConsulTest {
   @BeforeEach
   void aSiteHasConsul() {
     Assumptions.assumeTrue(Namespaces.ALLOWED, "only root can make networks");
-    Path consul = PROJECT.resolve("acceptance/target/consul");
-    Command.of(PROJECT.resolve("acceptance/src/main/sh/fetch-consul"), consul.toString())
-        .run()
-        .requireSuccess();
+    Path command = Consul.command();
     Namespaces network = new Namespaces(4);
     this.network = network;
     StringBuilder hosts = new StringBuilder("127.0.0.1 localhost\n");
@@ -55,7 +51,6 @@ class MoveFromConsulTest {
       hosts.append("%s %s.example.lan %s%n".formatted(network.address(slot), name, name));
     }
     for (int slot = 1; slot <= 4; slot++) {
-      Path command = consul.resolve("usr/bin/consul");
       site.add(new Machine(network, slot, name(slot), hosts.toString(), command));
     }
     for (Machine each : site) {

@@ -1,0 +1,42 @@
+package io.discovery.acceptance.consul;
+
+import io.discovery.acceptance.Command;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** Consul 1.8.7 from Debian's packages, which are downloaded on first use. */
+public final class Consul {
+  private static final Path DIRECTORY = Path.of("target/consul").toAbsolutePath();
+
+  /** For a download or a compilation on a busy machine. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+  private Consul() {}
+
+  /** Returns the path of the command {@code consul}. */
+  public static Path command() {
+    return fetched().resolve("usr/bin/consul");
+  }
+
+  /** Compiles a Go program that imports Consul's package {@code api}; returns the executable. */
+  public static Path compile(Path source) {
+    Path executable = fetched().resolve("go-client");
+    Command.of("go", "build", "-o", executable.toString(), source.toString())
+        .with("GO111MODULE", "off")
+        .with("CGO_ENABLED", "0")
+        .with("GOPATH", DIRECTORY.resolve("usr/share/gocode").toString())
+        .with("GOCACHE", DIRECTORY.resolve("go-cache").toString())
+        .within(TIMEOUT)
+        .run()
+        .requireSuccess();
+    return executable;
+  }
+
+  private static Path fetched() {
+    Command.of("src/main/sh/fetch-consul", DIRECTORY.toString())
+        .within(TIMEOUT)
+        .run()
+        .requireSuccess();
+    return DIRECTORY;
+  }
+}
