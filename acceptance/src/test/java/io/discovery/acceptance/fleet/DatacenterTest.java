@@ -9,6 +9,7 @@ import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Load;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -202,6 +203,8 @@ class DatacenterTest {
 
   /** No Puppet run follows the revocation, and both machines have open connections. */
   private void disconnects(Node shop, Node revoked, Node... others) throws IOException {
+    List<String> known =
+        Eventually.await("a gossip key", () -> gossipKeys(others[0]), keys -> !keys.isEmpty());
     fleet
         .server()
         .node()
@@ -209,9 +212,11 @@ class DatacenterTest {
         .requireSuccess();
     String line = "the certificate of " + revoked.fqdn() + " is revoked";
     Eventually.await(
-        "the revoked server is disconnected",
+        "the revoked machines are disconnected",
         REVOCATION,
-        () -> Stream.of(others).allMatch(each -> each.journal("discovery").contains(line)),
+        () ->
+            Stream.of(others).allMatch(each -> each.journal("discovery").contains(line))
+                && shop.status("root", "GET", "/v1/kv/" + inventory(shop), "") != 200,
         all -> all);
     Eventually.awaitTrue(
         "the other servers accept writes",
@@ -220,6 +225,14 @@ class DatacenterTest {
     assertNotEquals(200, shop.status("root", "PUT", "/v1/kv/" + inventory(shop), "revoked"));
     assertEquals("1", others[0].http().get("/v1/kv/" + inventory(shop) + "?raw").body());
     others[0].dig(SHOP, "SRV", "not answered", List::isEmpty);
+    Eventually.await(
+        "the servers accept no gossip key that the revoked machines know",
+        () -> gossipKeys(others[0]),
+        keys -> keys.size() == 1 && Collections.disjoint(keys, known));
+  }
+
+  private static List<String> gossipKeys(Node server) {
+    return server.http("/v1/operator/keyring").get(0).get("Keys").names();
   }
 
   /** Runs Puppet on all of them at the same time. */

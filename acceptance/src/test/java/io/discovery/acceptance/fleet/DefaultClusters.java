@@ -27,6 +27,8 @@ final class DefaultClusters {
     apply(environment, client);
     server.dig("web.service.discovery.", "SRV", "answered", answer -> answer.size() == 1);
     onlyRootWrites(client);
+    client.run("usermod", "-aG", "discovery", "daemon").requireSuccess();
+    assertEquals(200, client.status("daemon", "PUT", "/v1/kv/default", ""));
     client.run("systemctl", "stop", "discovery").requireSuccess();
   }
 
