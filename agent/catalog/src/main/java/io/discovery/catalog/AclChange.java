@@ -81,7 +81,7 @@ final class AclChange {
   private @Nullable String createToken(AclToken token) {
     if (isReserved(token)) {
       return "Invalid Token: the secrets \"anonymous\" and \"local\" are reserved; use a random"
-                 + " UUID";
+          + " UUID";
     }
     // Only this command adds tokens, so expired ones cannot accumulate, and no timer is needed.
     for (Versioned<AclToken> each : before.tokens().values()) {
@@ -132,7 +132,7 @@ final class AclChange {
             && policy.rules().equals(current.rules())
             && policy.datacenters().isEmpty())) {
       return "the Rules and Datacenters of the built-in management policy cannot be changed; create"
-                 + " another policy";
+          + " another policy";
     }
     Versioned<AclPolicy> sameName = before.policyByName(policy.name());
     if (sameName != null && !sameName.value().id().equals(policy.id())) {
@@ -145,7 +145,7 @@ final class AclChange {
   private @Nullable String deletePolicy(String id) {
     if (id.equals(AclPolicy.MANAGEMENT_ID)) {
       return "the built-in management policy cannot be deleted; remove it from tokens and roles"
-                 + " instead";
+          + " instead";
     }
     changed = before.policies().containsKey(id);
     next.policy(id, null);

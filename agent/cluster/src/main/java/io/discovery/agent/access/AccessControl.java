@@ -154,13 +154,13 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
       return caller instanceof Caller.LocalUser
           ? "run it as root, or add the user to access.trusted_users"
           : "use the agent on that machine, or HTTPS with a certificate, or add the address to"
-                + " access.trusted_addresses";
+              + " access.trusted_addresses";
     }
     if (via instanceof Caller.Host) {
       return "give that agent a certificate, or add its address to access.trusted_addresses";
     }
     return "a machine may write only the node that its certname names; run it on a server, or grant"
-               + " it with discovery::policy";
+        + " it with discovery::policy";
   }
 
   private void record(

@@ -126,8 +126,8 @@ final class Admission {
         ? "run both agents as the same user, or add %s to access.trusted_addresses"
             .formatted(address)
         : ("let it join a server with a certificate or an agent token, or add %1$s to"
-               + " access.trusted_addresses of the servers, or run `discovery join %1$s` on a"
-               + " server")
+                + " access.trusted_addresses of the servers, or run `discovery join %1$s` on a"
+                + " server")
             .formatted(address);
   }
 
