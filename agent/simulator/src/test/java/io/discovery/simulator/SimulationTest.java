@@ -87,6 +87,17 @@ class SimulationTest {
     }
   }
 
+  /**
+   * The seed that once lost a write, when a leader counted its uncommitted removal of its
+   * successor. Changes of the simulator give a seed another run, so {@link
+   * MembershipFaults#removedSuccessor} scripts that fault, and {@link PlantedBugTest} shows that it
+   * finds the mistake.
+   */
+  @Test
+  void noWriteIsLostAfterAnUncommittedRemoval() {
+    var _ = SimulationRunner.seed(805_989);
+  }
+
   @Test
   void printsTheWholeTraceOfASeed() {
     Long seed = Long.getLong("simulator.seed");
