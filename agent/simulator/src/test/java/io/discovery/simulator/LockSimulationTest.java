@@ -60,6 +60,13 @@ class LockSimulationTest {
     var _ = SimulationRunner.seed(1_013_001_892L, LockBug.STAMPS_BEFORE_EARLIER_STAMPS_ARE_APPLIED);
   }
 
+  /** A paused client reads its answer after its session has expired and was restored. */
+  @Test
+  void anAnswerFromBeforeARestoreHasTheEarlierNumber() {
+    var _ = SimulationRunner.seed(1_021_000_691L);
+    var _ = SimulationRunner.seed(1_021_002_209L);
+  }
+
   @Test
   void aSeedAlwaysGivesTheSameRun() {
     List<String> once = SimulationRunner.trace(FIRST);

@@ -97,13 +97,13 @@ public final class LockChecker {
           () ->
               "%s acquired %s %d ms before the end of the lock delay"
                   .formatted(is.session(), key, from - after.clusterTime()));
+      long entry = after.kv().get(key).map(Versioned::createIndex).orElse(0L);
+      numbers.put(key + is.session(), entry * HOLDERS_OF_ONE_ENTRY + is.lockIndex());
     }
     if (!is.session().isEmpty()) {
       Violation.unless(
           sameHolder || is.lockIndex() > was.lockIndex(),
           () -> "%s acquired %s without a new lock index".formatted(is.session(), key));
-      long entry = after.kv().get(key).map(Versioned::createIndex).orElse(0L);
-      numbers.put(key + is.session(), entry * HOLDERS_OF_ONE_ENTRY + is.lockIndex());
     }
   }
 
@@ -137,7 +137,10 @@ public final class LockChecker {
         () -> "session %s was reported to exist, but had expired".formatted(session.id()));
   }
 
-  /** A number that distinguishes the holder of a key from earlier and later ones. */
+  /**
+   * A number that distinguishes the holder of a key from earlier and later ones, as of the last
+   * time that the session acquired the key. A restore before the answer arrives does not change it.
+   */
   long number(String key, String session) {
     return numbers.getOrDefault(key + session, 0L);
   }
