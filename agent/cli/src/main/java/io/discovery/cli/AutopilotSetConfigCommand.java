@@ -33,19 +33,21 @@ final class AutopilotSetConfigCommand implements Callable<Integer> {
       names = "-last-contact-threshold",
       paramLabel = "<duration>",
       description =
-          "A server without contact to the leader for longer is unhealthy; such as 200ms.")
+          "How long a server may be without contact to the leader before it is unhealthy, such as"
+              + " 200ms.")
   private @Nullable String lastContactThreshold;
 
   @Option(
       names = "-max-trailing-logs",
       paramLabel = "<number>",
-      description = "A server that is behind by more log entries is unhealthy.")
+      description =
+          "How many log entries a server may be behind the leader before it is unhealthy.")
   private @Nullable Integer maxTrailingLogs;
 
   @Option(
       names = "-min-quorum",
       paramLabel = "<number>",
-      description = "No server is removed if fewer voters would remain.")
+      description = "Minimum number of voters that must remain when a server is removed.")
   private @Nullable Integer minQuorum;
 
   @Option(

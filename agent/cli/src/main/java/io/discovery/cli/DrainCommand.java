@@ -32,7 +32,7 @@ final class DrainCommand implements Callable<Integer> {
   @Option(
       names = "-weight",
       paramLabel = "<number>",
-      description = "SRV weight while it is drained; default 0: not in DNS.")
+      description = "SRV weight while it is drained; the default, 0, removes it from DNS.")
   private int weight;
 
   @Option(

@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
     name = "join",
     description = {
       "Joins the agent to a cluster.",
-      "ADDRESS is host or host:port of any member, where the port is that of gossip. One address is"
+      "ADDRESS is the host of any member, or host:port with its gossip port. One address is"
           + " enough. The agent rejoins by itself after a restart."
     })
 final class JoinCommand implements Callable<Integer> {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
     name = "keyring",
     description = {
       "Lists or changes the keys of the gossip encryption on all members.",
-      "-rotate replaces a key that the servers manage.",
+      "If the servers manage the key, -rotate replaces it.",
       "To replace a key of your own: -install the new key, -use it, -remove the old one."
     })
 final class KeyringCommand implements Callable<Integer> {
@@ -50,7 +50,7 @@ final class KeyringCommand implements Callable<Integer> {
         names = "-list-primary",
         arity = "0..1",
         fallbackValue = "true",
-        description = "Lists the keys with which members encrypt.")
+        description = "Lists the primary keys, with which members encrypt.")
     private boolean listPrimary;
 
     @Option(
@@ -63,7 +63,7 @@ final class KeyringCommand implements Callable<Integer> {
     @Option(
         names = "-install",
         paramLabel = "<key>",
-        description = "Adds a key on all members, with which they can decrypt.")
+        description = "Installs a key on all members, for decryption only.")
     private @Nullable String install;
 
     @Option(

@@ -47,8 +47,7 @@ final class LockCommand implements Callable<Integer> {
       names = "-n",
       paramLabel = "<number>",
       defaultValue = "1",
-      description =
-          "Number of holders at a time, default 1. All commands must use the same number.")
+      description = "Number of holders at a time, default 1. All holders must use the same number.")
   private int limit;
 
   @Option(

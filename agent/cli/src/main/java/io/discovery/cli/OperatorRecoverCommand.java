@@ -43,7 +43,7 @@ final class OperatorRecoverCommand implements Callable<Integer> {
       names = "-yes",
       arity = "0..1",
       fallbackValue = "true",
-      description = "Does not ask. Required if there is no terminal.")
+      description = "Does not ask for confirmation. Required if there is no terminal.")
   private boolean yes;
 
   @Parameters(
@@ -143,7 +143,7 @@ final class OperatorRecoverCommand implements Callable<Integer> {
       out.println("This is only true if the copies were made after the servers stopped.");
     } else {
       out.println(
-          "The last acknowledged writes may be lost: only %d of %d servers %s complete, and the others may have had newer entries. Usually these are the writes of the last moments."
+          "The last acknowledged writes may be lost: only %d of %d servers %s complete, and the others may have had newer entries. Usually only writes just before the failure are affected."
               .formatted(complete, voters, complete == 1 ? "is" : "are"));
       out.println(
           "If you can still read the data directory of one of these servers, copy it here and name"

@@ -11,8 +11,8 @@ import picocli.CommandLine.Spec;
     name = "reload",
     description = {
       "Makes the agent read its files again.",
-      "It applies changed definitions, watches and log_level. It notices changed definitions and"
-          + " watches without this command, too.",
+      "The agent applies log_level, definitions and watches. Changed definitions and watches also"
+          + " take effect without this command.",
       "Prints the configuration changes that need a restart."
     })
 final class ReloadCommand implements Callable<Integer> {

@@ -16,12 +16,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "restart",
     description = {
-      "Restarts the agent, with -safe one server after the other.",
-      "Uses systemd if it runs the agent, else a request to the agent. Does nothing if the agent"
-          + " could not start with its current configuration.",
+      "Restarts the agent. With -safe, servers restart one at a time.",
+      "Uses systemd if it manages the agent; otherwise asks the agent to restart itself. Does"
+          + " nothing if the agent could not start with its current configuration.",
       "With -safe, a server restarts only while the other servers are healthy and have a quorum"
-          + " without it, and after another server leads. Only one server restarts at a time, so"
-          + " this can be run on all servers at once."
+          + " without it. A leader first transfers leadership. So this command can be run on all"
+          + " servers at once."
     })
 final class RestartCommand implements Callable<Integer> {
   @Mixin private HttpOptions http;
@@ -31,7 +31,7 @@ final class RestartCommand implements Callable<Integer> {
       names = "-safe",
       arity = "0..1",
       fallbackValue = "true",
-      description = "Waits until the cluster can do without this server.")
+      description = "Waits until the other servers have a quorum without this one.")
   private boolean safe;
 
   @Option(

@@ -52,7 +52,9 @@ final class WatchCommand implements Callable<Integer> {
   @Option(
       names = "-service",
       paramLabel = "<name>",
-      description = "For type service: its name; for type checks: only checks of this service.")
+      description =
+          "For type service: the name of the service; for type checks: only checks of this"
+              + " service.")
   private @Nullable String service;
 
   @Option(

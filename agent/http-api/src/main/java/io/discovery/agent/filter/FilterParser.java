@@ -44,7 +44,7 @@ final class FilterParser {
     Condition condition = disjunction();
     blanks();
     if (at < text.length()) {
-      throw expected("and, or, or the end");
+      throw expected("\"and\", \"or\" or the end");
     }
     return condition;
   }
@@ -63,7 +63,9 @@ final class FilterParser {
     depth++;
     if (depth > MAX_DEPTH) {
       throw new FilterException(
-          "parentheses and nots are nested more than " + MAX_DEPTH + " levels deep: nest fewer");
+          "parentheses and negations are nested more than "
+              + MAX_DEPTH
+              + " levels deep: simplify the expression");
     }
     Condition term;
     if (word("not")) {
@@ -71,7 +73,7 @@ final class FilterParser {
     } else if (sign("(")) {
       term = disjunction();
       if (!sign(")")) {
-        throw expected("and, or, or a closing parenthesis");
+        throw expected("\"and\", \"or\" or a closing parenthesis");
       }
     } else {
       term = match();
@@ -108,7 +110,7 @@ final class FilterParser {
     throw expected(
         not
             ? "in, contains or matches"
-            : "==, !=, in, contains, matches, is empty, or not and one of these words");
+            : "an operator (==, !=, [not] in, [not] contains, [not] matches, is [not] empty)");
   }
 
   private Condition match(Operand selector, Operator operator, boolean negated, String operand)
@@ -116,7 +118,9 @@ final class FilterParser {
     List<String> path = selector.path;
     if (path == null) {
       throw new FilterException(
-          "\"" + selector.text + "\" is a value, not a field of the elements: swap the sides");
+          "\""
+              + selector.text
+              + "\" is a value, not a field of the elements: swap the two operands");
     }
     Field field = elements;
     for (String name : path) {

@@ -145,8 +145,8 @@ final class Dispatcher {
     if (exchange.request().isFromRemoteAgent() && row.scope() != Route.Scope.ANY_AGENT) {
       throw new HttpProblem(
           403,
-          "request refused: only clients of that node's own agent may send it; connect to that"
-              + " agent");
+          "request refused: it cannot be forwarded to another node; send it directly to the agent"
+              + " of that node");
     }
     if (forwarding != null && forwarding.mustForward(row, exchange)) {
       forwarding.serve(row, exchange);

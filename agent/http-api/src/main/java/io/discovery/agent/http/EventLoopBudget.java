@@ -26,7 +26,7 @@ final class EventLoopBudget implements Runnable {
       begin = now;
     } else if (now - begin > NANOS) {
       throw HttpProblem.bad(
-          "?filter= takes too long: simplify the expression after matches, or request a shorter"
+          "?filter= takes too long: simplify the regular expression, or request a shorter"
               + " list");
     }
   }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/agent/join} and {@code force-leave}: changes the membership of the datacenter. */
 final class Membership {
-  private static final String NO_WAN = "there is one datacenter only: omit wan to join its members";
+  private static final String NO_WAN =
+      "only one datacenter is supported: omit wan to join its members";
 
   private final Gossip gossip;
   private final CatalogAccess catalog;

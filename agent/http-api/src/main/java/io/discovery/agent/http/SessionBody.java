@@ -146,7 +146,7 @@ final class SessionBody {
       fields.refuse(
           "LockDelay",
           "is not a duration",
-          "write \"15s\", a number of seconds below 1000, or one of nanoseconds");
+          "write \"15s\", or a number: seconds if it is below 1000, otherwise nanoseconds");
       return LOCK_DELAY;
     }
     Duration delay = given.get();

@@ -245,7 +245,8 @@ final class TransactionBody {
       try {
         return Long.parseUnsignedLong(number.plain());
       } catch (NumberFormatException e) {
-        fields.refuse(key, "is not a whole number from 0 to 2^64-1", "write such a number");
+        fields.refuse(
+            key, "is not a whole number from 0 to 2^64-1", "write a number in that range");
       }
     }
     return 0;

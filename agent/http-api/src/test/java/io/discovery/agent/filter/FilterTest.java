@@ -115,13 +115,13 @@ class FilterTest {
           Weights == x       | "Weights" does not support == or !=: compare one of its fields: Passing
           Port == x          | "Port" cannot be "x": write a whole number
           Down == yes        | "Down" cannot be "yes": write true or false
-          "Name" == x        | "Name" is a value, not a field of the elements: swap the sides
-          Name = x           | expected ==, !=, in, contains, matches, is empty, or not and one of these words, found "= x"
+          "Name" == x        | "Name" is a value, not a field of the elements: swap the two operands
+          Name = x           | expected an operator (==, !=, [not] in, [not] contains, [not] matches, is [not] empty), found "= x"
           Name is x          | expected empty, found "x"
           Name not x         | expected in, contains or matches, found "x"
-          Name == x y        | expected and, or, or the end, found "y"
+          Name == x y        | expected "and", "or" or the end, found "y"
           Name == x or       | expected a name or a value, found the end
-          (Name == x         | expected and, or, or a closing parenthesis, found the end
+          (Name == x         | expected "and", "or" or a closing parenthesis, found the end
           Name == 10.0.0.1   | 10.0.0.1 is not a number: put it between quotation marks
           Name == web-1      | web is followed by "-1": put the whole value between quotation marks
           Name == "web       | a quotation mark is not closed: "\\"web"
@@ -141,7 +141,7 @@ class FilterTest {
     for (String deep : new String[] {"(", "not "}) {
       String expression = deep.repeat(5_000) + "Port == 80";
       FilterException refused = assertThrows(FilterException.class, () -> filter(expression));
-      assertTrue(String.valueOf(refused.getMessage()).contains("nest fewer"));
+      assertTrue(String.valueOf(refused.getMessage()).contains("simplify the expression"));
     }
   }
 }

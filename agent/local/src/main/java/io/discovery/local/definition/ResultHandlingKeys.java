@@ -24,7 +24,7 @@ final class ResultHandlingKeys {
           0,
           MAX_RESULTS,
           "0",
-          "How many consecutive results must not be critical before a critical check recovers.");
+          "How many consecutive passing or warning results a critical check needs to recover.");
 
   private static final DefinitionKey WARNING =
       DefinitionKey.whole(

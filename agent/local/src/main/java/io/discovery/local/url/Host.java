@@ -62,7 +62,7 @@ final class Host {
       // The name contains letters that IDNA does not allow.
     }
     throw new URISyntaxException(
-        url, "the host is not ASCII; write its form that begins with xn--");
+        url, "the host is not ASCII; write it in Punycode, which begins with xn--");
   }
 
   /**

@@ -135,7 +135,7 @@ public record HttpUrl(boolean tls, String user, String host, int port, String ta
   private static String user(String written, String info) throws URISyntaxException {
     String decoded = new String(Escapes.decode(info), StandardCharsets.UTF_8);
     if (decoded.chars().anyMatch(Character::isISOControl)) {
-      throw new URISyntaxException(written, "the user has a control character");
+      throw new URISyntaxException(written, "the user name or password has a control character");
     }
     return info.indexOf(':') < 0 ? decoded + ":" : decoded;
   }

@@ -60,7 +60,7 @@ final class AccessDraft {
       } catch (IllegalArgumentException e) {
         access.refuse(
             "trusted_addresses",
-            "contains " + LogText.value(each) + ", which is no IP address or network",
+            "contains " + LogText.value(each) + ", which is not an IP address or a network",
             "write one such as 192.0.2.7 or 192.0.2.0/24");
       }
     }
@@ -87,7 +87,7 @@ final class AccessDraft {
     rotateBytes = audit.integer("rotate_bytes", rotateBytes, MIN_ROTATE_BYTES, Long.MAX_VALUE);
     maxFiles = Math.toIntExact(audit.integer("rotate_max_files", maxFiles, 1, MAX_FILES));
     if (audit.has("sink")) {
-      audit.notice("sink", "is not acted on", "write audit.path");
+      audit.notice("sink", "has no effect", "write audit.path");
     }
     audit.known(List.of("sink", "rpc_enabled"));
     audit.finish();

@@ -81,7 +81,7 @@ final class AclDraft {
       case "allow" ->
           fields.notice(
               downKey,
-              "is not acted on: without a leader the last known policies hold",
+              "has no effect: without a leader, the last known policies apply",
               "write extend-cache");
       default -> fields.refuse(downKey, "is not a policy", "write extend-cache or deny");
     }
@@ -111,7 +111,9 @@ final class AclDraft {
     String secret = text(fields, key).strip();
     if (!AgentTokens.isWellFormed(secret) || secret.equals(AclToken.LOCAL_SECRET)) {
       fields.refuse(
-          key, "is not the secret of a token", "write its SecretID, such as uuidgen prints one");
+          key,
+          "is not the secret of a token",
+          "write the token's SecretID, a UUID as uuidgen prints it");
     }
     return secret.isEmpty() || secret.equals(AclToken.ANONYMOUS_SECRET) ? before : secret;
   }

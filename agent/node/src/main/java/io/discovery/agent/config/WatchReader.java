@@ -134,7 +134,8 @@ final class WatchReader {
     } else if (type.equals("http")) {
       fields.refuse("handler_type", "needs http_handler_config", "write {\"path\": \"http://…\"}");
     } else if (args.isEmpty() == shell.isEmpty()) {
-      fields.refuse("", "needs one handler", "write \"args\": [\"/path/to/program\"]");
+      fields.refuse(
+          "", "needs exactly one of args and handler", "write \"args\": [\"/path/to/program\"]");
     } else {
       if (!trust.commands()) {
         fields.refuse(args.isEmpty() ? "handler" : "args", trust.reason(), trust.remedy());

@@ -29,7 +29,9 @@ final class FileStates {
 
   /** For files without a visible command; a command that is hidden behind escapes is refused. */
   private static final DefinitionPermissions NO_VISIBLE_COMMAND =
-      DefinitionPermissions.withoutCommands("the key is written with escapes", "write \"args\"");
+      DefinitionPermissions.withoutCommands(
+          "commands are not accepted under a key with escape sequences",
+          "write \"args\" without escapes");
 
   /** Differs from the attributes of every file. */
   private static final FileProbe.Stat NO_ATTRIBUTES =

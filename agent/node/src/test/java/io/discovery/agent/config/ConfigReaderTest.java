@@ -48,7 +48,7 @@ class ConfigReaderTest {
     assertTrue(
         ConfigReader.validateComplete(directory.resolve("agent.json"))
             .toString()
-            .contains("watches[0]: needs one handler; write \"args\":"));
+            .contains("watches[0]: needs exactly one of args and handler; write \"args\":"));
   }
 
   @Test

@@ -88,7 +88,8 @@ class WatchFilesTest {
       delimiter = '|',
       value = {
         "'\"type\": \"key\", \"args\": [\"x\"]' | watches[0]: a watch of type key needs key;",
-        "'\"type\": \"nodes\"' | watches[0]: needs one handler; write \"args\":",
+        "'\"type\": \"nodes\"' | watches[0]: needs exactly one of args and handler; write"
+            + " \"args\":",
         "'\"type\": \"nodes\", \"args\": [\"x\"], \"scope\": \"all\"' | watches[0].scope: is"
             + " neither",
         "'\"type\": \"nodes\", \"args\": [\"x\"], \"argz\": 1' | watches[0].argz: unknown key; did"
