@@ -284,8 +284,8 @@ class AgentTest {
   @Test
   void theModuleListsTheKeysThatTheAgentIgnores() {
     String table =
-        Workplace.read(
-            Workplace.MODULE.resolveSibling(
+        SpecPaths.read(
+            SpecPaths.MODULE.resolveSibling(
                 "agent/node/src/main/java/io/discovery/agent/config/ConfigKeys.java"));
     int end = table.indexOf("Use.NOT_ACTED_ON);");
     String rows = table.substring(table.lastIndexOf("also(", end) + "also(".length(), end);

@@ -38,7 +38,7 @@ class CleanTest {
             "node",
             "clean",
             NODE,
-            "--modulepath=" + Workplace.modulePath(),
+            "--modulepath=" + SpecPaths.modulePath(),
             "--confdir=" + configuration,
             "--vardir=" + home.resolve("var"))
         .with("DISCOVERY_HTTP_ADDR", address)

@@ -20,8 +20,8 @@ final class Compilers {
 
   /** Starts a separate process, which ends with this one. */
   static UnaryOperator<String> onThisMachinesRuby(PuppetVersion version) {
-    Path home = Workplace.home(version.suite);
-    return Ruby.script(version, home, SCRIPT, home.toString(), Workplace.modulePath().toString())
+    Path home = SpecPaths.home(version.suite);
+    return Ruby.script(version, home, SCRIPT, home.toString(), SpecPaths.modulePath().toString())
         .start();
   }
 
@@ -42,7 +42,7 @@ final class Compilers {
         ruby.callMethod(
             ruby.runScriptlet("CatalogCompiler"),
             "new",
-            new Object[] {Workplace.home("jruby").toString(), Workplace.modulePath().toString()},
+            new Object[] {SpecPaths.home("jruby").toString(), SpecPaths.modulePath().toString()},
             Object.class);
     return question -> ruby.callMethod(compiler, "answer", question, String.class);
   }

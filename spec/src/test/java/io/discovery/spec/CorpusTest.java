@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag("puppet")
 class CorpusTest {
   private static final Path CORPUS =
-      Workplace.MODULE.resolveSibling("agent/local/src/test/resources/definitions");
+      SpecPaths.MODULE.resolveSibling("agent/local/src/test/resources/definitions");
 
   /** A description, and the definition in the next line. */
   private static final Pattern ENTRY =
@@ -28,7 +28,7 @@ class CorpusTest {
   /** Returns calls of the module's functions by the descriptions of the definitions. */
   private static Map<String, String> calls(String file) {
     Map<String, String> calls = new LinkedHashMap<>();
-    Matcher entry = ENTRY.matcher(Workplace.read(CORPUS.resolve(file)));
+    Matcher entry = ENTRY.matcher(SpecPaths.read(CORPUS.resolve(file)));
     while (entry.find()) {
       // Puppet's syntax for a hash is that of a JSON object, with arrows instead of colons.
       String given = entry.group(3).replace("\": ", "\" => ");

@@ -55,7 +55,7 @@ class DeferredTest {
             home,
             "agent.rb",
             home.toString(),
-            Workplace.modulePath().toString(),
+            SpecPaths.modulePath().toString(),
             String.valueOf(preprocess))
         .reading(manifest)
         .run();

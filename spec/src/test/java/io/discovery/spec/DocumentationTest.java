@@ -26,7 +26,7 @@ class DocumentationTest {
     List<String> examples = new ArrayList<>();
     StringBuilder body = new StringBuilder();
     boolean inside = false;
-    for (String line : Workplace.read(file).lines().toList()) {
+    for (String line : SpecPaths.read(file).lines().toList()) {
       if (inside && (line.startsWith("#   ") || line.equals("#"))) {
         body.append(line.substring(1)).append('\n');
         continue;
@@ -44,7 +44,7 @@ class DocumentationTest {
   @EnumSource
   void theExamplesOfClassesAndDefinesCompile(PuppetVersion version) {
     int compiled = 0;
-    for (Path file : Workplace.files(Workplace.MODULE.resolve("manifests"), ".pp")) {
+    for (Path file : SpecPaths.files(SpecPaths.MODULE.resolve("manifests"), ".pp")) {
       for (String example : examples(file)) {
         Outcome.Compiled outcome = Puppet.of(version).compile(example);
         assertEquals(List.of(), outcome.warnings(), example);
@@ -58,7 +58,7 @@ class DocumentationTest {
   @EnumSource
   void theExampleOfAControlRepositoryCompiles(PuppetVersion version) {
     Catalog catalog =
-        Puppet.of(version).compile(Workplace.read(Workplace.EXAMPLES.resolve("site.pp"))).catalog();
+        Puppet.of(version).compile(SpecPaths.read(SpecPaths.EXAMPLES.resolve("site.pp"))).catalog();
     catalog.assertContent(
         "/etc/discovery/puppet.d/service_puppetmaster.json",
         """
@@ -89,8 +89,8 @@ class DocumentationTest {
   @Test
   void theExamplesOfFunctionsHaveTheResultsTheyShow() {
     List<Path> files =
-        new ArrayList<>(Workplace.files(Workplace.MODULE.resolve("functions"), ".pp"));
-    files.addAll(Workplace.files(Workplace.MODULE.resolve("lib/puppet/functions"), ".rb"));
+        new ArrayList<>(SpecPaths.files(SpecPaths.MODULE.resolve("functions"), ".pp"));
+    files.addAll(SpecPaths.files(SpecPaths.MODULE.resolve("lib/puppet/functions"), ".rb"));
     List<String> expressions = new ArrayList<>();
     for (Path file : files) {
       List<String> examples = examples(file);
@@ -114,24 +114,24 @@ class DocumentationTest {
 
   @Test
   void puppetLintReportsNoProblem() {
-    Path module = Workplace.modulePath().resolve("discovery");
+    Path module = SpecPaths.modulePath().resolve("discovery");
     List<Path> files = new ArrayList<>();
     for (String part : List.of("manifests", "functions", "types")) {
-      files.addAll(Workplace.files(module.resolve(part), ".pp"));
+      files.addAll(SpecPaths.files(module.resolve(part), ".pp"));
     }
-    files.addAll(Workplace.files(Workplace.EXAMPLES, ".pp"));
+    files.addAll(SpecPaths.files(SpecPaths.EXAMPLES, ".pp"));
     assertEquals(List.of(), Puppet.any().lint(files.stream().map(Path::toString).toList()));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"puppet-module", "hiera-backend"})
   void theReferenceIsUpToDate(String module) {
-    Path source = Workplace.MODULE.resolveSibling(module);
-    Path generated = Workplace.TARGET.resolve(module).resolve("REFERENCE.md");
+    Path source = SpecPaths.MODULE.resolveSibling(module);
+    Path generated = SpecPaths.TARGET.resolve(module).resolve("REFERENCE.md");
     Puppet.any().writeReference(source, generated);
     assertEquals(
-        Workplace.read(generated),
-        Workplace.read(source.resolve("REFERENCE.md")),
+        SpecPaths.read(generated),
+        SpecPaths.read(source.resolve("REFERENCE.md")),
         "%1$s/REFERENCE.md is out of date: cp spec/target/%1$s/REFERENCE.md %1$s/"
             .formatted(module));
   }
@@ -140,8 +140,8 @@ class DocumentationTest {
   @EnumSource
   void theMetadataListsTheTestedVersions(PuppetVersion version) {
     String product = version == PuppetVersion.OPENVOX_9 ? "openvox" : "puppet";
-    for (Path module : List.of(Workplace.MODULE, Workplace.HIERA, Workplace.FACTS)) {
-      String metadata = Workplace.read(module.resolve("metadata.json"));
+    for (Path module : List.of(SpecPaths.MODULE, SpecPaths.HIERA, SpecPaths.FACTS)) {
+      String metadata = SpecPaths.read(module.resolve("metadata.json"));
       Matcher requirement =
           Pattern.compile("\"name\": \"" + product + "\",\\s+\"version_requirement\": \"([^\"]+)\"")
               .matcher(metadata);

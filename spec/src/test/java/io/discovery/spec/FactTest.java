@@ -51,7 +51,7 @@ class FactTest {
   /** Returns the members of the fact in order; the text {@code null} if there is no fact. */
   private String fact(PuppetVersion version, String timeLimit) throws IOException {
     String text =
-        Workplace.read(Workplace.FACTS.resolve("lib/facter/discovery.rb"))
+        SpecPaths.read(SpecPaths.FACTS.resolve("lib/facter/discovery.rb"))
             .replace("'/etc/", "'" + home + "/etc/")
             .replace("'/usr/", "'" + home + "/usr/")
             .replace(TIME_LIMIT, timeLimit);

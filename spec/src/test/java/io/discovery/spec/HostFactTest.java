@@ -34,7 +34,7 @@ class HostFactTest {
     write("conf/puppet.conf", "[main]\ncertname = a.lan\nserver = p.lan\n" + settings + "\n");
     write(
         "fact.rb",
-        Workplace.read(Workplace.MODULE.resolve("lib/facter/discovery_host.rb"))
+        SpecPaths.read(SpecPaths.MODULE.resolve("lib/facter/discovery_host.rb"))
             .replaceAll("'/(etc|usr|var)/", "'" + home + "/$1/"));
     String output =
         Ruby.script(version, home, "host_fact.rb", home.toString(), certificate)
@@ -76,7 +76,7 @@ class HostFactTest {
 
     write(
         "usr/share/discovery/features",
-        Workplace.read(Workplace.MODULE.resolveSibling("agent/dist/src/main/deb/features")));
+        SpecPaths.read(SpecPaths.MODULE.resolveSibling("agent/dist/src/main/deb/features")));
     write("etc/discovery/conf.d/tls.yaml", "cert_file: /cert.pem");
     Map<?, ?> present = fact(PuppetVersion.PUPPET_8, "missing", "");
     assertEquals(List.of("crl_url", "negotiate"), present.get("features"));

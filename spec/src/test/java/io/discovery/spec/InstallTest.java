@@ -335,19 +335,19 @@ class InstallTest {
   @Test
   void theTypeOfTheConfigurationHasTheKeysOfTheAgent() {
     Path source =
-        Workplace.MODULE.resolveSibling(
+        SpecPaths.MODULE.resolveSibling(
             "agent/node/src/main/java/io/discovery/agent/config/ConfigKeys.java");
     TreeSet<String> known = new TreeSet<>();
     Matcher words =
         Pattern.compile("(?:act\\(|live\\(|also\\(|\\+)\\s*\"([a-z0-9_ ]+)\"")
-            .matcher(Workplace.read(source));
+            .matcher(SpecPaths.read(source));
     while (words.find()) {
       known.addAll(List.of(words.group(1).strip().split(" ", -1)));
     }
     TreeSet<String> typed = new TreeSet<>();
     Matcher keys =
         Pattern.compile("Optional\\['([a-z0-9_]+)'\\]")
-            .matcher(Workplace.read(Workplace.MODULE.resolve("types/agent_config.pp")));
+            .matcher(SpecPaths.read(SpecPaths.MODULE.resolve("types/agent_config.pp")));
     while (keys.find()) {
       typed.add(keys.group(1));
     }

@@ -29,7 +29,7 @@ class ModulesTest {
     Path output = home.resolve("output");
     Process building =
         new ProcessBuilder(
-                Workplace.TARGET.resolveSibling("bin/build-modules").toString(), out.toString())
+                SpecPaths.TARGET.resolveSibling("bin/build-modules").toString(), out.toString())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();

@@ -58,7 +58,7 @@ final class Ruby {
 
   /** Returns the load path of this Puppet and its dependencies. */
   static List<String> libraries(PuppetVersion version) {
-    Path tree = Workplace.puppetTree(version.suite);
+    Path tree = SpecPaths.puppetTree(version.suite);
     List<String> libraries = new ArrayList<>();
     Path gems = tree.resolve("usr/share/rubygems-integration/all/gems");
     if (Files.isDirectory(gems)) {
@@ -72,13 +72,13 @@ final class Ruby {
 
   /** Returns a command of the unpacked packages, such as {@code facter}. */
   static Ruby command(PuppetVersion version, Path home, String name, String... arguments) {
-    Path script = Workplace.puppetTree(version.suite).resolve("usr/bin").resolve(name);
+    Path script = SpecPaths.puppetTree(version.suite).resolve("usr/bin").resolve(name);
     return new Ruby(version, home, script, List.of(arguments));
   }
 
   /** Returns a script from the resources of the tests. */
   static Ruby script(PuppetVersion version, Path home, String name, String... arguments) {
-    return new Ruby(version, home, Workplace.resourcePath(name), List.of(arguments));
+    return new Ruby(version, home, SpecPaths.resourcePath(name), List.of(arguments));
   }
 
   Ruby with(String variable, String value) {
@@ -130,7 +130,7 @@ final class Ruby {
       return answer;
     } catch (IOException e) {
       throw new UncheckedIOException(
-          script.getFileName() + " with " + version + ": " + Workplace.read(output), e);
+          script.getFileName() + " with " + version + ": " + SpecPaths.read(output), e);
     }
   }
 
@@ -155,9 +155,9 @@ final class Ruby {
                           "output", out.toString())));
       if (status.isEmpty()) {
         throw new AssertionError(
-            script + " " + arguments + " was killed or did not end: " + Workplace.read(out));
+            script + " " + arguments + " was killed or did not end: " + SpecPaths.read(out));
       }
-      return new Finished(Integer.parseInt(status), Workplace.read(out));
+      return new Finished(Integer.parseInt(status), SpecPaths.read(out));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -172,8 +172,8 @@ final class Ruby {
           _ ->
               new Ruby(
                       version,
-                      Workplace.home(name),
-                      Workplace.resourcePath("forks.rb"),
+                      SpecPaths.home(name),
+                      SpecPaths.resourcePath("forks.rb"),
                       facter ? FACTER : PUPPET)
                   .start());
     }

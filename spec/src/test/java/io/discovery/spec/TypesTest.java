@@ -26,7 +26,7 @@ class TypesTest {
   private static List<Row> rows() {
     List<Row> rows = new ArrayList<>();
     String type = "";
-    for (String line : Workplace.resource("types.txt").lines().toList()) {
+    for (String line : SpecPaths.resource("types.txt").lines().toList()) {
       if (line.startsWith("+ ") || line.startsWith("- ")) {
         rows.add(new Row(type, line.substring(2), line.startsWith("+")));
       } else if (!line.startsWith("#") && !line.isEmpty()) {
@@ -39,7 +39,7 @@ class TypesTest {
   @Test
   void everyTypeIsTestedWithValidAndInvalidValues() {
     TreeSet<String> files = new TreeSet<>();
-    for (Path file : Workplace.files(Workplace.MODULE.resolve("types"), ".pp")) {
+    for (Path file : SpecPaths.files(SpecPaths.MODULE.resolve("types"), ".pp")) {
       files.add("discovery::" + file.getFileName().toString().replace(".pp", ""));
     }
     for (boolean valid : List.of(true, false)) {

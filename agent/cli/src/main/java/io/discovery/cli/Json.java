@@ -81,15 +81,15 @@ final class Json {
   }
 
   /** Writes JSON to a generator. */
-  interface Writing {
+  interface Body {
     void to(JsonGenerator out) throws IOException;
   }
 
   /** Returns the written JSON as text. */
-  static String text(Writing writing) {
+  static String text(Body body) {
     StringWriter text = new StringWriter();
     try (JsonGenerator out = new JsonFactory().createGenerator(text)) {
-      writing.to(out);
+      body.to(out);
     } catch (IOException e) {
       throw new UncheckedIOException("writing to memory cannot fail", e);
     }

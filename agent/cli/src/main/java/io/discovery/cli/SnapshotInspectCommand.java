@@ -41,7 +41,7 @@ final class SnapshotInspectCommand implements Callable<Integer> {
     } catch (ArchiveCorruption e) {
       throw new ApiException("Error verifying snapshot: " + e.getMessage());
     } catch (IOException e) {
-      throw unopened(e);
+      throw cannotOpen(e);
     }
     PrintWriter out = spec.commandLine().getOut();
     ArchiveMeta meta = archive.meta();
@@ -61,7 +61,7 @@ final class SnapshotInspectCommand implements Callable<Integer> {
   }
 
   /** The file does not exist or cannot be read. */
-  static ApiException unopened(IOException e) {
+  static ApiException cannotOpen(IOException e) {
     return new ApiException("Error opening snapshot file: " + FileFailure.why(e));
   }
 }

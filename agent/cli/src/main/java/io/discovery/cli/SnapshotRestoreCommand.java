@@ -46,7 +46,7 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
       try (InputStream in = Files.newInputStream(file)) {
         restore(client, in, Files.size(file));
       } catch (IOException e) {
-        throw SnapshotInspectCommand.unopened(e);
+        throw SnapshotInspectCommand.cannotOpen(e);
       }
     }
     spec.commandLine().getOut().println("Restored snapshot");

@@ -83,7 +83,7 @@ final class ValidateCommand implements Callable<Integer> {
    * once.
    */
   private Validator.Verdict configuration(Path path) {
-    Validator.Verdict definitions = Validator.besideConfiguration(path, ConfigKeys.names());
+    Validator.Verdict definitions = Validator.definitionsInConfigFile(path, ConfigKeys.names());
     if (!definitions.problems().isEmpty()) {
       return definitions;
     }

@@ -25,7 +25,7 @@ sealed interface AnswerDependencies {
   boolean known();
 
   /** Nothing: the answer does not depend on the catalog. */
-  record Always() implements AnswerDependencies {
+  record None() implements AnswerDependencies {
     @Override
     public boolean holds(Registry now) {
       return true;

@@ -85,7 +85,7 @@ final class Answers {
           case QueryName.Address address -> ofLiteral(question, address);
           case QueryName.Branch branch ->
               isLocal(branch.datacenter())
-                  ? Answer.of(List.of(), new AnswerDependencies.Always())
+                  ? Answer.of(List.of(), new AnswerDependencies.None())
                   : nameError();
           case QueryName.Unknown _ -> nameError();
         };
@@ -99,10 +99,10 @@ final class Answers {
   private Answer ofLiteral(Question question, QueryName.Address name) {
     RecordData.Address data = new RecordData.Address(name.address());
     if (!RecordType.matches(question.type(), data.type())) {
-      return Answer.of(List.of(), new AnswerDependencies.Always());
+      return Answer.of(List.of(), new AnswerDependencies.None());
     }
     ResourceRecord record = new ResourceRecord(question.name(), settings.nodeTtlSeconds(), data);
-    return Answer.of(List.of(new Answer.Choice(record)), new AnswerDependencies.Always());
+    return Answer.of(List.of(new Answer.Choice(record)), new AnswerDependencies.None());
   }
 
   /** NXDOMAIN and NODATA contain the SOA record, so that they can be cached (RFC 2308 §3). */
@@ -125,7 +125,7 @@ final class Answers {
   }
 
   private static Answer empty(int code) {
-    return new Answer(code, List.of(), 0, List.of(), new AnswerDependencies.Always());
+    return new Answer(code, List.of(), 0, List.of(), new AnswerDependencies.None());
   }
 
   /**

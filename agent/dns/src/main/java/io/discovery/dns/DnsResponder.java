@@ -130,7 +130,7 @@ public final class DnsResponder {
   public int fail(ByteBuffer in, ByteBuffer out, Transport transport) {
     int length = in.remaining();
     in.get(query.bytes(), 0, length);
-    if (query.read(length) != Query.Reading.QUESTION) {
+    if (query.read(length) != Query.ParseResult.QUESTION) {
       return 0;
     }
     Message message = transport == Transport.UDP ? datagram : stream();

@@ -97,7 +97,7 @@ final class EncodedAnswer {
     Topic topic = parts.getFirst().topic();
     Registry now = source.registry(topic);
     if (now == null) {
-      return dependencies instanceof AnswerDependencies.Always;
+      return dependencies instanceof AnswerDependencies.None;
     }
     if (validFor != now && !dependencies.holds(now)) {
       return false;

@@ -15,7 +15,7 @@ final class Query {
   static final int LONGEST = 4096;
 
   /** The result of reading. */
-  enum Reading {
+  enum ParseResult {
     /** A question that can be answered. */
     QUESTION,
     /** Not a query. Answering it could cause an endless loop of answers. */
@@ -58,26 +58,26 @@ final class Query {
   }
 
   /** Reads the message of this length in {@link #bytes()}. */
-  Reading read(int messageLength) {
+  ParseResult read(int messageLength) {
     length = messageLength;
     edns = false;
     ednsVersion = 0;
     ednsFlags = 0;
     nameLength = 0;
     if (length < HEADER) {
-      return Reading.NO_QUERY;
+      return ParseResult.NO_QUERY;
     }
     flags = u16(2);
     if ((flags & FLAG_RESPONSE) != 0) {
-      return Reading.NO_QUERY;
+      return ParseResult.NO_QUERY;
     }
     if ((flags & 0x7800) != 0) {
-      return Reading.UNKNOWN_OPERATION;
+      return ParseResult.UNKNOWN_OPERATION;
     }
     if (u16(4) != 1 || !readQuestion() || !readRecords()) {
-      return Reading.MALFORMED;
+      return ParseResult.MALFORMED;
     }
-    return ednsVersion == 0 ? Reading.QUESTION : Reading.UNKNOWN_EDNS;
+    return ednsVersion == 0 ? ParseResult.QUESTION : ParseResult.UNKNOWN_EDNS;
   }
 
   private boolean readQuestion() {

@@ -116,6 +116,6 @@ class AnswerCacheTest {
   private static void read(Query query, String name, int type) {
     byte[] bytes = query(name, type).toWire();
     System.arraycopy(bytes, 0, query.bytes(), 0, bytes.length);
-    assertEquals(Query.Reading.QUESTION, query.read(bytes.length));
+    assertEquals(Query.ParseResult.QUESTION, query.read(bytes.length));
   }
 }

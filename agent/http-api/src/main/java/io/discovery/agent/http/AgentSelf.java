@@ -156,15 +156,15 @@ final class AgentSelf {
       List<String> problems = file.getValue();
       int shown = Math.min(problems.size(), PROBLEMS_LISTED);
       out.object().text("File", file.getKey()).texts("Problems", problems.subList(0, shown));
-      more(out, "MoreProblems", problems.size() - shown);
+      writeIfPositive(out, "MoreProblems", problems.size() - shown);
       out.end();
     }
     out.endList();
-    more(out, "MoreQuarantined", definitions.quarantined().size() - FILES_LISTED);
+    writeIfPositive(out, "MoreQuarantined", definitions.quarantined().size() - FILES_LISTED);
     exchange.answer(ResponseContent.json(out.number("InForce", definitions.inForce()).end()));
   }
 
-  private static void more(JsonText out, String name, int left) throws IOException {
+  private static void writeIfPositive(JsonText out, String name, int left) throws IOException {
     if (left > 0) {
       out.number(name, left);
     }

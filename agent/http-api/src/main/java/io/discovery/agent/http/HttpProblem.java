@@ -71,8 +71,8 @@ final class HttpProblem extends RuntimeException {
                     500, "the write may or may not take effect, read before you retry: " + message);
           };
       case GossipFailure failed -> new HttpProblem(failed.busy() ? 429 : 500, message);
-      case LocalAgent.NotPersisted unstored ->
-          new HttpProblem(unstored.getCause() instanceof StorageFull ? 507 : 500, message);
+      case LocalAgent.NotPersisted notPersisted ->
+          new HttpProblem(notPersisted.getCause() instanceof StorageFull ? 507 : 500, message);
       case StorageFull _ -> new HttpProblem(507, message);
       case RejectedExecutionException _ -> new HttpProblem(503, message);
       case LocalAgent.Refusal refusal ->

@@ -44,7 +44,7 @@ final class KeyringEndpoint {
   void list(HttpExchange exchange) {
     boolean _ = exchange.query().flag("local-only");
     exchange.after(
-        gossip.keys(new KeyRequest.List(), relays(exchange)),
+        gossip.keys(new KeyRequest.List(), relayFactor(exchange)),
         report -> {
           requireSuccess(report);
           JsonText out = exchange.json().list().object();
@@ -72,16 +72,16 @@ final class KeyringEndpoint {
   }
 
   void install(HttpExchange exchange) {
-    change(exchange, key -> gossip.keys(new KeyRequest.Install(key), relays(exchange)));
+    change(exchange, key -> gossip.keys(new KeyRequest.Install(key), relayFactor(exchange)));
   }
 
   void remove(HttpExchange exchange) {
-    change(exchange, key -> gossip.keys(new KeyRequest.Remove(key), relays(exchange)));
+    change(exchange, key -> gossip.keys(new KeyRequest.Remove(key), relayFactor(exchange)));
   }
 
   void use(HttpExchange exchange) {
     boolean force = exchange.query().flag("force");
-    change(exchange, key -> gossip.useKey(key, relays(exchange), force));
+    change(exchange, key -> gossip.useKey(key, relayFactor(exchange), force));
   }
 
   void rotation(HttpExchange exchange) {
@@ -169,7 +169,7 @@ final class KeyringEndpoint {
     }
   }
 
-  private static int relays(HttpExchange exchange) {
+  private static int relayFactor(HttpExchange exchange) {
     @Nullable Long relays = exchange.query().unsigned("relay-factor");
     if (relays == null) {
       return 0;

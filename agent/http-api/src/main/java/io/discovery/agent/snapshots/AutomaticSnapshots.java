@@ -145,7 +145,7 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
       long due = policy.dueAt(now, readStored());
       problem = due <= now ? take(now) : "";
       if (problem.isEmpty()) {
-        directory.remove(policy.surplus(facts(now)));
+        directory.remove(policy.surplus(input(now)));
         return Math.clamp(policy.dueAt(now, readStored()) - now, 0, MAX_PAUSE_MILLIS);
       }
     } catch (IOException e) {
@@ -169,9 +169,9 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
     return now;
   }
 
-  private SnapshotPolicy.Facts facts(long now) throws IOException {
+  private SnapshotPolicy.Input input(long now) throws IOException {
     long free = directory.free();
-    return new SnapshotPolicy.Facts(now, directory.verified(), free, cluster.get().id());
+    return new SnapshotPolicy.Input(now, directory.verified(), free, cluster.get().id());
   }
 
   /** Takes a snapshot; returns the reason if none was taken. */
@@ -185,7 +185,7 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
         directory.write(
             now,
             published.snapshot().index(),
-            policy.maxBytes(facts(now)),
+            policy.maxBytes(input(now)),
             out ->
                 ArchiveWriter.write(
                     published.snapshot(), published.term(), current.voters(), current.id(), out));

@@ -68,7 +68,7 @@ final class SnapshotDirectory {
   private record Found(String cluster, boolean whole) {}
 
   /** Writes an archive. */
-  interface Writing {
+  interface ArchiveSource {
     void to(OutputStream out) throws IOException;
   }
 
@@ -153,7 +153,7 @@ final class SnapshotDirectory {
    * @param maxBytes largest size, bytes; a larger snapshot fails with {@link SnapshotTooLarge}
    * @return its name
    */
-  String write(long nowMillis, long index, long maxBytes, Writing writing) throws IOException {
+  String write(long nowMillis, long index, long maxBytes, ArchiveSource source) throws IOException {
     String name = format().format(Instant.ofEpochMilli(nowMillis)) + "-" + index + ".snap";
     Path temporary = path.resolve(name + UNVERIFIED);
     removeUnverified();
@@ -164,7 +164,7 @@ final class SnapshotDirectory {
                   Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                   FILE_MODE);
           OutputStream out = new SyncedFile(file, maxBytes)) {
-        writing.to(out);
+        source.to(out);
         file.force(true);
       }
       try (InputStream in = Files.newInputStream(temporary)) {

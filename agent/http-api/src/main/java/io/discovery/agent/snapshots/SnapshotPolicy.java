@@ -49,8 +49,8 @@ public final class SnapshotPolicy {
    * @param freeBytes free disk space
    * @param cluster UUID of the server's cluster
    */
-  public record Facts(long nowMillis, List<StoredSnapshot> stored, long freeBytes, String cluster) {
-    public Facts {
+  public record Input(long nowMillis, List<StoredSnapshot> stored, long freeBytes, String cluster) {
+    public Input {
       stored = List.copyOf(stored);
     }
 
@@ -78,24 +78,24 @@ public final class SnapshotPolicy {
   }
 
   /** Largest size of a new snapshot, bytes. */
-  public long maxBytes(Facts facts) {
-    return Math.min(facts.disk(), 2 * facts.freeBytes()) / SHARE;
+  public long maxBytes(Input input) {
+    return Math.min(input.disk(), 2 * input.freeBytes()) / SHARE;
   }
 
   /**
    * The names of the snapshots to remove, once the newest snapshot has been verified. The newest
    * snapshot of this cluster and the newest of earlier clusters are always kept.
    */
-  public List<String> surplus(Facts facts) {
-    List<StoredSnapshot> newestFirst = new ArrayList<>(facts.stored());
-    newestFirst.sort(Comparator.comparingLong(each -> -rank(each, facts.nowMillis())));
-    long left = facts.disk() / SHARE;
+  public List<String> surplus(Input input) {
+    List<StoredSnapshot> newestFirst = new ArrayList<>(input.stored());
+    newestFirst.sort(Comparator.comparingLong(each -> -rank(each, input.nowMillis())));
+    long left = input.disk() / SHARE;
     int own = 0;
     int earlier = 0;
     int damaged = 0;
     List<String> surplus = new ArrayList<>();
     for (StoredSnapshot each : newestFirst) {
-      boolean isOwn = each.cluster().equals(facts.cluster());
+      boolean isOwn = each.cluster().equals(input.cluster());
       int before = !each.verified() ? damaged : isOwn ? own : earlier;
       boolean newest = each.verified() && before == 0;
       if (!newest && (before >= keep || each.bytes() > left)) {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.agent.snapshots.SnapshotPolicy.Facts;
+import io.discovery.agent.snapshots.SnapshotPolicy.Input;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +30,8 @@ class SnapshotPolicyTest {
     return new StoredSnapshot(name, NOW - daysAgo * DAY, 1, 1, "", false);
   }
 
-  private static Facts facts(long free, List<StoredSnapshot> stored) {
-    return new Facts(NOW, stored, free, HERE);
+  private static Input input(long free, List<StoredSnapshot> stored) {
+    return new Input(NOW, stored, free, HERE);
   }
 
   @Test
@@ -57,7 +57,7 @@ class SnapshotPolicyTest {
     for (int day = 0; day < 5; day++) {
       stored.add(one("d" + day, day, HERE, 1));
     }
-    assertEquals(List.of("d3", "d4"), policy.surplus(facts(PLENTY, stored)));
+    assertEquals(List.of("d3", "d4"), policy.surplus(input(PLENTY, stored)));
   }
 
   @Test
@@ -67,23 +67,23 @@ class SnapshotPolicyTest {
       stored.add(one("new" + day, day, HERE, 1));
       stored.add(one("old" + day, 100 + day, LOST, 1));
     }
-    assertEquals(List.of("new3", "old3"), policy.surplus(facts(PLENTY, stored)));
+    assertEquals(List.of("new3", "old3"), policy.surplus(input(PLENTY, stored)));
   }
 
   @Test
   void snapshotsUseAQuarterOfTheDiskAndTheNewestIsAlwaysKept() {
     List<StoredSnapshot> stored =
         List.of(one("d0", 0, HERE, 100), one("d1", 1, HERE, 100), one("d2", 2, HERE, 100));
-    assertEquals(List.of(), policy.surplus(facts(900, stored)));
-    assertEquals(List.of("d2"), policy.surplus(facts(700, stored)));
-    assertEquals(List.of("d1", "d2"), policy.surplus(facts(0, stored)));
+    assertEquals(List.of(), policy.surplus(input(900, stored)));
+    assertEquals(List.of("d2"), policy.surplus(input(700, stored)));
+    assertEquals(List.of("d1", "d2"), policy.surplus(input(0, stored)));
   }
 
   @Test
   void aNewSnapshotMayUseAQuarterOfTheDiskAndHalfOfTheFreeSpace() {
-    assertEquals(250, policy.maxBytes(facts(1_000, List.of())));
-    assertEquals(250, policy.maxBytes(facts(800, List.of(one("a", 1, HERE, 200)))));
-    assertEquals(50, policy.maxBytes(facts(100, List.of(one("a", 1, HERE, 900)))));
+    assertEquals(250, policy.maxBytes(input(1_000, List.of())));
+    assertEquals(250, policy.maxBytes(input(800, List.of(one("a", 1, HERE, 200)))));
+    assertEquals(50, policy.maxBytes(input(100, List.of(one("a", 1, HERE, 900)))));
   }
 
   @Test
@@ -92,13 +92,13 @@ class SnapshotPolicyTest {
     assertEquals(0, policy.dueAt(NOW, List.of(wrong)));
     List<StoredSnapshot> stored =
         List.of(wrong, one("a", 0, HERE, 1), one("b", 1, HERE, 1), one("c", 2, HERE, 1));
-    assertEquals(List.of("wrong"), policy.surplus(facts(PLENTY, stored)));
+    assertEquals(List.of("wrong"), policy.surplus(input(PLENTY, stored)));
   }
 
   @Test
   void damagedSnapshotsDoNotDisplaceIntactOnes() {
     List<StoredSnapshot> stored =
         List.of(damaged("x", 0), one("a", 1, HERE, 1), one("b", 2, HERE, 1), one("c", 3, HERE, 1));
-    assertEquals(List.of(), policy.surplus(facts(PLENTY, stored)));
+    assertEquals(List.of(), policy.surplus(input(PLENTY, stored)));
   }
 }

@@ -52,7 +52,7 @@ final class CheckKindReader {
           "a check can have only one kind, but this one has " + String.join(" and ", names),
           "write a separate check for each kind");
     }
-    CheckKind kind = row.reading().read(fields, trust);
+    CheckKind kind = row.reader().read(fields, trust);
     if (asked.size() == 1) {
       noticeKeysOfOtherKinds(fields, row);
     }

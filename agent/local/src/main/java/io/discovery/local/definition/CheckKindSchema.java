@@ -11,16 +11,16 @@ import java.util.stream.Stream;
  * @param selectorKeys the keys that select the kind; one of them is enough
  * @param more the other keys of the kind
  * @param runs whether the check runs at intervals
- * @param reading creates the kind from the keys
+ * @param reader creates the kind from the keys
  */
 record CheckKindSchema(
     String name,
     List<DefinitionKey> selectorKeys,
     List<DefinitionKey> more,
     boolean runs,
-    Reading reading) {
+    Reader reader) {
   /** Reads the keys of a check of this kind. */
-  interface Reading {
+  interface Reader {
     /**
      * Adds a problem for each invalid value; the result is not used then.
      *

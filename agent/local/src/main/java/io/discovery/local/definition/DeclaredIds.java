@@ -8,7 +8,7 @@ import java.util.Map;
 /** The ids that a document has declared so far. A second declaration of an id is refused. */
 final class DeclaredIds {
   private final Problems problems;
-  private final Map<DeclaredId, Declared.Location> places = new HashMap<>();
+  private final Map<DeclaredId, Declared.Location> locations = new HashMap<>();
 
   DeclaredIds(Problems problems) {
     this.problems = problems;
@@ -19,7 +19,7 @@ final class DeclaredIds {
       return;
     }
     Declared.Location first =
-        places.putIfAbsent(id, new Declared.Location(fields.at(), fields.path()));
+        locations.putIfAbsent(id, new Declared.Location(fields.at(), fields.path()));
     if (first != null) {
       String what = id.kind().word();
       problems.add(
@@ -31,7 +31,7 @@ final class DeclaredIds {
     }
   }
 
-  Map<DeclaredId, Declared.Location> places() {
-    return places;
+  Map<DeclaredId, Declared.Location> locations() {
+    return locations;
   }
 }

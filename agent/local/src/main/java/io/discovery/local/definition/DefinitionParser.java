@@ -59,15 +59,15 @@ public final class DefinitionParser {
     Fields fields = Fields.of(top, problems);
     DeclaredIds ids = new DeclaredIds(problems);
     List<ServiceDefinition> services = new ArrayList<>();
-    for (Fields service : oneAndMany(fields, "service", "services")) {
+    for (Fields service : singularAndPlural(fields, "service", "services")) {
       services.add(ServiceReader.read(service, ids, trust, false));
     }
     List<CheckDefinition> checks = new ArrayList<>();
-    for (Fields check : oneAndMany(fields, "check", "checks")) {
+    for (Fields check : singularAndPlural(fields, "check", "checks")) {
       checks.add(CheckReader.readStandalone(check, ids, trust));
     }
     fields.known(configKeys).finish();
-    Declared declared = new Declared(new Declaration(services, checks), ids.places());
+    Declared declared = new Declared(new Declaration(services, checks), ids.locations());
     return problems.none()
         ? new ParseResult.Accepted<>(declared, problems.notices())
         : new ParseResult.Refused<>(
@@ -115,7 +115,7 @@ public final class DefinitionParser {
     }
   }
 
-  private static List<Fields> oneAndMany(Fields fields, String one, String many) {
+  private static List<Fields> singularAndPlural(Fields fields, String one, String many) {
     List<Fields> all = new ArrayList<>();
     Fields single = fields.child(one);
     if (single != null) {

@@ -80,9 +80,9 @@ public final class DefinitionSchema {
               "properties",
               () -> {
                 both("service", () -> reference("service"));
-                both("services", () -> many("service"));
+                both("services", () -> arrayOf("service"));
                 both("check", () -> reference("alone"));
-                both("checks", () -> many("alone"));
+                both("checks", () -> arrayOf("alone"));
               });
           json.writeBooleanField("additionalProperties", false);
           object(
@@ -99,7 +99,7 @@ public final class DefinitionSchema {
     json.writeStringField("$ref", "#/$defs/" + definition);
   }
 
-  private void many(String definition) throws IOException {
+  private void arrayOf(String definition) throws IOException {
     json.writeStringField("type", "array");
     json.writeNumberField("maxItems", Fields.MAX_ENTRIES);
     object("items", () -> reference(definition));
@@ -261,7 +261,7 @@ public final class DefinitionSchema {
       case ValueForm.Bool _ -> bool();
       case ValueForm.Checks checks -> {
         if (checks.many()) {
-          many("check");
+          arrayOf("check");
         } else {
           reference("check");
         }
@@ -271,7 +271,7 @@ public final class DefinitionSchema {
           ValueForm.Lists _,
           ValueForm.Part _,
           ValueForm.Named _,
-          ValueForm.Nothing _ ->
+          ValueForm.EmptyObject _ ->
           collection(form);
     }
   }

@@ -118,9 +118,9 @@ final class ServiceKeys {
   static final List<DefinitionKey> MESH =
       List.of(
           DefinitionKey.of(
-              "connect", new ValueForm.Nothing(), "", "Not supported; only `{}` is accepted."),
+              "connect", new ValueForm.EmptyObject(), "", "Not supported; only `{}` is accepted."),
           DefinitionKey.of(
-              "proxy", new ValueForm.Nothing(), "", "Not supported; only `{}` is accepted."));
+              "proxy", new ValueForm.EmptyObject(), "", "Not supported; only `{}` is accepted."));
 
   static final List<DefinitionKey> ALL =
       List.of(

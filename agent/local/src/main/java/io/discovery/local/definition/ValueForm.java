@@ -87,5 +87,5 @@ sealed interface ValueForm {
   record Checks(boolean many) implements ValueForm {}
 
   /** An object that only Consul supports; it must be empty. */
-  record Nothing() implements ValueForm {}
+  record EmptyObject() implements ValueForm {}
 }

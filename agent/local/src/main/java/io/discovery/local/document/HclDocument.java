@@ -84,7 +84,7 @@ public final class HclDocument {
     Position at = scanner.position();
     String label = key("= or { is missing after a key", "write key = value or key \"name\" { }");
     SequencedMap<String, Value.Member> members = new LinkedHashMap<>();
-    members.put(label, new Value.Member(at, block(deeper(at, depth))));
+    members.put(label, new Value.Member(at, block(nextDepth(at, depth))));
     return new Value.Obj(at, members);
   }
 
@@ -103,10 +103,10 @@ public final class HclDocument {
     char first = scanner.peek();
     Position at = scanner.position();
     if (scanner.accept('{')) {
-      return object(at, '}', deeper(at, depth));
+      return object(at, '}', nextDepth(at, depth));
     }
     if (scanner.accept('[')) {
-      return list(at, deeper(at, depth));
+      return list(at, nextDepth(at, depth));
     }
     return switch (first) {
       case '"' -> new Value.Text(at, scanner.string());
@@ -154,7 +154,7 @@ public final class HclDocument {
     return false;
   }
 
-  private int deeper(Position at, int depth) throws DocumentException {
+  private int nextDepth(Position at, int depth) throws DocumentException {
     if (depth == JsonDocument.MAX_DEPTH) {
       throw scanner.refuse(
           at,

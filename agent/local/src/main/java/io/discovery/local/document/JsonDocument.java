@@ -78,7 +78,7 @@ public final class JsonDocument {
 
   private Value document() throws IOException, DocumentException {
     Value value = value(next(), 0);
-    Position end = here(parser.currentLocation());
+    Position end = position(parser.currentLocation());
     JsonToken after;
     try {
       after = parser.nextToken();
@@ -97,10 +97,10 @@ public final class JsonDocument {
   }
 
   private Value value(JsonToken token, int depth) throws IOException, DocumentException {
-    Position at = here(parser.currentTokenLocation());
+    Position at = position(parser.currentTokenLocation());
     return switch (token) {
-      case START_OBJECT -> object(at, deeper(at, depth));
-      case START_ARRAY -> array(at, deeper(at, depth));
+      case START_OBJECT -> object(at, nextDepth(at, depth));
+      case START_ARRAY -> array(at, nextDepth(at, depth));
       case VALUE_STRING -> new Value.Text(at, text());
       case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new Value.Num(at, text());
       case VALUE_TRUE -> new Value.Bool(at, true);
@@ -115,7 +115,7 @@ public final class JsonDocument {
     LinkedHashMap<String, Value.Member> members = new LinkedHashMap<>();
     while (next() != JsonToken.END_OBJECT) {
       String name = parser.currentName();
-      Position keyAt = here(parser.currentTokenLocation());
+      Position keyAt = position(parser.currentTokenLocation());
       Value.@Nullable Member first = members.get(name);
       if (first != null) {
         throw new DocumentException(twice(source, name, keyAt, first));
@@ -145,7 +145,7 @@ public final class JsonDocument {
     return new Value.Arr(at, items);
   }
 
-  private int deeper(Position at, int depth) throws DocumentException {
+  private int nextDepth(Position at, int depth) throws DocumentException {
     if (depth == MAX_DEPTH) {
       throw refuse(
           source,
@@ -177,7 +177,7 @@ public final class JsonDocument {
     }
   }
 
-  static Position here(@Nullable JsonLocation location) {
+  static Position position(@Nullable JsonLocation location) {
     if (location == null) {
       return Position.START;
     }

@@ -108,12 +108,12 @@ final class ObjectMembers {
     String nearest = Keys.nearest(name, known.values());
     String remedy =
         nearest == null
-            ? "remove it; the valid keys here are " + someOf(known.values())
+            ? "remove it; the valid keys here are " + abbreviate(known.values())
             : "did you mean " + nearest + "?";
     problems.add(member.keyAt(), shown, "", "unknown key", remedy);
   }
 
-  private static String someOf(Collection<String> keys) {
+  private static String abbreviate(Collection<String> keys) {
     StringBuilder text = new StringBuilder();
     int named = 0;
     for (String key : keys) {

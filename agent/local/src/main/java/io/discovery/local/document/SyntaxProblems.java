@@ -24,7 +24,7 @@ final class SyntaxProblems {
   static DocumentException explain(
       String source, char[] text, JsonParser parser, JsonProcessingException failure) {
     JsonLocation stopped = failure.getLocation();
-    Position at = JsonDocument.here(stopped == null ? parser.currentLocation() : stopped);
+    Position at = JsonDocument.position(stopped == null ? parser.currentLocation() : stopped);
     JsonStreamContext context = parser.getParsingContext();
     if (failure instanceof StreamConstraintsException) {
       return JsonDocument.refuse(source, at, "", "a number or key is too long", "shorten it");

@@ -138,8 +138,8 @@ final class YamlDocument {
     Value value =
         switch (node) {
           case ScalarEvent scalar -> scalar(scalar);
-          case MappingStartEvent start -> object(start, deeper(start, depth));
-          case SequenceStartEvent start -> list(start, deeper(start, depth));
+          case MappingStartEvent start -> object(start, nextDepth(start, depth));
+          case SequenceStartEvent start -> list(start, nextDepth(start, depth));
           default -> throw new IllegalStateException("unexpected event " + node);
         };
     if (node.getAnchor() != null) {
@@ -172,7 +172,7 @@ final class YamlDocument {
     return anchored.value();
   }
 
-  private int deeper(CollectionStartEvent start, int depth) throws DocumentException {
+  private int nextDepth(CollectionStartEvent start, int depth) throws DocumentException {
     if (depth == JsonDocument.MAX_DEPTH) {
       throw refuse(
           start,

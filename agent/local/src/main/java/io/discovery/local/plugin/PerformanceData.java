@@ -12,7 +12,7 @@ public final class PerformanceData {
    * Maximum number of figures of one check. A plugin that monitors more disks or ports should be
    * split into several checks.
    */
-  public static final int MOST = 64;
+  public static final int MAX_MEASUREMENTS = 64;
 
   private static final char QUOTE = '\'';
 
@@ -60,7 +60,7 @@ public final class PerformanceData {
   }
 
   private List<Measurement> read() {
-    while (found.size() < MOST && skipSpace()) {
+    while (found.size() < MAX_MEASUREMENTS && skipSpace()) {
       String label = label();
       int begin = at;
       while (at < text.length() && !Character.isWhitespace(text.charAt(at))) {

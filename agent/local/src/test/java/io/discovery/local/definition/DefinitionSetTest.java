@@ -99,7 +99,7 @@ class DefinitionSetTest {
   }
 
   @Test
-  void judgeReportsProblemsAtOnceAndOnlyOnce() {
+  void aCompleteScanReportsProblemsAtOnceAndOnlyOnce() {
     observe(0, "a.json", text("nonsense"));
     assertEquals(1, completeScan(1).reports().size());
     assertEquals(List.of(), completeScan(2).reports());

@@ -29,22 +29,22 @@ class PerformanceDataTest {
         "no bar, x=1 # \"\"",
         "OK| # \"\""
       })
-  void figuresAreReadAfterTheBar(String output, String measurements) {
+  void measurementsAreReadAfterTheBar(String output, String measurements) {
     assertEquals(measurements.strip(), measurements(output).strip());
   }
 
   @Test
-  void figuresAfterTheLongTextAreReadToo() {
+  void measurementsAfterTheLongTextAreReadToo() {
     assertEquals(
         "a 1.0 , b 2.0 , c 3.0 ", measurements("OK | a=1\nlong text, not=this\nmore | b=2\nc=3\n"));
     assertEquals("b 2.0 ", measurements("OK\nlong text | b=2"));
   }
 
   @Test
-  void theNumberOfFiguresIsLimited() {
+  void theNumberOfMeasurementsIsLimited() {
     String ports =
         IntStream.range(0, 1_000).mapToObj(i -> "p" + i + "=1").collect(Collectors.joining(" "));
-    assertEquals(PerformanceData.MOST, PerformanceData.in("OK|" + ports).size());
+    assertEquals(PerformanceData.MAX_MEASUREMENTS, PerformanceData.in("OK|" + ports).size());
   }
 
   private static String measurements(String output) {

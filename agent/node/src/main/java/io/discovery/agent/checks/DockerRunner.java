@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a program in a container through the API of the Docker engine ({@code /containers/ID/exec},
- * {@code /exec/ID/start}, {@code /exec/ID/json}) over its socket, and judges the exit code like
+ * {@code /exec/ID/start}, {@code /exec/ID/json}) over its socket, and evaluates the exit code like
  * that of a script.
  *
  * <p>The engine cannot end a program that it has started. A program that exceeds its timeout

@@ -91,7 +91,7 @@ final class HttpRunner {
       return HttpRunner.failed(method, shown, why);
     }
 
-    CheckResult late() {
+    CheckResult timeoutResult() {
       return failed("context deadline exceeded (Client.Timeout exceeded while awaiting headers)");
     }
 
@@ -154,7 +154,7 @@ final class HttpRunner {
   }
 
   private void send(Hop hop, HttpClientRequest request, NetworkProbe probe) {
-    probe.onTimeout(hop::late);
+    probe.onTimeout(hop::timeoutResult);
     probe.releaseAtEnd(() -> close(request));
     request.authority(authority(hop));
     Future<HttpClientResponse> answer =

@@ -46,7 +46,7 @@ final class OsServiceRunner {
         CheckStatus.WARNING, "The state of \"" + unit + "\" cannot be determined: " + why);
   }
 
-  /** Judges lines of {@code Name=value}. */
+  /** Evaluates lines of {@code Name=value}. */
   static CheckResult evaluate(String unit, String properties) {
     Map<String, String> values = new HashMap<>();
     for (String line : properties.split("\n", -1)) {

@@ -70,8 +70,8 @@ final class PuppetRunner {
     probe.context().runOnContext(_ -> probe.end(result));
   }
 
-  static PuppetVerdict.Seen readState(Path directory) {
-    return new PuppetVerdict.Seen(
+  static PuppetVerdict.State readState(Path directory) {
+    return new PuppetVerdict.State(
         directory.toString(), summary(directory), disabled(directory), inProgress(directory));
   }
 
@@ -85,7 +85,7 @@ final class PuppetRunner {
       String text = new String(bytes, StandardCharsets.UTF_8);
       return new PuppetVerdict.Found.Run(RunSummary.read(text));
     } catch (NoSuchFileException e) {
-      return new PuppetVerdict.Found.Nothing();
+      return new PuppetVerdict.Found.Missing();
     } catch (AccessDeniedException e) {
       return new PuppetVerdict.Found.Unusable("the agent's user may not read it");
     } catch (IOException e) {

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the state of Puppet. Pure: time and file contents are arguments.
+ * Evaluates the state of Puppet. Pure: time and file contents are arguments.
  *
  * <p>The text contains the time of the last run, not its age. So it changes once per run, and an
  * unchanged text is not replicated again.
@@ -30,9 +30,9 @@ final class PuppetVerdict {
     record Run(RunSummary summary) implements Found {}
 
     /** There is no file. */
-    record Nothing() implements Found {}
+    record Missing() implements Found {}
 
-    /** A file that cannot be judged; {@code why} is the end of a sentence. */
+    /** A file that cannot be evaluated; {@code why} is the end of a sentence. */
     record Unusable(String why) implements Found {}
   }
 
@@ -43,17 +43,17 @@ final class PuppetVerdict {
    * @param disabled why Puppet's agent is disabled, possibly empty; null if it is not disabled
    * @param inProgress whether a run is in progress
    */
-  record Seen(String directory, Found found, @Nullable String disabled, boolean inProgress) {}
+  record State(String directory, Found found, @Nullable String disabled, boolean inProgress) {}
 
   /**
-   * Judges a state.
+   * Evaluates a state.
    *
    * @param now wall clock, seconds since the epoch
    */
-  static CheckResult evaluate(Seen state, Duration maxAge, long now) {
+  static CheckResult evaluate(State state, Duration maxAge, long now) {
     return switch (state.found()) {
       case Found.Run run -> evaluate(run.summary(), state, maxAge, now);
-      case Found.Nothing _ -> critical(state, withoutSummary(state));
+      case Found.Missing _ -> critical(state, withoutSummary(state));
       case Found.Unusable unusable ->
           critical(
               state,
@@ -68,7 +68,7 @@ final class PuppetVerdict {
     };
   }
 
-  private static String withoutSummary(Seen state) {
+  private static String withoutSummary(State state) {
     return (state.inProgress()
             ? "the first Puppet run is in progress"
             : "no Puppet run has been seen")
@@ -79,7 +79,7 @@ final class PuppetVerdict {
         + "; run puppet agent -t, see systemctl status discovery-puppet.path, or set state_dir";
   }
 
-  private static CheckResult evaluate(RunSummary run, Seen state, Duration maxAge, long now) {
+  private static CheckResult evaluate(RunSummary run, State state, Duration maxAge, long now) {
     String when = "last run " + Instant.ofEpochSecond(run.lastRun());
     List<String> failures = failures(run);
     long age = now - run.lastRun();
@@ -144,7 +144,7 @@ final class PuppetVerdict {
         + "; enable it with puppet agent --enable";
   }
 
-  private static CheckResult critical(Seen state, String text) {
+  private static CheckResult critical(State state, String text) {
     return CheckResult.critical(
         state.disabled() == null ? text : text + "; " + disabled(state.disabled()));
   }

@@ -58,19 +58,19 @@ record RunSummary(
     LoaderOptions options = new LoaderOptions();
     options.setCodePointLimit(text.length() + 1);
     try {
-      return new Reading(new ParserImpl(new StreamReader(text), options)).summary();
+      return new SummaryReader(new ParserImpl(new StreamReader(text), options)).summary();
     } catch (YAMLException e) {
       throw new Malformed("it is not YAML");
     }
   }
 
   /** Reads one text. */
-  private static final class Reading {
+  private static final class SummaryReader {
     private final Parser events;
     private final Map<String, String> scalars = new HashMap<>();
     private final Set<String> sections = new HashSet<>();
 
-    Reading(Parser events) {
+    SummaryReader(Parser events) {
       this.events = events;
     }
 

@@ -6,8 +6,8 @@ import io.discovery.local.definition.CheckKind;
 import java.util.function.Consumer;
 
 /**
- * Runs a program and judges its exit code like that of a Nagios plugin: 0 passes, 1 warns, anything
- * else is critical.
+ * Runs a program and evaluates its exit code like that of a Nagios plugin: 0 passes, 1 warns,
+ * anything else is critical.
  */
 final class ScriptRunner {
   private final ProcessRunner processes;

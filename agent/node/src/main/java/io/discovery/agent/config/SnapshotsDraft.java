@@ -17,7 +17,7 @@ final class SnapshotsDraft {
   private static final Duration SHORTEST = Duration.ofSeconds(1);
 
   /** Hourly snapshots of more than a year. */
-  private static final int MOST = 10_000;
+  private static final int MAX_KEEP = 10_000;
 
   /**
    * Suffix of the default directory, which is next to the data directory: if the data directory is
@@ -37,7 +37,7 @@ final class SnapshotsDraft {
     if (!every.isZero() && every.compareTo(SHORTEST) < 0) {
       fields.refuse("every", "is shorter than a second", "write one such as 24h, or 0 for none");
     }
-    keep = Math.toIntExact(fields.integer("keep", keep, 1, MOST));
+    keep = Math.toIntExact(fields.integer("keep", keep, 1, MAX_KEEP));
     directory = fields.text("directory", directory);
     if (!directory.isEmpty() && !directory.startsWith("/")) {
       fields.refuse(

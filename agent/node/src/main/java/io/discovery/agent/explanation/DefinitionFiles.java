@@ -54,7 +54,7 @@ final class DefinitionFiles {
               || name.matcher(new String(content, StandardCharsets.UTF_8)).find();
       files.add(
           new ExplanationInput.File(
-              path, places(path, content), refused.getOrDefault(path, List.of()), mentioned));
+              path, locations(path, content), refused.getOrDefault(path, List.of()), mentioned));
     }
     return files;
   }
@@ -70,7 +70,7 @@ final class DefinitionFiles {
     }
   }
 
-  private static Map<DeclaredId, Declared.Location> places(String path, byte[] content) {
+  private static Map<DeclaredId, Declared.Location> locations(String path, byte[] content) {
     return DefinitionParser.file(path, content, List.of())
             instanceof ParseResult.Accepted<Declared> accepted
         ? accepted.value().locations()

@@ -356,7 +356,7 @@ public final class ConfigDirectories implements AutoCloseable {
     if (!changed) {
       return;
     }
-    Changes.between(notified ? latest.inForce() : null, output.inForce())
+    DefinitionChanges.between(notified ? latest.inForce() : null, output.inForce())
         .forEach(DefinitionLog::log);
     notified = true;
     latest = new Definitions(output.inForce(), quarantined, following, policies);

@@ -44,7 +44,7 @@ final class FileProbe {
     record Unusable(Problem problem) implements Found {}
 
     /** There is nothing at the path. */
-    record Nothing() implements Found {}
+    record Missing() implements Found {}
   }
 
   /** Attributes that show a change of a file without reading it. */
@@ -103,7 +103,7 @@ final class FileProbe {
       return link
           ? unusable(
               path, "is a link to a missing file", "remove the link, or create what it points to")
-          : new Found.Nothing();
+          : new Found.Missing();
     }
     if (failure instanceof AccessDeniedException) {
       return unusable(

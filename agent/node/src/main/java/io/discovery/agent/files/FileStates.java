@@ -169,7 +169,7 @@ final class FileStates {
   private void examine(Path path, Depth depth, SortedMap<String, PathState> changes) {
     Seen last = seen.get(path);
     switch (FileProbe.probe(path)) {
-      case FileProbe.Found.Nothing nothing -> gone(path, changes);
+      case FileProbe.Found.Missing _ -> gone(path, changes);
       case FileProbe.Found.Unusable unusable -> unusable(path, unusable.problem(), changes);
       case FileProbe.Found.File file -> {
         boolean same = last instanceof Seen.Content content && content.stat().equals(file.stat());
@@ -195,7 +195,7 @@ final class FileStates {
     } catch (IOException e) {
       switch (FileProbe.failed(path, e)) {
         case FileProbe.Found.Unusable unusable -> unusable(path, unusable.problem(), changes);
-        case FileProbe.Found.Nothing nothing -> gone(path, changes);
+        case FileProbe.Found.Missing _ -> gone(path, changes);
         case FileProbe.Found.File file -> gone(path, changes);
       }
       return;

@@ -60,7 +60,7 @@ public final class Validator {
    *
    * @param configKeys keys of the agent's configuration
    */
-  public static Verdict besideConfiguration(Path path, Collection<String> configKeys) {
+  public static Verdict definitionsInConfigFile(Path path, Collection<String> configKeys) {
     List<Problem> problems = new ArrayList<>();
     try {
       Value.@Nullable Obj top = read(path, problems);

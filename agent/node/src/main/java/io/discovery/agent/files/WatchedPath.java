@@ -108,7 +108,7 @@ record WatchedPath(Path path, boolean single) {
   private Listing unlistable(IOException failure) {
     return switch (FileProbe.failed(path, failure)) {
       case FileProbe.Found.Unusable unusable -> new Listing.Unlistable(unusable.problem());
-      case FileProbe.Found.Nothing nothing -> new Listing.Missing();
+      case FileProbe.Found.Missing _ -> new Listing.Missing();
       case FileProbe.Found.File file -> new Listing.Missing();
     };
   }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Judges summaries that Puppet 7.23, Puppet 8.10 and OpenVox 9 wrote in real runs: of a catalog
+ * Evaluates summaries that Puppet 7.23, Puppet 8.10 and OpenVox 9 wrote in real runs: of a catalog
  * that changed something, of one with a failed {@code exec} and a file in a missing directory, of a
  * refresh that failed, of a run with {@code --noop}, of a catalog that could not be compiled, and
  * of a failed {@code prerun_command}. Only the time of the run was set to the same value in all of
@@ -42,9 +42,9 @@ class PuppetVerdictTest {
     return value;
   }
 
-  private static PuppetVerdict.Seen state(
+  private static PuppetVerdict.State state(
       String name, @Nullable String disabled, boolean inProgress) throws Exception {
-    return new PuppetVerdict.Seen(
+    return new PuppetVerdict.State(
         "/d", new PuppetVerdict.Found.Run(RunSummary.read(text(name))), disabled, inProgress);
   }
 
@@ -68,7 +68,7 @@ class PuppetVerdictTest {
         "agent-compile | CRITICAL | ' failed: no catalog was applied; see the log of that run, or"
             + " run puppet agent -t'",
       })
-  void theSummariesOfAllVersionsAreJudgedAlike(String run, CheckStatus status, String rest)
+  void theSummariesOfAllVersionsAreEvaluatedAlike(String run, CheckStatus status, String rest)
       throws Exception {
     for (String version : new String[] {"7.23", "8.10", "openvox-9"}) {
       assertEquals(
@@ -103,7 +103,7 @@ class PuppetVerdictTest {
 
   @Test
   void aDisabledAgentIsAWarningUntilItsLastRunIsTooOld() throws Exception {
-    PuppetVerdict.Seen disabled = state("7.23-changed", "RAID repair", false);
+    PuppetVerdict.State disabled = state("7.23-changed", "RAID repair", false);
     assertEquals(
         new CheckResult(
             CheckStatus.WARNING,
@@ -138,17 +138,17 @@ class PuppetVerdictTest {
 
   @Test
   void aMissingSummaryIsCritical() {
-    PuppetVerdict.Found none = new PuppetVerdict.Found.Nothing();
+    PuppetVerdict.Found none = new PuppetVerdict.Found.Missing();
     assertEquals(
         CheckResult.critical(
             "no Puppet run has been seen: there is no /d/last_run_summary.yaml; run puppet agent"
                 + " -t, see systemctl status discovery-puppet.path, or set state_dir"),
-        PuppetVerdict.evaluate(new PuppetVerdict.Seen("/d", none, null, false), HOUR, RUN));
+        PuppetVerdict.evaluate(new PuppetVerdict.State("/d", none, null, false), HOUR, RUN));
     assertEquals(
         CheckResult.critical(
             "the first Puppet run is in progress: there is no /d/last_run_summary.yaml; run puppet"
                 + " agent -t, see systemctl status discovery-puppet.path, or set state_dir"),
-        PuppetVerdict.evaluate(new PuppetVerdict.Seen("/d", none, null, true), HOUR, RUN));
+        PuppetVerdict.evaluate(new PuppetVerdict.State("/d", none, null, true), HOUR, RUN));
   }
 
   @Test
@@ -159,7 +159,7 @@ class PuppetVerdictTest {
                 + " run puppet agent -t to write it again, and see systemctl status"
                 + " discovery-puppet.service"),
         PuppetVerdict.evaluate(
-            new PuppetVerdict.Seen(
+            new PuppetVerdict.State(
                 "/d", new PuppetVerdict.Found.Unusable("it is empty"), null, false),
             HOUR,
             RUN));

@@ -66,7 +66,7 @@ class ScriptChecksTest {
   }
 
   @Test
-  void exitCodesAreJudgedLikeThoseOfNagiosPlugins() throws Exception {
+  void exitCodesAreEvaluatedLikeThoseOfNagiosPlugins() throws Exception {
     Map<String, CheckStatus> table =
         Map.of(
             "exit 0", CheckStatus.PASSING,

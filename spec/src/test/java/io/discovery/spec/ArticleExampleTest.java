@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * replaced; the misspelled key is original.
  */
 @Tag("puppet")
-class SeedCodeTest {
+class ArticleExampleTest {
   private static final String SERVER =
       """
       node default {
@@ -69,7 +69,7 @@ class SeedCodeTest {
 
   @ParameterizedTest
   @EnumSource
-  void eachVersionIsWhatItSaysAndAsStrictAsByDefault(PuppetVersion version) {
+  void eachPuppetReportsItsVersionAndHasItsDefaultStrictness(PuppetVersion version) {
     Puppet puppet = Puppet.of(version);
     assertTrue(puppet.version().startsWith(version.versionPrefix), puppet.version());
     assertEquals(version.strict, puppet.setting("strict"));

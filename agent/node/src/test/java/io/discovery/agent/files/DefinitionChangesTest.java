@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The log lines of definition files. */
-class ChangesTest {
+class DefinitionChangesTest {
   private static final Declaration WEB = declares(80);
 
   private static Declaration declares(int port) {
@@ -31,24 +31,24 @@ class ChangesTest {
   void eachFileThatIsAddedChangedOrWithdrawnHasALine() {
     assertEquals(
         List.of("definition file in force file=/etc/0.json services=1 checks=0"),
-        Changes.between(new TreeMap<>(), files(1, WEB)));
+        DefinitionChanges.between(new TreeMap<>(), files(1, WEB)));
     assertEquals(
         List.of("definition file changed file=/etc/0.json services=1 checks=0"),
-        Changes.between(files(1, WEB), files(1, declares(81))));
+        DefinitionChanges.between(files(1, WEB), files(1, declares(81))));
     assertEquals(
         List.of("definition file withdrawn file=/etc/0.json"),
-        Changes.between(files(1, WEB), new TreeMap<>()));
-    assertEquals(List.of(), Changes.between(files(2, WEB), files(2, WEB)));
+        DefinitionChanges.between(files(1, WEB), new TreeMap<>()));
+    assertEquals(List.of(), DefinitionChanges.between(files(2, WEB), files(2, WEB)));
   }
 
   @Test
   void aStartAndAChangeOfManyFilesHaveOneLine() {
     assertEquals(
         List.of("definition files in force files=2000 services=2000 checks=0"),
-        Changes.between(null, files(2_000, WEB)));
-    assertEquals(List.of(), Changes.between(null, files(1, Declaration.NONE)));
+        DefinitionChanges.between(null, files(2_000, WEB)));
+    assertEquals(List.of(), DefinitionChanges.between(null, files(1, Declaration.NONE)));
     assertEquals(
         List.of("definition files changed number=1999; in force files=1 services=1 checks=0"),
-        Changes.between(files(2_000, WEB), files(1, WEB)));
+        DefinitionChanges.between(files(2_000, WEB), files(1, WEB)));
   }
 }

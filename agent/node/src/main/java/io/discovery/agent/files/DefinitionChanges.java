@@ -8,13 +8,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The log lines of definition files that take effect, change or are withdrawn. */
-final class Changes {
+final class DefinitionChanges {
   /**
    * Most files that get a line each if they change together; if more change, one line counts them.
    */
   static final int MAX_LINES = 50;
 
-  private Changes() {}
+  private DefinitionChanges() {}
 
   /**
    * One line for each file that differs. At the start every file is new, so there is one line for
@@ -25,7 +25,7 @@ final class Changes {
   static List<String> between(
       @Nullable SortedMap<String, Declaration> before, SortedMap<String, Declaration> now) {
     if (before == null) {
-      return now.values().stream().allMatch(Changes::isEmpty)
+      return now.values().stream().allMatch(DefinitionChanges::isEmpty)
           ? List.of()
           : List.of("definition files in force" + counted(now));
     }

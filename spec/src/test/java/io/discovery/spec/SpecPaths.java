@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The paths of the modules and of the unpacked Puppet versions, which are fetched if missing. */
-final class Workplace {
+final class SpecPaths {
   /** Enough for a slow mirror; usually it takes a few seconds. */
   private static final long FETCH_MINUTES = 10;
 
@@ -25,7 +25,7 @@ final class Workplace {
   /** Failed downloads by suite. They are not repeated, because every test would wait for them. */
   private static final Map<String, IllegalStateException> FAILED = new HashMap<>();
 
-  private Workplace() {}
+  private SpecPaths() {}
 
   /** Returns the unpacked packages of a suite, and fetches them if they are missing. */
   static synchronized Path puppetTree(String suite) {
