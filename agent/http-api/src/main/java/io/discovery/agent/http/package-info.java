@@ -4,7 +4,8 @@
  *
  * <p>Begin reading with {@link io.discovery.agent.http.Routes}, the table of all endpoints with
  * their permissions and handlers. {@link io.discovery.agent.http.Dispatcher} finds the route of a
- * request, and {@link io.discovery.agent.http.CatalogReads} answers all reads of the catalog.
+ * request, {@code RouteGuard} checks its permission, and {@link
+ * io.discovery.agent.http.CatalogReads} answers all reads of the catalog.
  *
  * <p><b>Reads of the catalog.</b> A handler converts the request to a {@link
  * io.discovery.agent.http.CatalogRead}: the topics that it depends on, and a function that makes
@@ -25,8 +26,11 @@
  *       can influence.
  * </ul>
  *
- * <p><b>Not implemented:</b> the endpoints of Consul's service mesh, and the enforcement of the
- * permissions in the table.
+ * <p><b>Module.</b> This is the main package of {@code http-api}. The others parse filter
+ * expressions ({@code filter}), read and write snapshot archives ({@code archive}), and take
+ * automatic snapshots ({@code snapshots}).
+ *
+ * <p><b>Not implemented:</b> the endpoints of Consul's service mesh.
  */
 @NullMarked
 package io.discovery.agent.http;

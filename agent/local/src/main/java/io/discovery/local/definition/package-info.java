@@ -8,6 +8,11 @@
  * which definitions are in force. The keys of each kind of check are in one class, such as {@code
  * HttpKeys}; {@code CheckKinds} lists them. Keys and defaults are those of Consul 1.8.
  *
+ * <p><b>Module.</b> The module {@code local} decides, without any I/O, which services and checks a
+ * machine has. This package reads their definitions with the parsers of {@code document}; {@code
+ * state} schedules the checks and synchronizes the catalog; {@code explanation} answers {@code
+ * discovery why}.
+ *
  * <p><b>Requirements.</b> Configuration management deletes, renames, rewrites and purges files in
  * any order while the agent runs. In Consul, one invalid file stops the reload of all files. Here
  * every file is independent: an invalid file is quarantined with the reason, its last good version

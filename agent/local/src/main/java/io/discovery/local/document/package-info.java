@@ -1,6 +1,6 @@
 /**
- * Documents in JSON or YAML, with the position of every value, so that an error message can name
- * it.
+ * Documents in JSON, YAML or, for ACL rules only, HCL, with the position of every value, so that an
+ * error message can name it.
  *
  * <p>Begin reading with {@link io.discovery.local.document.Fields}, the API for all readers of
  * definitions, configuration and request bodies.
@@ -21,7 +21,8 @@
  * counts as absent. A message never contains a refused value in full, and never the value of a
  * secret key.
  *
- * <p><b>Not included:</b> HCL and comments, data binding by reflection, writing of JSON.
+ * <p><b>Not included:</b> definitions in HCL, comments in JSON, data binding by reflection, writing
+ * of JSON.
  */
 @NullMarked
 package io.discovery.local.document;
