@@ -46,7 +46,7 @@ final class CatalogNodesCommand implements Callable<Integer> {
       names = "-filter",
       paramLabel = "<expression>",
       defaultValue = "",
-      description = "Only nodes that match an expression, such as 'Meta.os == linux'.")
+      description = {"Only nodes that match an expression, such as", "'Meta.os == linux'."})
   private String filter;
 
   @Option(

@@ -52,7 +52,11 @@ final class EventCommand implements Callable<Integer> {
       description = "With -service: only if that service has a matching tag.")
   private String tag;
 
-  @Parameters(arity = "0..*", paramLabel = "PAYLOAD")
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "[PAYLOAD]",
+      hideParamSyntax = true,
+      description = "Text to send with the event.")
   private List<String> payload = new ArrayList<>();
 
   @Override

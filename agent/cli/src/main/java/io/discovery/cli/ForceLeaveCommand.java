@@ -30,7 +30,11 @@ final class ForceLeaveCommand implements Callable<Integer> {
       description = "Also removes it from the member list.")
   private boolean prune;
 
-  @Parameters(arity = "0..*", paramLabel = "NODE")
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "NODE",
+      hideParamSyntax = true,
+      description = "Name of the member.")
   private List<String> nodes = new ArrayList<>();
 
   @Override

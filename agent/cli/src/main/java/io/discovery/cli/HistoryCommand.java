@@ -29,7 +29,11 @@ final class HistoryCommand implements Callable<Integer> {
       description = "Node that runs the check; default the node of the agent.")
   private String node = "";
 
-  @Parameters(arity = "0..*", paramLabel = "CHECK")
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "CHECK",
+      hideParamSyntax = true,
+      description = "Id of the check.")
   private List<String> checks = new ArrayList<>();
 
   @Override

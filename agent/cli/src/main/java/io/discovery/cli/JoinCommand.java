@@ -22,7 +22,11 @@ final class JoinCommand implements Callable<Integer> {
   @Mixin private HttpOptions http;
   @Spec private CommandSpec spec;
 
-  @Parameters(arity = "0..*", paramLabel = "ADDRESS")
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "ADDRESS...",
+      hideParamSyntax = true,
+      description = "Addresses of members.")
   private List<String> addresses = new ArrayList<>();
 
   @Override

@@ -28,7 +28,11 @@ final class RttCommand implements Callable<Integer> {
   @Mixin private HttpOptions http;
   @Spec private CommandSpec spec;
 
-  @Parameters(arity = "0..*", paramLabel = "NODE")
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "NODE [NODE]",
+      hideParamSyntax = true,
+      description = "Names of one or two nodes.")
   private List<String> nodes = new ArrayList<>();
 
   @Override

@@ -43,7 +43,7 @@ final class ServicesRegisterCommand implements Callable<Integer> {
       description = "The service's address, default that of the node.")
   private String address;
 
-  @Option(names = "-tag", description = "A tag; may be repeated.")
+  @Option(names = "-tag", paramLabel = "<tag>", description = "A tag; may be repeated.")
   private List<String> tags = new ArrayList<>();
 
   @Option(names = "-meta", paramLabel = "<key=value>", description = "Metadata; may be repeated.")

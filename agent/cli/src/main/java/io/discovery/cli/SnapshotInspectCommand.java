@@ -29,7 +29,11 @@ import picocli.CommandLine.Spec;
 final class SnapshotInspectCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Parameters(arity = "0..*", paramLabel = "FILE")
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "FILE",
+      hideParamSyntax = true,
+      description = "Snapshot file to verify.")
   private List<String> arguments = new ArrayList<>();
 
   @Override

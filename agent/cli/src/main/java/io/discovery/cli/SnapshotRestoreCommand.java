@@ -33,7 +33,11 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
   @Mixin private HttpOptions http;
   @Spec private CommandSpec spec;
 
-  @Parameters(arity = "0..*", paramLabel = "FILE|NAME")
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "FILE|NAME",
+      hideParamSyntax = true,
+      description = "Snapshot to restore.")
   private List<String> arguments = new ArrayList<>();
 
   @Override

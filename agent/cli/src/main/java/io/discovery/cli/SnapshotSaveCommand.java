@@ -39,7 +39,11 @@ final class SnapshotSaveCommand implements Callable<Integer> {
   @Mixin private HttpOptions http;
   @Spec private CommandSpec spec;
 
-  @Parameters(arity = "0..*", paramLabel = "FILE")
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "FILE",
+      hideParamSyntax = true,
+      description = "File to write.")
   private List<String> arguments = new ArrayList<>();
 
   @Override

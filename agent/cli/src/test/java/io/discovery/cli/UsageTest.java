@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Help and version. */
@@ -55,6 +56,27 @@ class UsageTest {
     assertEquals(2, parts.length, help);
     assertTrue(parts[0].contains("-node=") && !parts[0].contains("-ca-file="), help);
     assertTrue(!parts[1].contains("-node=") && parts[1].contains("-ca-file="), help);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "force-leave, NODE",
+    "history, CHECK",
+    "join, ADDRESS...",
+    "rtt, NODE [NODE]",
+    "event, [PAYLOAD]",
+    "snapshot save, FILE"
+  })
+  void theUsageShowsHowManyArgumentsACommandAccepts(String verb, String arguments) {
+    assertEquals(
+        0,
+        Main.run(
+            new PrintWriter(out, true),
+            new PrintWriter(err, true),
+            (verb + " -help").split(" ", -1)));
+    assertEquals(
+        "Usage: discovery " + verb + " [OPTIONS] " + arguments,
+        out.toString().lines().findFirst().orElseThrow());
   }
 
   @ParameterizedTest
