@@ -156,6 +156,7 @@ class UndeclaredTest {
 
   @Test
   void aRestoredCheckIsDeregisteredAlthoughTheAgentHasRenamedItsService() {
+    pass(2 * WriteConflicts.PAUSE);
     m.apply(new Command.DeregisterNode(SimulatedMachine.NAME));
     m.apply(
         new Command.Register(
