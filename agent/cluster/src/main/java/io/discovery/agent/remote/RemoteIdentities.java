@@ -118,7 +118,7 @@ final class RemoteIdentities implements IdentitySource {
     } else if (reply.status() == Reply.Status.DONE) {
       adopt(AccessCodec.decodeAccess(reply.body()));
       follow(known.access().index());
-    } else if (reply.text().startsWith("unknown method")) {
+    } else if (reply.isUnknownMethod()) {
       adopt(new AgentAccess(0, OF_OLDER_SERVERS, Identity.TRUSTED, Identity.UNKNOWN));
     }
   }

@@ -53,6 +53,11 @@ public record Reply(Status status, byte[] body) {
     return new Reply(status, text.getBytes(StandardCharsets.UTF_8));
   }
 
+  /** Whether the other agent's version lacks the method. All versions have these words for it. */
+  public boolean isUnknownMethod() {
+    return status == Status.REFUSED && text().contains("unknown method ");
+  }
+
   /** Returns the body as text. */
   public String text() {
     return new String(body, StandardCharsets.UTF_8);
