@@ -6,7 +6,11 @@ import io.discovery.access.Identity;
 import io.discovery.access.IdentityResolver;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.CommandFailure;
+import io.discovery.agent.forwarding.AccessCodec;
+import io.discovery.agent.rpc.Call;
+import io.discovery.agent.rpc.Reply;
 import io.discovery.catalog.AclState;
+import io.discovery.catalog.AclToken;
 import io.discovery.catalog.Snapshot;
 import io.discovery.raft.ReadConsistency;
 import java.util.Map;
@@ -14,12 +18,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves credentials by the replicated state of a server. */
 public final class ServerIdentities implements IdentitySource {
   /** How long a request with an unknown token waits for the leader, ms. */
   private static final long CONFIRM_MILLIS = 2_000;
+
+  /** Timeout of the question for the mode, ms: that of the request to join. */
+  private static final int MODE_MILLIS = 5_000;
 
   private record Cache(AclState state, Map<Credential, Identity> identities) {}
 
@@ -51,6 +59,29 @@ public final class ServerIdentities implements IdentitySource {
       mode.adopt(!state.isUpgraded());
     }
     return configured.withEnforcing(mode.isEnforcing());
+  }
+
+  /**
+   * Asks a server of the cluster that this one joins for its mode. The log has it too, but in a
+   * permissive cluster the leader that sends the log may be unable to prove its identity.
+   */
+  public void learnMode(Function<Call, CompletionStage<Reply>> server) {
+    byte[] question =
+        AccessCodec.encode(
+            new AccessCodec.Question.Follow(new Credential.Token(AclToken.ANONYMOUS_SECRET), 0));
+    var _ =
+        server
+            .apply(new Call(Call.Method.AUTHORIZE, "", MODE_MILLIS, question))
+            .thenAccept(
+                reply -> {
+                  boolean permissive =
+                      reply.status() == Reply.Status.DONE
+                          ? !AccessCodec.decodeAccess(reply.body()).settings().enforcing()
+                          : reply.isUnknownMethod();
+                  if (permissive && catalog.published().snapshot().featureLevel() == 0) {
+                    mode.adopt(false);
+                  }
+                });
   }
 
   @Override

@@ -52,6 +52,10 @@ public final class ClientAuthorization {
     return access;
   }
 
+  public ServerIdentities identities() {
+    return identities;
+  }
+
   Credential.Agent credential(PeerIdentity peer, String tokens) {
     List<String> valid =
         tokens.isEmpty() || !access.settings().acls()

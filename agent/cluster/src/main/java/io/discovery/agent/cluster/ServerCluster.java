@@ -1,5 +1,6 @@
 package io.discovery.agent.cluster;
 
+import io.discovery.agent.access.ServerIdentities;
 import io.discovery.agent.catalog.ReplicatedCatalog;
 import io.discovery.agent.clientrpc.ClientRpcHandler;
 import io.discovery.agent.consensus.Consensus;
@@ -66,6 +67,7 @@ public final class ServerCluster
   private final ServerMembers serverMembers = new ServerMembers();
   private volatile @Nullable Renewals renewals;
   private volatile @Nullable GossipAdmission admission;
+  private volatile @Nullable ServerIdentities identities;
   private volatile @Nullable RpcServer server;
   private volatile @Nullable UUID cluster;
   private volatile @Nullable ReplicatedCatalog catalog;
@@ -128,6 +130,7 @@ public final class ServerCluster
    */
   public Future<Integer> listen(int port, ClientRpcHandler clients) {
     policy.resolve();
+    identities = clients.authorization().identities();
     ServerRpcHandler handler = new ServerRpcHandler(this, policy, connections, bootstrap, clients);
     RpcServer listening =
         new RpcServer(
@@ -262,7 +265,12 @@ public final class ServerCluster
 
   @Override
   public void joinable(JoinableCluster joinable) {
-    joinRequest.join(joinable, bootstrap::join);
+    ServerIdentities own = identities;
+    // Before it listens, the leader could not reach this server anyway. The call is repeated.
+    if (own != null) {
+      own.learnMode(call -> connections.call(joinable.address(), call));
+      joinRequest.join(joinable, bootstrap::join);
+    }
   }
 
   @Override
