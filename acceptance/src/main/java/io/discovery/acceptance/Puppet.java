@@ -4,11 +4,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /**
  * Runs this machine's real {@code puppet apply} with this project's module and private settings.
  */
 public final class Puppet {
+  /** A run needs ten seconds of CPU time, and may get a small share of a busy machine. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(6);
+
   /** The status of {@code --detailed-exitcodes} for a run with changes and no failures. */
   private static final int CHANGED = 2;
 
@@ -47,6 +51,7 @@ public final class Puppet {
                 manifest)
             .with("FACTER_fqdn", "puppetmaster.example.lan")
             .with("LC_ALL", "C.UTF-8")
+            .within(TIMEOUT)
             .run();
     if (run.status() != 0 && run.status() != CHANGED) {
       throw new AssertionError("puppet apply ended with " + run.status() + ": " + run.output());

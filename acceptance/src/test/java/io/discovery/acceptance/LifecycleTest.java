@@ -91,7 +91,7 @@ class LifecycleTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "{\"acl\": {\"enabled\": true}}",
+        "{\"acl\": {\"enabled\": true, \"default_policy\": \"denied\"}}",
         "{\"encrypt\": \"c2VjcmV0c2VjcmV0c2VjcmV0cw==\"}",
         "{\"verify_incoming\": true}",
         "{\"verify_server_hostname\": true, \"ca_file\": \"/etc/ssl/ca.pem\"}"

@@ -26,15 +26,18 @@ class MembersTest {
 
   private static final long FAILED = 4;
 
+  /** On a busy machine, an agent that has just started may stall for the default of 4 seconds. */
+  private static final String SUSPICION = "\"gossip_lan\": {\"suspicion_mult\": 8}";
+
   @Test
   void killedAgentsLeaveDns_restartedAgentsReturn_agentsThatLeaveAreRemoved() throws Exception {
-    try (Servers servers = new Servers("members", SERVERS, SERVERS)) {
+    try (Servers servers = new Servers("members", SERVERS, SERVERS, _ -> SUSPICION)) {
       for (int i = 0; i < SERVERS; i++) {
         servers.start();
       }
       servers.all().forEach(Agent::ready);
-      Agent web = servers.client("web1").ready();
-      Agent other = servers.client("other").ready();
+      Agent web = servers.client("web1", SUSPICION).ready();
+      Agent other = servers.client("other", SUSPICION).ready();
       web.drop("web.json", "{\"service\": {\"name\": \"web\", \"port\": 80}}");
       answered(other, List.of("1 1 80 web1.node.home.consul."));
       healthy(other, "web1", "passing");

@@ -85,7 +85,7 @@ class SerfTest {
       servers.all().forEach(Agent::ready);
       String slot = "127.0.0.1:" + servers.gossipPort();
       try (Serf peer = Serf.start("friend", SERF, slot, "-encrypt=" + KEY);
-          Serf _ = Serf.start("stranger", SERF, slot, "-encrypt=" + OTHER_KEY);
+          Serf stranger = Serf.start("stranger", SERF, slot, "-encrypt=" + OTHER_KEY);
           Serf _ = Serf.start("plain", SERF, slot)) {
         bothSeeEachOther(peer, one, two);
         Eventually.awaitTrue(
@@ -93,6 +93,8 @@ class SerfTest {
             () -> one.logged().contains("compare its encrypt key"));
         String members = one.command("members").run().requireSuccess().out();
         assertFalse(members.contains("stranger") || members.contains("plain"), members);
+        // It repeats its join, which would succeed once its key is installed.
+        stranger.kill();
         keysAreReplaced(one, peer);
       }
     }
