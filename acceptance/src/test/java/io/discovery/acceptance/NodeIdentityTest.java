@@ -137,14 +137,11 @@ class NodeIdentityTest {
     int http = Ports.free();
     int dns = Ports.free();
     String options =
-        "-config-file=agent.json -node=web -datacenter=home -data-dir=data -bind=127.0.0.2"
-            + " -retry-join=127.0.0.1 -http-port=%d -dns-port=%d -server-port=%d -serf-lan-port=%d";
-    return Agent.of(
-            directory,
-            http,
-            dns,
-            options.formatted(http, dns, servers.serverPort(), servers.gossipPort()).split(" "))
-        .ready();
+        ("-config-file=agent.json -node=web -datacenter=home -data-dir=data -bind=127.0.0.2"
+             + " -retry-join=127.0.0.1 -http-port=%d -dns-port=%d -server-port=%d"
+             + " -serf-lan-port=%d")
+            .formatted(http, dns, servers.serverPort(), servers.gossipPort());
+    return Agent.of(directory, http, dns, options.split(" ")).ready();
   }
 
   private String withCertificate(String path, String body) {

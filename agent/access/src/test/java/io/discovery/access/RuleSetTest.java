@@ -69,6 +69,7 @@ class RuleSetTest {
     List<String> ofRules = List.of("", "a", "b", "aa", "ab", "ba", "aab");
     List<String> names = ofRules.stream().flatMap(each -> Stream.of(each, each + "z")).toList();
     Random random = new Random(1);
+    List<Level> levels = List.of(Level.values());
     for (int run = 0; run < 5_000; run++) {
       List<AclRule> given = new ArrayList<>();
       for (int i = random.nextInt(6); i > 0; i--) {
@@ -77,7 +78,7 @@ class RuleSetTest {
                 Resource.KEY,
                 ofRules.get(random.nextInt(ofRules.size())),
                 random.nextBoolean(),
-                Level.values()[random.nextInt(Level.values().length)]));
+                levels.get(random.nextInt(levels.size()))));
       }
       RuleSet rules = new RuleSet(given, random.nextBoolean());
       for (String prefix : ofRules) {

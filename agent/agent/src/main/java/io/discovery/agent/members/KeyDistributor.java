@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Admits agents to the gossip of a server, and gives them the keys. Any thread; returns at once.
  */
+@SuppressWarnings("UndefinedEquals") // a CompletableFuture is equal only to itself
 public final class KeyDistributor implements GossipAdmission {
   /** Limit of waiting calls: more than one for each client agent that a server accepts. */
   private static final int MAX_WAITING = 16_384;

@@ -105,9 +105,10 @@ final class RemoteIdentities implements IdentitySource {
         /* waitForServer= */ true);
   }
 
+  @SuppressWarnings("ReferenceEquality") // whether it is still the current call
   private synchronized void followed(
       CompletableFuture<ServerClient.Answer> call, long seen, @Nullable Reply reply) {
-    if (!call.equals(waiting)) {
+    if (call != waiting) {
       return;
     }
     waiting = null;
