@@ -62,7 +62,7 @@ class discovery::daemon {
 
   if $discovery::chosen['manage_service'] {
     # Puppet often refreshes several servers at the same time. They restart one by one, and a run waits
-    # for a minute at most; after that, systemd completes the restart.
+    # for its turn for a minute at most; after that, systemd completes the restart.
     $restart = $discovery::packaged ? {
       true  => { 'restart' => discovery::restart($discovery::command, $discovery::service_name, $discovery::config) },
       false => {},

@@ -40,7 +40,7 @@ final class RestartCommand implements Callable<Integer> {
       defaultValue = "2m",
       converter = DurationConverter.class,
       description = {
-        "How long to wait for the restart, default 2m.",
+        "How long to wait for the other servers, and then for the restart; default 2m.",
         "With -safe and systemd, the restart continues in the background after this time."
       })
   private Duration wait;
@@ -76,8 +76,10 @@ final class RestartCommand implements Callable<Integer> {
     }
     String runBefore = agent.run();
     agent.restart();
+    // The wait for the other servers may have used nearly all of the time.
     boolean back =
-        deadline.until(() -> agent.hasRestarted(runBefore) && (!exclusive || lock.isOver()));
+        new Deadline(wait)
+            .until(() -> agent.hasRestarted(runBefore) && (!exclusive || lock.isOver()));
     if (!back) {
       throw new ApiException(
           "Restarted, but after %s the agent %s. Check its log. Other servers wait until it is healthy."
