@@ -4,6 +4,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,7 +52,8 @@ public final class TopicWatches {
 
   /** Wakes the watches on these topics whose index is exceeded. */
   public void wake(Collection<Topic> changed, Snapshot snapshot) {
-    List<Waiter> due = new ArrayList<>();
+    // A set, because the index of a prefix takes as long to find as the prefix has keys.
+    Set<Waiter> due = new LinkedHashSet<>();
     for (Topic topic : changed) {
       if (topic instanceof Topic.Everything) {
         byTopic.values().forEach(due::addAll);
