@@ -2,6 +2,7 @@ package io.discovery.access;
 
 import io.discovery.catalog.Check;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.Service;
@@ -60,7 +61,10 @@ public record AuditedChange(String action, String object, long oldIndex) {
               .filter(Objects::nonNull)
               .flatMap(each -> of(each, before).stream())
               .toList();
-      case Command.RestoreBegin _, Command.RestorePart _, Command.SessionExpire _ -> List.of();
+      case GitCommands.Reset c -> one("git.reset", c.source(), Optional.empty());
+      case GitCommands.Forget c -> one("git.forget", c.source(), Optional.empty());
+      case Command.RestoreBegin _, Command.RestorePart _, Command.SessionExpire _, Command.Git _ ->
+          List.of();
     };
   }
 

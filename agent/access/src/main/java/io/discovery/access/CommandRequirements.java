@@ -44,6 +44,7 @@ public final class CommandRequirements {
   public static boolean isReservedForServers(Command command) {
     return command instanceof Command.SessionExpire
         || command instanceof Command.DeclarePolicies
+        || command instanceof Command.Git
         || command instanceof Command.GossipKeysSet;
   }
 
@@ -67,6 +68,10 @@ public final class CommandRequirements {
       case Command.SessionCreate c -> write(Resource.SESSION, c.session().node());
       case Command.SessionDestroy c -> required.add(ofSession(c.session(), state));
       case Command.SessionExpire c -> required.add(ofSession(c.session(), state));
+      case Command.Git c ->
+          required.add(
+              new Requirement.Prefix(
+                  Resource.KEY, state.git().source(c.source()).revision().prefix(), Level.WRITE));
       case Command.GossipKeysSet _ -> write(Resource.KEYRING, "");
       case Command.AutopilotSet _ -> write(Resource.OPERATOR, "");
       case Command.Transaction c -> c.operations().forEach(this::operation);

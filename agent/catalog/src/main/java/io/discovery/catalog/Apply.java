@@ -32,7 +32,18 @@ public final class Apply {
       Snapshot before, long index, long clusterTime, Command command, int sinceLevel) {
     Invariant.check(index > before.index(), "entries are applied in order");
     FeatureLevel.check(sinceLevel, before, index);
-    return execute(before, index, Math.max(before.clusterTime(), clusterTime), command);
+    return withEdits(execute(before, index, Math.max(before.clusterTime(), clusterTime), command));
+  }
+
+  /** Notes the keys of Git sources that a command has edited, so that no scan has to find them. */
+  private static ApplyResult withEdits(ApplyResult applied) {
+    Snapshot next = applied.next();
+    return next.git().sources().isEmpty()
+        ? applied
+        : new ApplyResult(
+            next.with(next.git().compared(applied.changed(), next.kv())),
+            applied.result(),
+            applied.changed());
   }
 
   /** Executes a command, either by itself or as part of a transaction at the same index. */
@@ -66,6 +77,7 @@ public final class Apply {
       case Command.AutopilotSet c -> autopilot(before.at(index, time), c);
       case Command.GossipKeysSet c -> gossipKeys(before.at(index, time), c);
       case Command.Acl c -> AclChange.apply(before.at(index, time), c);
+      case Command.Git c -> GitChange.apply(before.at(index, time), c);
       case Command.Transaction c -> TransactionApplier.apply(before.at(index, time), c);
       case Command.RestoreBegin c -> Restore.begin(before, index, time, c);
       case Command.RestorePart c -> Restore.part(before, index, time, c);
@@ -75,7 +87,10 @@ public final class Apply {
 
   /** Applies the entry without a command that starts a leader's term. */
   public static Snapshot skip(Snapshot before, long index) {
-    return before.at(index, before.clusterTime()).withTermStart(index);
+    return before
+        .at(index, before.clusterTime())
+        .withTermStart(index)
+        .with(before.git().withoutStaged());
   }
 
   /** Applies an entry that sets the feature level of the cluster. */

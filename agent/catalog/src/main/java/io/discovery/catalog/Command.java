@@ -193,6 +193,17 @@ public sealed interface Command {
     }
   }
 
+  /** A change of {@link GitState}. Only servers may submit it. */
+  sealed interface Git extends Command
+      permits GitCommands.Stage,
+          GitCommands.Publish,
+          GitCommands.Report,
+          GitCommands.Reset,
+          GitCommands.Forget {
+    /** The name of the source. */
+    String source();
+  }
+
   /** A change of {@link AclState}. No such command contains a secret. */
   sealed interface Acl extends Command {
     /** What is changed, such as "token ACCESSOR", for the audit log. */

@@ -64,6 +64,7 @@ public final class CommandCodec {
       }
       case Command.GossipKeysSet c -> entry.setGossipKeysSet(gossipKeys(c));
       case Command.Acl c -> entry.setAcl(AclCodec.encode(c));
+      case Command.Git c -> entry.setGit(GitCodec.encode(c));
       case Command.Transaction c -> entry.setTransaction(TransactionCodec.encode(c));
       case Command.RestoreBegin c -> entry.setRestoreBegin(RestoreCodec.encode(c));
       case Command.RestorePart c -> entry.setRestorePart(RestoreCodec.encode(c));
@@ -173,6 +174,7 @@ public final class CommandCodec {
       }
       case GOSSIP_KEYS_SET -> gossipKeys(entry.getGossipKeysSet());
       case ACL -> AclCodec.decode(entry.getAcl());
+      case GIT -> GitCodec.decode(entry.getGit());
       case TRANSACTION -> TransactionCodec.decode(entry.getTransaction());
       case RESTORE_BEGIN -> RestoreCodec.decode(entry.getRestoreBegin());
       case RESTORE_PART -> RestoreCodec.decode(entry.getRestorePart());

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.PSortedSet;
@@ -70,6 +71,11 @@ public record KvStore(
       next = next.plus(session, next.getOrDefault(session, TreePSet.empty()).plus(key));
     }
     return new KvStore(entries.plus(key, entry), next, deletionFloor);
+  }
+
+  /** Stores entries that have the holders which their keys have now. */
+  KvStore withSameHolders(SortedMap<String, Versioned<KvEntry>> stored) {
+    return new KvStore(SortedMaps.plusAll(entries, stored), held, deletionFloor);
   }
 
   KvStore minus(List<String> keys, long at) {

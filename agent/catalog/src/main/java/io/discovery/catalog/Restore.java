@@ -108,7 +108,8 @@ final class Restore {
     if (endSessions) {
       sessions.endAll();
     }
-    return sessions.finish();
+    Snapshot next = sessions.finish();
+    return next.with(restored.git().restored(index, next.kv()));
   }
 
   private static String superseded() {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param autopilot how the leader manages the servers; null: never set
  * @param gossipKeys secret; neither saved in backups nor changed by a restore
  * @param acl policies, roles and tokens; the same object until one of them changes
+ * @param git which keys come from Git, and from which commit
  * @param upgraded whether the cluster reached {@link FeatureLevel#ACCESS_CONTROL} from an older
  *     level; see {@link #isUpgraded}
  * @param restoring a restore in progress; readers do not see it
@@ -33,6 +34,7 @@ public record Snapshot(
     @Nullable Versioned<AutopilotSettings> autopilot,
     GossipKeys gossipKeys,
     AclState acl,
+    GitState git,
     boolean upgraded,
     @Nullable PendingRestore restoring) {
   /** The state before the first entry. */
@@ -49,8 +51,41 @@ public record Snapshot(
           null,
           GossipKeys.NONE,
           AclState.EMPTY,
+          GitState.EMPTY,
           false,
           null);
+
+  /** A state without Git sources. */
+  public Snapshot(
+      long index,
+      long clusterTime,
+      int featureLevel,
+      long termStart,
+      Registry registry,
+      KvStore kv,
+      Sessions sessions,
+      LockDelays lockDelays,
+      @Nullable Versioned<AutopilotSettings> autopilot,
+      GossipKeys gossipKeys,
+      AclState acl,
+      boolean upgraded,
+      @Nullable PendingRestore restoring) {
+    this(
+        index,
+        clusterTime,
+        featureLevel,
+        termStart,
+        registry,
+        kv,
+        sessions,
+        lockDelays,
+        autopilot,
+        gossipKeys,
+        acl,
+        GitState.EMPTY,
+        upgraded,
+        restoring);
+  }
 
   /** Sets index and time, and removes the lock delays that have expired by then. */
   Snapshot at(long newIndex, long newTime) {
@@ -66,6 +101,7 @@ public record Snapshot(
         autopilot,
         gossipKeys,
         acl,
+        git,
         upgraded,
         restoring);
   }
@@ -83,6 +119,7 @@ public record Snapshot(
         autopilot,
         gossipKeys,
         acl,
+        git,
         upgraded,
         restoring);
   }
@@ -104,6 +141,7 @@ public record Snapshot(
         autopilot,
         gossipKeys,
         acl,
+        git,
         upgraded,
         restoring);
   }
@@ -121,6 +159,7 @@ public record Snapshot(
         autopilot,
         gossipKeys,
         acl,
+        git,
         upgraded,
         another);
   }
@@ -139,6 +178,7 @@ public record Snapshot(
         new Versioned<>(settings, created, index),
         gossipKeys,
         acl,
+        git,
         upgraded,
         restoring);
   }
@@ -155,6 +195,25 @@ public record Snapshot(
         lockDelays,
         autopilot,
         gossipKeys,
+        another,
+        git,
+        upgraded,
+        restoring);
+  }
+
+  Snapshot with(GitState another) {
+    return new Snapshot(
+        index,
+        clusterTime,
+        featureLevel,
+        termStart,
+        registry,
+        kv,
+        sessions,
+        lockDelays,
+        autopilot,
+        gossipKeys,
+        acl,
         another,
         upgraded,
         restoring);
@@ -173,6 +232,7 @@ public record Snapshot(
         autopilot,
         keys,
         acl,
+        git,
         upgraded,
         restoring);
   }
@@ -191,6 +251,7 @@ public record Snapshot(
         autopilot,
         gossipKeys,
         acl,
+        git,
         upgraded,
         restoring);
   }
@@ -208,6 +269,7 @@ public record Snapshot(
         autopilot,
         gossipKeys,
         acl,
+        git,
         level >= FeatureLevel.ACCESS_CONTROL && isUpgraded(),
         restoring);
   }
@@ -219,9 +281,9 @@ public record Snapshot(
     return upgraded || (featureLevel > 0 && featureLevel < FeatureLevel.ACCESS_CONTROL);
   }
 
-  /** The same state without a restore in progress, as it is saved in backups. */
+  /** The same state without a restore or a Git commit in progress, as it is saved in backups. */
   public Snapshot withoutRestore() {
-    return with((PendingRestore) null);
+    return with((PendingRestore) null).with(git.withoutStaged());
   }
 
   /**

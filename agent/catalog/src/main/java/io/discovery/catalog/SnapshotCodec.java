@@ -8,6 +8,7 @@ import io.discovery.catalog.wire.NodeScoped;
 import io.discovery.catalog.wire.ServiceIndex;
 import io.discovery.catalog.wire.SnapshotHeader;
 import io.discovery.catalog.wire.SnapshotRecord;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -48,16 +49,13 @@ public final class SnapshotCodec {
                         .setLockDelay(
                             LockDelay.newBuilder().setKey(d.getKey()).setUntil(d.getValue()))
                         .build());
-    return new RecordIterator(
-        List.of(
-            Stream.of(header(snapshot)),
-            nodes,
-            services,
-            keys,
-            sessions,
-            delays,
-            AclCodec.records(snapshot.acl()),
-            RestoreCodec.records(snapshot)));
+    List<Stream<SnapshotRecord>> parts =
+        new ArrayList<>(
+            List.of(Stream.of(header(snapshot)), nodes, services, keys, sessions, delays));
+    parts.add(AclCodec.records(snapshot.acl()));
+    GitCodec.records(snapshot.git()).forEach(parts::add);
+    parts.add(RestoreCodec.records(snapshot));
+    return new RecordIterator(parts);
   }
 
   private static SnapshotRecord header(Snapshot s) {
@@ -102,7 +100,7 @@ public final class SnapshotCodec {
   private static long afterHeader(Snapshot s) {
     long records = (long) s.registry().services().size() + s.kv().entries().size();
     records += (long) s.sessions().all().size() + s.lockDelays().until().size();
-    records += AclCodec.recordCount(s.acl());
+    records += AclCodec.recordCount(s.acl()) + GitCodec.recordCount(s.git());
     for (NodeEntry entry : s.registry().nodes().values()) {
       records += 1L + entry.services().size() + entry.checks().size();
     }
@@ -162,6 +160,7 @@ public final class SnapshotCodec {
     private Sessions sessions = Sessions.EMPTY;
     private LockDelays delays = LockDelays.EMPTY;
     private AclState acl = AclState.EMPTY;
+    private GitState git = GitState.EMPTY;
     private final boolean mayRestore;
     private RestoreCodec.@Nullable Decoder restoring;
 
@@ -193,6 +192,7 @@ public final class SnapshotCodec {
       sessions = stopped.partial().sessions();
       delays = stopped.partial().lockDelays();
       acl = stopped.partial().acl();
+      git = stopped.partial().git();
     }
 
     /**
@@ -217,6 +217,7 @@ public final class SnapshotCodec {
           acl = AclCodec.begin(header);
         }
         case ACL -> acl = AclCodec.plus(acl, record);
+        case GIT -> git = GitCodec.plus(git, record.getGit(), keys);
         case NODE -> node(record);
         case SERVICE -> service(record);
         case CHECK -> check(record);
@@ -366,6 +367,7 @@ public final class SnapshotCodec {
               ? GossipKeys.NONE
               : GossipKeys.decode(h.getGossipKeys().toByteArray()),
           acl,
+          git,
           h.getUpgraded(),
           restoring == null ? null : restoring.finish());
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * compute the same size. It is updated with each command, because computing it anew takes as long
  * as reading the whole state.
  *
- * @param keys bytes of keys and values
+ * @param keys bytes of keys and values, and of their Git sources
  * @param registry bytes of nodes, services and checks
  * @param sessions bytes of sessions
  * @param acls bytes of policies, roles and tokens
@@ -30,7 +30,7 @@ public record StateSize(long keys, long registry, long sessions, long acls) {
 
   /** Computes the size of a whole state. */
   public static StateSize of(Snapshot snapshot) {
-    long keys = 0;
+    long keys = snapshot.git().bytes();
     for (Versioned<KvEntry> each : snapshot.kv().entries().values()) {
       keys += bytes(each);
     }
@@ -55,7 +55,7 @@ public record StateSize(long keys, long registry, long sessions, long acls) {
     if (changed.contains(new Topic.Everything())) {
       return of(next);
     }
-    long keysNow = keys;
+    long keysNow = keys + next.git().bytes() - before.git().bytes();
     long registryNow = registry;
     long sessionsNow = sessions;
     for (Topic each : changed) {

@@ -63,6 +63,10 @@ public record StateSizeLimit(long bytes) {
       case Command.RoleSet c -> c.create();
       // A full state must not prevent revoking access. AclLimits bounds these commands.
       case Command.Acl _ -> false;
+      case GitCommands.Stage c ->
+          c.changes().stream()
+              .anyMatch(each -> each.value() != null && isLarger(each.key(), each.value(), state));
+      case Command.Git _ -> false;
       case Command.Transaction c ->
           c.operations().stream()
               .map(Operation::change)

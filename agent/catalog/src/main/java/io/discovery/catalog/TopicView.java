@@ -118,6 +118,7 @@ public final class TopicView {
         null,
         GossipKeys.NONE,
         AclState.EMPTY,
+        GitState.EMPTY,
         of.upgraded(),
         null);
   }

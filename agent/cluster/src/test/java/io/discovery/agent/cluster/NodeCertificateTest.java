@@ -24,6 +24,7 @@ import io.discovery.catalog.CertificateSelector;
 import io.discovery.catalog.Check;
 import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.GossipKeys;
 import io.discovery.catalog.Node;
 import io.discovery.catalog.NodeCoordinate;
@@ -96,6 +97,7 @@ class NodeCertificateTest {
         new Command.RestoreBegin("r"),
         new Command.RestorePart("r", 0, value),
         new Command.RestoreEnd("r", 0, ""),
+        new GitCommands.Reset("source"),
         new Command.GossipKeysSet(0, GossipKeys.NONE),
         new Command.AutopilotSet(AutopilotSettings.DEFAULT, OptionalLong.empty()),
         transaction(new Operation.Subject.OfNode(OWN), new Command.DeregisterNode(OTHER)),
