@@ -22,22 +22,24 @@
     <java.release>25</java.release>
 
     <!-- libraries -->
+    <bouncycastle.version>1.87</bouncycastle.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <jackson.version>2.22.4</jackson.version>
     <jackson-annotations.version>2.22</jackson-annotations.version>
     <jazzer.version>0.30.0</jazzer.version>
+    <jgit.version>7.8.1.202611041320-r</jgit.version>
     <jspecify.version>1.0.0</jspecify.version>
     <msgpack.version>0.9.12</msgpack.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.36.2</protobuf.version>
     <re2j.version>1.8</re2j.version>
+    <slf4j.version>2.0.18</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <vertx.version>5.0.7</vertx.version>
 
     <!-- tests -->
     <archunit.version>1.5.0</archunit.version>
-    <bouncycastle.version>1.82</bouncycastle.version>
     <error-prone.version>2.52.0</error-prone.version>
     <grpc.version>1.85.1</grpc.version>
     <google-java-format.version>1.37.0</google-java-format.version>
@@ -124,6 +126,16 @@
       <dependency>
         <groupId>io.discovery</groupId>
         <artifactId>discovery-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
+        <artifactId>discovery-git-sync</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
+        <artifactId>discovery-jgit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -217,6 +229,21 @@
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jgit</groupId>
+        <artifactId>org.eclipse.jgit</artifactId>
+        <version>${jgit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jgit</groupId>
+        <artifactId>org.eclipse.jgit.ssh.apache</artifactId>
+        <version>${jgit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-nop</artifactId>
+        <version>${slf4j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>

@@ -21,6 +21,8 @@
     <module>platform</module>
     <module>membership</module>
     <module>cluster</module>
+    <module>git-sync</module>
+    <module>jgit</module>
     <module>node</module>
     <module>http-api</module>
     <module>agent</module>

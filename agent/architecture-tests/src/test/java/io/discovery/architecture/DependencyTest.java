@@ -85,6 +85,18 @@ class DependencyTest {
         .check(ModuleClasses.CLASSES);
   }
 
+  /** These classes are not in the runtime image. */
+  @Test
+  void onlyItsOwnModuleRefersToJGit() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("io.discovery.agent.jgit..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("io.discovery.agent.jgit..", "org.eclipse.jgit..", "org.apache.sshd..")
+        .check(ModuleClasses.CLASSES);
+  }
+
   @Test
   void noOtherModuleDependsOnTheCli() {
     noClasses()

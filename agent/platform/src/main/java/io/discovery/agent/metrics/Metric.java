@@ -85,6 +85,31 @@ public enum Metric {
       Kind.GAUGE,
       "1 while an automatic snapshot is due and cannot be taken."),
 
+  GIT_KEYS("discovery_git_keys", Kind.GAUGE, "Keys that a Git source owns.", "source"),
+  GIT_EDITED_KEYS(
+      "discovery_git_edited_keys",
+      Kind.GAUGE,
+      "Keys of a Git source that were edited by hand.",
+      "source"),
+  GIT_BLOCKED(
+      "discovery_git_blocked",
+      Kind.GAUGE,
+      "1 while a Git source cannot follow its branch.",
+      "source"),
+  GIT_PROBLEM(
+      "discovery_git_problem",
+      Kind.GAUGE,
+      "1 with the cause, while a Git source is blocked.",
+      "source",
+      "kind",
+      "file",
+      "line"),
+  GIT_SYNC_AGE(
+      "discovery_git_sync_age_seconds",
+      Kind.GAUGE,
+      "Time since the leader last found the newest commit in force.",
+      "source"),
+
   GOSSIP_MEMBERS(
       "discovery_gossip_members", Kind.GAUGE, "Members of the datacenter, by status.", "status"),
   GOSSIP_PACKETS("discovery_gossip_packets_total", Kind.COUNTER, "Gossip packets.", "direction"),

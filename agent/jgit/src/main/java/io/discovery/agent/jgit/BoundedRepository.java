@@ -1,0 +1,68 @@
+package io.discovery.agent.jgit;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.eclipse.jgit.internal.storage.file.FileRepository;
+import org.eclipse.jgit.lib.ObjectInserter;
+import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
+import org.eclipse.jgit.transport.PackParser;
+
+/**
+ * A bare repository that refuses a fetch which would take the memory or the disk of the server.
+ * JGit has these limits only for pushes.
+ */
+final class BoundedRepository extends FileRepository {
+  /** Largest object, bytes. A delta is resolved in memory, beside its base. */
+  static final long MAX_OBJECT_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
+  private final Path directory;
+
+  BoundedRepository(Path directory) throws IOException {
+    super(new FileRepositoryBuilder().setGitDir(directory.toFile()).setBare().setup());
+    this.directory = directory;
+  }
+
+  @Override
+  public ObjectInserter newObjectInserter() {
+    ObjectInserter inserter = super.newObjectInserter();
+    return new ObjectInserter.Filter() {
+      @Override
+      protected ObjectInserter delegate() {
+        return inserter;
+      }
+
+      @Override
+      public PackParser newPackParser(InputStream in) throws IOException {
+        // The Raft log is on the same disk.
+        long allowed = Files.getFileStore(directory).getUsableSpace() / 2;
+        PackParser parser = inserter.newPackParser(new Limited(in, allowed));
+        parser.setMaxObjectSizeLimit(MAX_OBJECT_BYTES);
+        return parser;
+      }
+    };
+  }
+
+  /** The pack parser reads only blocks. */
+  private static final class Limited extends FilterInputStream {
+    private long left;
+
+    Limited(InputStream in, long allowed) {
+      super(in);
+      left = allowed;
+    }
+
+    @Override
+    public int read(byte[] bytes, int from, int length) throws IOException {
+      int read = super.read(bytes, from, length);
+      left -= Math.max(0, read);
+      if (left < 0) {
+        throw new IOException(
+            "the repository would take more than half of the leader's free disk space");
+      }
+      return read;
+    }
+  }
+}
