@@ -15,6 +15,12 @@
       <groupId>io.discovery</groupId>
       <artifactId>discovery-cli</artifactId>
     </dependency>
+    <!-- not in the runtime image: it and its libraries become lib/git -->
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-jgit</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -34,6 +40,19 @@
               <outputDirectory>${project.build.directory}/jars</outputDirectory>
               <!-- annotations for the compiler only -->
               <excludeArtifactIds>jspecify</excludeArtifactIds>
+            </configuration>
+          </execution>
+          <execution>
+            <id>git-jars</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <outputDirectory>${project.build.directory}/git-jars</outputDirectory>
+              <!-- so that a new version replaces the old one -->
+              <stripVersion>true</stripVersion>
             </configuration>
           </execution>
         </executions>
@@ -57,6 +76,7 @@
                 <argument>io.discovery.dist.Assemble</argument>
                 <argument>${project.build.directory}</argument>
                 <argument>${project.build.directory}/jars</argument>
+                <argument>${project.build.directory}/git-jars</argument>
                 <argument>${project.basedir}/src/main/sh/discovery</argument>
                 <argument>${project.basedir}/../../LICENSE</argument>
               </arguments>

@@ -13,7 +13,7 @@
   <dependencies>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-cluster</artifactId>
+      <artifactId>discovery-git-sync</artifactId>
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>

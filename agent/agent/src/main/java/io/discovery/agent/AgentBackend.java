@@ -4,6 +4,7 @@ import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.forwarding.RequestForwarder;
+import io.discovery.agent.git.GitSync;
 import io.discovery.agent.gossip.Gossip;
 import io.discovery.agent.http.HttpApi;
 import io.discovery.agent.http.ServerView;
@@ -64,6 +65,9 @@ interface AgentBackend {
 
   /** Starts automatic snapshots; null if this agent makes none. */
   @Nullable AutomaticSnapshots startSnapshots() throws IOException;
+
+  /** The Git sources of the key/value store; null on a client agent. */
+  @Nullable GitSync git();
 
   /** The services that this agent registers for itself. */
   Declaration ownServices();

@@ -8,6 +8,8 @@ import io.discovery.agent.dns.DnsServer;
 import io.discovery.agent.dns.FilteredDnsCatalog;
 import io.discovery.agent.explanation.ServiceExplainer;
 import io.discovery.agent.files.ConfigDirectories;
+import io.discovery.agent.git.GitSettings;
+import io.discovery.agent.git.GitSync;
 import io.discovery.agent.gossip.Gossip;
 import io.discovery.agent.host.HeapTrimmer;
 import io.discovery.agent.host.PidFile;
@@ -63,6 +65,9 @@ final class AgentStartup implements AutoCloseable {
   private final MetricsCollector metrics = new MetricsCollector();
   private final PidFile pid;
   private volatile @Nullable StatusReport report;
+
+  /** Used by the thread of the definition files. */
+  private boolean warnedOfGitSources;
 
   AgentStartup(AgentConfig config, ConfigReload reloading, ProcessExit exit) {
     this.config = config;
@@ -188,10 +193,22 @@ final class AgentStartup implements AutoCloseable {
               var _ = local.definitionsInForce(definitions.inForce()).thenAccept(loaded::complete);
               watches.use(definitions.watches());
               policies.use(definitions.policies());
+              useGitSources(backend.git(), definitions.gitSources());
               status.definitionsChanged(definitions.quarantined().size());
             });
     parts.started(directories::close);
     return directories;
+  }
+
+  private void useGitSources(@Nullable GitSync git, List<GitSettings> sources) {
+    if (git != null) {
+      git.use(sources);
+    } else if (!sources.isEmpty() && !warnedOfGitSources) {
+      warnedOfGitSources = true;
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "git_sync has no effect on a client agent; configure it on the servers");
+    }
   }
 
   private Gossip gossip(
@@ -283,6 +300,7 @@ final class AgentStartup implements AutoCloseable {
             backend.serverForwarder(),
             backend.agentForwarder(),
             snapshots,
+            backend.git(),
             metrics,
             backend.access(),
             ClientListeners.hostNames(config));

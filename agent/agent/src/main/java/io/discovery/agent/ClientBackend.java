@@ -7,6 +7,7 @@ import io.discovery.agent.config.AgentConfig;
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.forwarding.LocalAgentHandler;
 import io.discovery.agent.forwarding.RequestForwarder;
+import io.discovery.agent.git.GitSync;
 import io.discovery.agent.gossip.Gossip;
 import io.discovery.agent.http.HttpApi;
 import io.discovery.agent.http.ServerView;
@@ -217,6 +218,11 @@ final class ClientBackend implements AgentBackend {
   /** Only servers make snapshots. */
   @Override
   public @Nullable AutomaticSnapshots startSnapshots() {
+    return null;
+  }
+
+  @Override
+  public @Nullable GitSync git() {
     return null;
   }
 

@@ -18,6 +18,8 @@ import io.discovery.agent.cluster.SessionRenewals;
 import io.discovery.agent.config.AgentConfig;
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.forwarding.RequestForwarder;
+import io.discovery.agent.git.GitLibrary;
+import io.discovery.agent.git.GitSync;
 import io.discovery.agent.gossip.Gossip;
 import io.discovery.agent.http.HttpApi;
 import io.discovery.agent.http.ServerView;
@@ -69,10 +71,15 @@ final class ServerBackend implements AgentBackend {
   private final ReplicatedCatalog catalog;
   private final PeerInfo peers;
   private final ClientAuthorization authorization;
+  private final GitSync git;
   private @Nullable KeyDistributor distributor;
 
   private ServerBackend(
-      AgentConfig config, ShutdownStack parts, ServerCluster cluster, AccessFiles access) {
+      AgentConfig config,
+      ShutdownStack parts,
+      ServerCluster cluster,
+      AccessFiles access,
+      Path data) {
     this.config = config;
     this.parts = parts;
     this.cluster = cluster;
@@ -83,6 +90,12 @@ final class ServerBackend implements AgentBackend {
         new ServerIdentities(
             catalog, config.datacenter(), config.access(), access.mode(), access.tokens());
     authorization = new ClientAuthorization(access.control(identities), identities, catalog);
+    git =
+        new GitSync(
+            catalog,
+            new ConfirmedLeadership(catalog, SelfInfo.serverAddress(config)),
+            new GitLibrary(),
+            data.resolve("git"));
   }
 
   /**
@@ -95,9 +108,10 @@ final class ServerBackend implements AgentBackend {
       throws IOException {
     AccessFiles access = AccessFiles.open(config.access(), data, parts);
     ServerCluster cluster = cluster(config, data, tls, parts, fatal);
-    ServerBackend opened = new ServerBackend(config, parts, cluster, access);
+    ServerBackend opened = new ServerBackend(config, parts, cluster, access, data);
     parts.started(opened.catalog::close);
     parts.started(cluster.leader()::handOver);
+    parts.started(opened.git::close);
     cluster.start(opened.catalog);
     AccessConfig.Acl acl = config.access().acl();
     if (acl.enabled() && !acl.initialManagement().isEmpty()) {
@@ -204,6 +218,7 @@ final class ServerBackend implements AgentBackend {
   public void addTo(MetricsCollector metrics) {
     metrics.add(cluster);
     metrics.add(catalog);
+    metrics.add(git);
   }
 
   @Override
@@ -233,6 +248,11 @@ final class ServerBackend implements AgentBackend {
     parts.started(snapshots::close);
     snapshots.start();
     return snapshots;
+  }
+
+  @Override
+  public GitSync git() {
+    return git;
   }
 
   /** A server registers itself as a service, so that clients find it through DNS. */

@@ -18,6 +18,7 @@ import picocli.CommandLine.Spec;
       KvDeleteCommand.class,
       KvExportCommand.class,
       KvGetCommand.class,
+      KvHistoryCommand.class,
       KvImportCommand.class,
       KvPutCommand.class
     })
@@ -27,7 +28,7 @@ final class KvCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "Name a subcommand: delete, export, get, import or put.");
+        spec.commandLine(), "Name a subcommand: delete, export, get, history, import or put.");
   }
 
   /** Removes a leading slash, which users of paths often type; keys have none. */

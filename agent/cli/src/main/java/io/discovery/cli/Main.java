@@ -35,6 +35,7 @@ public final class Main implements Runnable {
     COMMANDS.put("drain", DrainCommand::new);
     COMMANDS.put("event", EventCommand::new);
     COMMANDS.put("force-leave", ForceLeaveCommand::new);
+    COMMANDS.put("git", GitCommand::new);
     COMMANDS.put("history", HistoryCommand::new);
     COMMANDS.put("info", InfoCommand::new);
     COMMANDS.put("join", JoinCommand::new);

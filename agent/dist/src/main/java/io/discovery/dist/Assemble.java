@@ -11,17 +11,20 @@ import java.util.List;
 /**
  * Builds the distribution, unless it is up to date.
  *
- * <p>Arguments: the working directory, the directory with the jars, the launcher, the licence.
+ * <p>Arguments: the working directory, the directory with the jars of the runtime image, that with
+ * the jars for Git, the launcher, the licence.
  */
 public final class Assemble {
   private final Path work;
   private final List<Path> jars;
+  private final List<Path> gitJars;
   private final Path launcher;
   private final Path licence;
 
-  private Assemble(Path work, List<Path> jars, Path launcher, Path licence) {
+  private Assemble(Path work, List<Path> jars, List<Path> gitJars, Path launcher, Path licence) {
     this.work = work;
     this.jars = jars;
+    this.gitJars = gitJars;
     this.launcher = launcher;
     this.licence = licence;
   }
@@ -32,11 +35,12 @@ public final class Assemble {
    * @throws IOException if a file cannot be created
    */
   public static void main(String... args) throws IOException {
-    if (args.length != 4) {
-      throw new IllegalArgumentException("usage: Assemble WORK JARS LAUNCHER LICENCE");
+    if (args.length != 5) {
+      throw new IllegalArgumentException("usage: Assemble WORK JARS GIT_JARS LAUNCHER LICENCE");
     }
     List<Path> jars = Folders.files(Path.of(args[1]), ".jar");
-    new Assemble(Path.of(args[0]), jars, Path.of(args[2]), Path.of(args[3])).assemble();
+    List<Path> gitJars = Folders.files(Path.of(args[2]), ".jar");
+    new Assemble(Path.of(args[0]), jars, gitJars, Path.of(args[3]), Path.of(args[4])).assemble();
   }
 
   private void assemble() throws IOException {
@@ -46,7 +50,11 @@ public final class Assemble {
     String code = new Fingerprint().files(jars).files(ownClasses).toString();
     RuntimeImage runtime = new RuntimeImage(work.resolve("runtime"), code);
     String fingerprint =
-        new Fingerprint().text(runtime.inputs()).files(List.of(launcher, licence)).toString();
+        new Fingerprint()
+            .text(runtime.inputs())
+            .files(gitJars)
+            .files(List.of(launcher, licence))
+            .toString();
     if (Files.isDirectory(finished) && Folders.holds(stamp, fingerprint)) {
       // Its time shows when the distribution was last found to be up to date.
       Files.setLastModifiedTime(stamp, FileTime.from(Instant.now()));
@@ -66,7 +74,10 @@ public final class Assemble {
 
   private void layOut(Path next) throws IOException {
     Folders.copy(work.resolve("runtime"), next.resolve("runtime"));
-    Files.createDirectories(next.resolve("lib"));
+    Path git = Files.createDirectories(next.resolve("lib/git"));
+    for (Path each : gitJars) {
+      Files.copy(each, git.resolve(each.getFileName()));
+    }
     Path bin = Files.createDirectories(next.resolve("bin"));
     Path command = Files.copy(launcher, bin.resolve("discovery"));
     Files.setPosixFilePermissions(command, PosixFilePermissions.fromString("rwxr-xr-x"));

@@ -14,7 +14,8 @@ final class RuntimeImage {
   /**
    * Modules that the code needs according to jdeps, except those that only optional integrations
    * use. {@code jdk.unsupported} contains Unsafe, which makes Netty's buffers fast, and the signal
-   * handling; {@code jdk.net} tells the user at the other end of a Unix socket.
+   * handling; {@code jdk.net} tells the user at the other end of a Unix socket. The jars in {@code
+   * lib/git} need {@code java.rmi} and {@code java.security.jgss}.
    */
   static final List<String> MODULES =
       List.of(
@@ -22,6 +23,8 @@ final class RuntimeImage {
           "java.logging",
           "java.management",
           "java.naming",
+          "java.rmi",
+          "java.security.jgss",
           "jdk.net",
           "jdk.unsupported");
 

@@ -61,6 +61,7 @@ final class TrainingRequests {
           "/v1/session/list",
           "/v1/session/node/training",
           "/v1/snapshot/list",
+          "/v1/git/status",
           "/v1/no/such/path");
 
   private final TrainedAgent agent;

@@ -6,6 +6,7 @@ import io.discovery.agent.explanation.ServiceExplainer;
 import io.discovery.agent.forwarding.ForwardedRequest;
 import io.discovery.agent.forwarding.ForwardedResponse;
 import io.discovery.agent.forwarding.RequestForwarder;
+import io.discovery.agent.git.GitSync;
 import io.discovery.agent.gossip.Gossip;
 import io.discovery.agent.local.LocalAgent;
 import io.discovery.agent.metrics.MetricValues;
@@ -75,6 +76,7 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
       @Nullable RequestForwarder forwarder,
       RequestForwarder agents,
       @Nullable AutomaticSnapshots snapshots,
+      @Nullable GitSync git,
       MetricsCollector metrics,
       AccessControl access,
       Set<String> hostNames) {}

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * Forwards requests that an agent without a catalog cannot answer, and returns the responses
@@ -19,7 +20,15 @@ import java.util.concurrent.CompletableFuture;
 final class RequestForwarding {
   /** Headers that can influence the answer; all others concern only the client and this agent. */
   private static final List<String> HEADERS =
-      List.of("Accept", "Accept-Encoding", "Cache-Control", "Content-Type", "X-Consul-Namespace");
+      Stream.concat(
+              Stream.of(
+                  "Accept",
+                  "Accept-Encoding",
+                  "Cache-Control",
+                  "Content-Type",
+                  "X-Consul-Namespace"),
+              WebhookSecret.HEADERS.stream())
+          .toList();
 
   private static final byte[] NOTHING = {};
 

@@ -28,12 +28,13 @@ final class Routes {
         new RemoteAgentRequests(of.agents(), of.info().identity().nodeName());
     routes.agentChecks(new AgentChecks(of.local(), of.info(), of.scriptChecks(), remoteAgents));
     routes.interventions(new Interventions(of.local()));
-    routes.why(new WhyEndpoint(of.explainer(), remoteAgents));
+    routes.why(new WhyEndpoint(of.explainer(), remoteAgents, of.git()));
     routes.catalog(new CatalogList(of.datacenter()));
     CatalogWrites writes = new CatalogWrites(of.catalog(), of.info().identity().nodeName());
     routes.registration(new Registration(writes, of.datacenter()));
     routes.health(new Health(of.datacenter()));
     routes.keys(new KvEndpoints(of.catalog()));
+    routes.rows.addAll(GitRoutes.table(of));
     routes.transactions(new Transactions(writes, of.datacenter()));
     routes.operator(new Operator(of.servers(), of.catalog()));
     routes.autopilot(new Autopilot(of.servers(), of.catalog(), of.info()));

@@ -2,6 +2,8 @@ package io.discovery.agent.http;
 
 import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.explanation.ServiceExplainer;
+import io.discovery.agent.git.GitStatus;
+import io.discovery.agent.git.GitSync;
 import io.discovery.local.explanation.Explanation;
 import io.discovery.local.explanation.ExplanationRequest;
 import io.discovery.local.explanation.ExplanationStep;
@@ -26,8 +28,13 @@ final class WhyEndpoint {
 
   private final ServiceExplainer explainer;
   private final RemoteAgentRequests remoteAgents;
+  private final @Nullable GitSync git;
 
-  WhyEndpoint(ServiceExplainer explainer, RemoteAgentRequests remoteAgents) {
+  /**
+   * @param git null on a client agent
+   */
+  WhyEndpoint(ServiceExplainer explainer, RemoteAgentRequests remoteAgents, @Nullable GitSync git) {
+    this.git = git;
     this.explainer = explainer;
     this.remoteAgents = remoteAgents;
   }
@@ -51,7 +58,27 @@ final class WhyEndpoint {
             exchange.answer(
                 ResponseContent.json(
                     ExplanationJson.write(
-                        exchange.json(), withAccessNote(explanation, exchange.access())))));
+                        exchange.json(),
+                        withAccessNote(withGitNotes(explanation), exchange.access())))));
+  }
+
+  /** The findings of all Git sources belong to the servers' service; those of one to its name. */
+  private Explanation withGitNotes(Explanation found) {
+    String name = found.question().service();
+    List<ExplanationStep> steps = new ArrayList<>(found.steps());
+    for (GitStatus source : git == null ? List.<GitStatus>of() : git.status()) {
+      if (explainer.isServerService(name) || source.name().equalsIgnoreCase(name)) {
+        for (String finding : source.findings()) {
+          steps.add(
+              new ExplanationStep(
+                  ExplanationStep.Link.CLUSTER,
+                  ExplanationStep.Finding.NOTE,
+                  finding,
+                  "discovery git status shows all Git sources"));
+        }
+      }
+    }
+    return new Explanation(found.question(), steps, found.chains());
   }
 
   private static Explanation withAccessNote(Explanation found, AccessControl access) {

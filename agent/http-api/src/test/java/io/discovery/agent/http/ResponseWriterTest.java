@@ -288,7 +288,8 @@ class ResponseWriterTest {
       boolean free =
           open
               || absent
-              || Set.of("/v1/catalog/datacenters", "/v1/acl/token/self").contains(row.pattern());
+              || Set.of("/v1/catalog/datacenters", "/v1/acl/token/self", "/v1/git/webhook/")
+                  .contains(row.pattern());
       assertEquals(free, row.permission() == Permission.NONE, row::toString);
       assertTrue(endpoint != null && endpoint.rows().contains(row), row::toString);
     }

@@ -230,6 +230,7 @@ final class RunningApi implements AutoCloseable {
         forwarder,
         request -> remoteAgents.ask(request),
         snapshots,
+        null,
         new MetricsCollector(),
         access,
         Set.of(NODE, "*.consul"));

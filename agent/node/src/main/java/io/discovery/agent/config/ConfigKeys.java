@@ -83,6 +83,7 @@ public final class ConfigKeys {
     act("encrypt", "Key that encrypts gossip; `discovery keygen` generates one.");
     act("encrypt_verify_incoming", "Whether unencrypted gossip is dropped. Default: true.");
     act("encrypt_verify_outgoing", "Whether this agent encrypts its gossip. Default: true.");
+    live("git_sync", "Git branches that servers write to the key/value store: docs/git.md.");
     act(
         "gossip_lan",
         "Timing of gossip and failure detection: probe_interval, probe_timeout, gossip_interval,"

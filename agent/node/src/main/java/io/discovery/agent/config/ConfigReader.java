@@ -3,6 +3,7 @@ package io.discovery.agent.config;
 import io.discovery.local.definition.DefinitionPermissions;
 import io.discovery.local.document.DocumentException;
 import io.discovery.local.document.Documents;
+import io.discovery.local.document.Keys;
 import io.discovery.local.document.Position;
 import io.discovery.local.document.Problem;
 import io.discovery.local.document.Problems;
@@ -194,10 +195,14 @@ public final class ConfigReader {
     notices.addAll(found.notices());
   }
 
-  /** Whether an object has a configuration key other than policies, which never stop a start. */
+  /** Whether an object has a configuration key other than those that never stop a start. */
   public static boolean isConfiguration(Value.Obj object) {
     return object.members().keySet().stream()
-        .anyMatch(key -> ConfigKeys.find(key) != null && !PolicyFiles.isKey(key));
+        .anyMatch(key -> ConfigKeys.find(key) != null && !isReadWithDefinitions(key));
+  }
+
+  private static boolean isReadWithDefinitions(String key) {
+    return PolicyFiles.isKey(key) || Keys.fold(key).equals(Keys.fold(GitSyncSection.KEY));
   }
 
   private AgentConfig complete(String refused) throws ConfigException {

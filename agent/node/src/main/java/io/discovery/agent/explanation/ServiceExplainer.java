@@ -115,11 +115,13 @@ public final class ServiceExplainer {
         .toCompletableFuture();
   }
 
+  /** Whether this is the name of the service that consists of the servers. */
+  public boolean isServerService(String name) {
+    return name.equalsIgnoreCase(servers.service());
+  }
+
   private Explanation withServerProblem(Explanation found) {
-    String problem =
-        found.question().service().equalsIgnoreCase(servers.service())
-            ? servers.problem().get()
-            : "";
+    String problem = isServerService(found.question().service()) ? servers.problem().get() : "";
     if (problem.isEmpty()) {
       return found;
     }

@@ -1,8 +1,11 @@
 package io.discovery.agent.files;
 
 import io.discovery.agent.config.ConfigFile;
+import io.discovery.agent.config.GitSyncSection;
 import io.discovery.agent.config.PolicyFiles;
+import io.discovery.agent.config.SectionFiles;
 import io.discovery.agent.config.WatchFiles;
+import io.discovery.agent.git.GitSettings;
 import io.discovery.agent.watches.Watch;
 import io.discovery.local.definition.Declaration;
 import io.discovery.local.definition.DefinitionSet;
@@ -28,9 +31,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the configuration directories, and passes the definitions, watches and policies to its
- * listener, at the start and after every change. All methods may be called from any thread and
- * return at once.
+ * Watches the configuration directories, and passes the definitions, watches, policies and Git
+ * sources to its listener, at the start and after every change. All methods may be called from any
+ * thread and return at once.
  */
 public final class ConfigDirectories implements AutoCloseable {
   private static final Logger LOG = System.getLogger("io.discovery.files");
@@ -60,12 +63,14 @@ public final class ConfigDirectories implements AutoCloseable {
    * @param quarantined the problems of each file that is refused, in part or as a whole
    * @param watches the watches in force, of all files
    * @param policies the policies that the files declare
+   * @param gitSources the entries of {@code git_sync} in force
    */
   public record Definitions(
       SortedMap<String, Declaration> inForce,
       SortedMap<String, List<Problem>> quarantined,
       Set<Watch> watches,
-      PolicyFiles.Declared policies) {}
+      PolicyFiles.Declared policies,
+      List<GitSettings> gitSources) {}
 
   /** Receives changes. */
   @FunctionalInterface
@@ -89,6 +94,7 @@ public final class ConfigDirectories implements AutoCloseable {
   private final DefinitionSet set;
   private final WatchFiles watchFiles = new WatchFiles();
   private final PolicyFiles policyFiles = new PolicyFiles();
+  private final SectionFiles<GitSettings> gitFiles = new SectionFiles<>(new GitSyncSection());
   private final FileStates states;
   private final UnreadFiles unread = new UnreadFiles();
 
@@ -100,7 +106,8 @@ public final class ConfigDirectories implements AutoCloseable {
           Collections.emptySortedMap(),
           Collections.emptySortedMap(),
           Set.of(),
-          PolicyFiles.Declared.NOTHING);
+          PolicyFiles.Declared.NOTHING,
+          List.of());
 
   // The fields below are used by the files thread only.
   private @Nullable InotifyWatches watches;
@@ -174,7 +181,10 @@ public final class ConfigDirectories implements AutoCloseable {
       files.put(path.toString(), states.adopt(path, file.content(), file.trusted()));
     }
     if (!files.isEmpty()) {
-      var _ = take(new DefinitionSet.Input.Seen(watchFiles.observe(System.nanoTime(), files)));
+      var _ =
+          take(
+              new DefinitionSet.Input.Seen(
+                  gitFiles.observe(watchFiles.observe(System.nanoTime(), files))));
     }
   }
 
@@ -346,12 +356,14 @@ public final class ConfigDirectories implements AutoCloseable {
         take(
             input instanceof DefinitionSet.Input.Seen seen
                 ? new DefinitionSet.Input.Seen(
-                    policyFiles.observe(watchFiles.observe(System.nanoTime(), seen.byPath())))
+                    gitFiles.observe(
+                        policyFiles.observe(watchFiles.observe(System.nanoTime(), seen.byPath()))))
                 : input);
     Set<Watch> following = watchFiles.inForce();
     changed |= output.changed() || !output.quarantined().equals(quarantined) || !notified;
     PolicyFiles.Declared policies = policyFiles.declared(states.missingDirectories());
     changed |= !following.equals(latest.watches()) || !policies.equals(latest.policies());
+    changed |= !gitFiles.inForce().equals(latest.gitSources());
     quarantined = output.quarantined();
     if (!changed) {
       return;
@@ -359,7 +371,8 @@ public final class ConfigDirectories implements AutoCloseable {
     DefinitionChanges.between(notified ? latest.inForce() : null, output.inForce())
         .forEach(DefinitionLog::log);
     notified = true;
-    latest = new Definitions(output.inForce(), quarantined, following, policies);
+    latest =
+        new Definitions(output.inForce(), quarantined, following, policies, gitFiles.inForce());
     try {
       listener.changed(latest);
     } catch (RuntimeException e) {
@@ -373,7 +386,9 @@ public final class ConfigDirectories implements AutoCloseable {
     watchRun = output.watchRun() || watchFiles.keepsForRun();
     setWakesAt =
         watchRun ? Math.min(output.wakeAt(), now + RUN_CHECK_INTERVAL.toNanos()) : output.wakeAt();
-    output.reports().forEach(report -> DefinitionLog.log(report, watchFiles, policyFiles));
+    output
+        .reports()
+        .forEach(report -> DefinitionLog.log(report, watchFiles, policyFiles, gitFiles));
     return output;
   }
 }

@@ -1,6 +1,7 @@
 package io.discovery.agent.files;
 
 import io.discovery.agent.config.PolicyFiles;
+import io.discovery.agent.config.SectionFiles;
 import io.discovery.agent.config.WatchFiles;
 import io.discovery.local.definition.DeclaredId;
 import io.discovery.local.definition.DefinitionSet.InForce;
@@ -16,12 +17,18 @@ final class DefinitionLog {
 
   private DefinitionLog() {}
 
-  static void log(Report report, WatchFiles watches, PolicyFiles policies) {
+  static void log(
+      Report report, WatchFiles watches, PolicyFiles policies, SectionFiles<?> section) {
     switch (report) {
       case Report.Refused refused -> {
         for (Problem problem : refused.problems()) {
           if (policies.isOfPolicy(problem)) {
             LOG.log(Level.WARNING, line("policy file refused", problem, " in_force=unchanged"));
+            continue;
+          }
+          if (section.has(problem)) {
+            LOG.log(
+                Level.WARNING, line(section.key() + " refused", problem, " in_force=unchanged"));
             continue;
           }
           boolean watch = watches.isOfWatch(problem);

@@ -212,9 +212,14 @@ final class FileStates {
     }
   }
 
-  /** Whether the content may contain a key for policies or for commands, in any spelling. */
+  /**
+   * Whether the content may contain a key for commands, policies or Git sources, in any spelling.
+   */
   private static boolean mayNeedTrust(byte[] bytes) {
-    return contains(bytes, "args") || contains(bytes, "handler") || contains(bytes, "policies");
+    return contains(bytes, "args")
+        || contains(bytes, "handler")
+        || contains(bytes, "policies")
+        || contains(bytes, "sync");
   }
 
   /** Whether the letters occur in a row, in lower or upper case. */

@@ -1,0 +1,294 @@
+package io.discovery.cli;
+
+import io.discovery.local.document.Value;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code git}: the Git sources of the key/value store. */
+@Command(
+    name = "git",
+    description = "Shows and controls the Git repositories from which keys are written.",
+    subcommands = {
+      GitCommand.Accept.class,
+      GitCommand.Diff.class,
+      GitCommand.Forget.class,
+      GitCommand.Reset.class,
+      GitCommand.Status.class,
+      GitCommand.Sync.class
+    })
+final class GitCommand implements Runnable {
+  /** Longer than a server waits for the leader's fetch. */
+  static final Duration TIMEOUT = Duration.ofMinutes(6);
+
+  private static final int SHORT_ID = 12;
+
+  @Spec private CommandSpec spec;
+
+  @Override
+  public void run() {
+    throw new ParameterException(
+        spec.commandLine(), "Name a subcommand: accept, diff, forget, reset, status or sync.");
+  }
+
+  /** The beginning of the id in the member {@code Commit}. */
+  static String commit(Value of) {
+    String id = Json.text(of, "Commit");
+    return id.substring(0, Math.min(id.length(), SHORT_ID));
+  }
+
+  /** What all subcommands have. */
+  abstract static class Subcommand implements Callable<Integer> {
+    @Mixin private HttpOptions http;
+    @Spec private CommandSpec spec;
+
+    ApiClient client() {
+      return http.client().withReadTimeout(TIMEOUT);
+    }
+
+    PrintWriter out() {
+      return spec.commandLine().getOut();
+    }
+
+    void warn(String text) {
+      spec.commandLine().getErr().println(TerminalText.of(text));
+    }
+
+    List<Value> sources() {
+      return Json.items(client().json("/v1/git/status"));
+    }
+
+    /** The given names; if there are none, those of all sources. */
+    List<String> namesOrAll(List<String> given) {
+      List<String> names =
+          given.isEmpty()
+              ? sources().stream().map(each -> Json.text(each, "Name")).toList()
+              : given;
+      if (names.isEmpty()) {
+        throw new ApiException(
+            "No Git source is visible: add git_sync to the configuration of the servers.");
+      }
+      return names;
+    }
+
+    /** Lets the leader fetch, and prints the result. Returns whether it succeeded. */
+    boolean fetch(String path) {
+      ApiClient.Answer answer = client().send("PUT", path, null);
+      if (answer.status() != 200) {
+        warn(
+            answer.status() == 409
+                ? answer.text()
+                : String.valueOf(ApiClient.refused(answer).getMessage()));
+        return false;
+      }
+      Value source = ApiClient.parse(answer);
+      out()
+          .println(
+              TerminalText.of(
+                  "%s is at commit %s (%s), %s keys"
+                      .formatted(
+                          Json.text(source, "Name"),
+                          commit(source),
+                          Json.text(source, "Subject"),
+                          Json.text(source, "Keys"))));
+      return true;
+    }
+  }
+
+  @Command(
+      name = "status",
+      description = {
+        "Shows each source with its commit, its problem and its edited keys.",
+        "The exit status is 1 if a source has a problem or edited keys."
+      })
+  static final class Status extends Subcommand {
+    @Override
+    public Integer call() {
+      Columns table = new Columns("Name", "Prefix", "Commit", "Time", "Keys", "Edited", "State");
+      List<String> findings = new ArrayList<>();
+      for (Value each : sources()) {
+        Value problem = Json.member(each, "Problem") instanceof Value.Obj found ? found : null;
+        table.row(
+            Json.text(each, "Name"),
+            Json.text(each, "Prefix"),
+            commit(each),
+            Json.text(each, "Time"),
+            Json.text(each, "Keys"),
+            Json.text(each, "EditedKeys"),
+            state(each, problem));
+        addFindings(each, problem, findings);
+      }
+      table.print(out());
+      findings.forEach(each -> out().println("\n" + TerminalText.of(each)));
+      return findings.isEmpty() ? 0 : Main.FAILED;
+    }
+
+    private static String state(Value source, @Nullable Value problem) {
+      if (problem == null) {
+        return commit(source).isEmpty() ? "not fetched yet" : "up to date";
+      }
+      String kind = Json.text(problem, "Kind");
+      return kind.equals("waiting") ? "waits for accept" : "blocked: " + kind;
+    }
+
+    private static void addFindings(Value source, @Nullable Value problem, List<String> findings) {
+      String name = Json.text(source, "Name");
+      if (problem != null) {
+        String commit = commit(problem).isEmpty() ? "" : ", commit " + commit(problem);
+        String since =
+            Json.text(problem, "Since").isEmpty() ? "" : ", since " + Json.text(problem, "Since");
+        findings.add(name + commit + since + ": " + Json.text(problem, "Text"));
+      }
+      List<String> edited =
+          Json.items(Json.member(source, "Edited")).stream().map(Json::text).toList();
+      if (!edited.isEmpty()) {
+        findings.add(
+            "%s has keys that were edited by hand; commit the change, or run discovery git reset %s:\n  %s"
+                .formatted(name, name, String.join("\n  ", edited)));
+      }
+    }
+  }
+
+  @Command(
+      name = "sync",
+      description = "Fetches now, and waits until the newest commit is in force.")
+  static final class Sync extends Subcommand {
+    @Parameters(paramLabel = "NAME", description = "The sources. Default: all.")
+    private List<String> names = new ArrayList<>();
+
+    @Override
+    public Integer call() {
+      boolean all = true;
+      for (String name : namesOrAll(names)) {
+        all &= fetch("/v1/git/sync/" + ApiClient.encodePath(name));
+      }
+      return all ? 0 : Main.FAILED;
+    }
+  }
+
+  @Command(
+      name = "accept",
+      description =
+          "Applies a commit that waits because it deletes many keys, overwrites keys of others, or"
+              + " follows a force push.")
+  static final class Accept extends Subcommand {
+    @Parameters(index = "0", paramLabel = "COMMIT", description = "At least 7 digits of its id.")
+    private String commit = "";
+
+    @Parameters(
+        index = "1..*",
+        paramLabel = "NAME",
+        description = "The sources. Default: all in which that commit waits.")
+    private List<String> names = new ArrayList<>();
+
+    @Override
+    public Integer call() {
+      List<String> chosen = names.isEmpty() ? waiting() : names;
+      if (chosen.isEmpty()) {
+        throw new ApiException(
+            "No source waits with commit "
+                + commit
+                + ": discovery git status shows the commits that wait.");
+      }
+      boolean all = true;
+      for (String name : chosen) {
+        all &=
+            fetch(
+                "/v1/git/accept/"
+                    + ApiClient.encodePath(name)
+                    + "?commit="
+                    + ApiClient.encode(commit));
+      }
+      return all ? 0 : Main.FAILED;
+    }
+
+    private List<String> waiting() {
+      return sources().stream()
+          .filter(
+              each ->
+                  Json.member(each, "Problem") instanceof Value.Obj problem
+                      && Json.text(problem, "Commit").startsWith(commit.toLowerCase(Locale.ROOT)))
+          .map(each -> Json.text(each, "Name"))
+          .toList();
+    }
+  }
+
+  @Command(
+      name = "diff",
+      description = "Fetches now, and lists the keys that the newest commit would change.")
+  static final class Diff extends Subcommand {
+    @Parameters(paramLabel = "NAME", description = "The sources. Default: all.")
+    private List<String> names = new ArrayList<>();
+
+    @Override
+    public Integer call() {
+      for (String name : namesOrAll(names)) {
+        Value plan = client().json("/v1/git/diff/" + ApiClient.encodePath(name));
+        List<Value> changes = Json.items(Json.member(plan, "Changes"));
+        int total = Integer.parseInt(Json.text(plan, "Total"));
+        out()
+            .println(
+                TerminalText.of(
+                    "%s: commit %s by %s (%s) changes %d keys"
+                        .formatted(
+                            name,
+                            commit(plan),
+                            Json.text(plan, "Author"),
+                            Json.text(plan, "Subject"),
+                            total)));
+        Columns table = Columns.plain();
+        changes.forEach(each -> table.row(Json.text(each, "Action"), Json.text(each, "Key")));
+        table.print(out());
+        if (total > changes.size()) {
+          out().println("and " + (total - changes.size()) + " more");
+        }
+      }
+      return 0;
+    }
+  }
+
+  @Command(
+      name = "reset",
+      description = "Gives the keys that were edited by hand their values from Git again.")
+  static final class Reset extends Subcommand {
+    @Parameters(paramLabel = "NAME", description = "The source.")
+    private String name = "";
+
+    @Override
+    public Integer call() {
+      var _ = client().put("/v1/git/reset/" + ApiClient.encodePath(name), "");
+      out().println("The keys of " + name + " have their values from Git.");
+      return 0;
+    }
+  }
+
+  @Command(
+      name = "forget",
+      description =
+          "Removes a source that is no longer configured. Its keys stay, as ordinary keys.")
+  static final class Forget extends Subcommand {
+    @Parameters(paramLabel = "NAME", description = "The source.")
+    private String name = "";
+
+    @Override
+    public Integer call() {
+      ApiClient.Answer answer =
+          client().send("DELETE", "/v1/git/source/" + ApiClient.encodePath(name), null);
+      if (answer.status() != 200) {
+        throw ApiClient.refused(answer);
+      }
+      out().println("The source " + name + " is removed; its keys stay.");
+      return 0;
+    }
+  }
+}

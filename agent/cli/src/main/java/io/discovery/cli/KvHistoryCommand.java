@@ -1,0 +1,93 @@
+package io.discovery.cli;
+
+import io.discovery.local.document.Value;
+import java.io.PrintWriter;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code kv history}. */
+@Command(
+    name = "history",
+    description = {
+      "Shows the values that a key has had in Git, newest first, with commit, author and time.",
+      "To return to an earlier value, revert the commit in Git."
+    })
+final class KvHistoryCommand implements Callable<Integer> {
+  @Mixin private HttpOptions http;
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "-limit",
+      paramLabel = "N",
+      description = "Number of versions, at most 100. Default: 20.")
+  private int limit = 20;
+
+  @Parameters(paramLabel = "KEY")
+  private String key = "";
+
+  @Override
+  public Integer call() {
+    String name = KvCommand.key(key);
+    Value history =
+        http.client()
+            .withReadTimeout(GitCommand.TIMEOUT)
+            .json("/v1/git/history/" + ApiClient.encodePath(name) + "?limit=" + limit);
+    String source = Json.text(history, "Source");
+    List<Value> versions = Json.items(Json.member(history, "Versions"));
+    if (versions.isEmpty()) {
+      throw new ApiException(
+          "No commit of the Git source " + source + " has set the key " + name + ".");
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    if (Json.text(history, "Edited").equals("true")) {
+      out.println(
+          "The key was edited by hand since; discovery git reset " + source + " undoes that.\n");
+    }
+    String separator = "";
+    for (Value each : versions) {
+      String heading =
+          String.join(
+              "  ",
+              GitCommand.commit(each),
+              Json.text(each, "Time"),
+              Json.text(each, "Author"),
+              Json.text(each, "Subject"));
+      out.print(TerminalText.of(separator + heading + "\n" + value(each).indent(4)));
+      separator = "\n";
+    }
+    if (Json.text(history, "Complete").equals("false")) {
+      out.println("\nOlder commits are not shown.");
+    }
+    out.flush();
+    return 0;
+  }
+
+  private static String value(Value version) {
+    String size = Json.text(version, "Size");
+    if (Json.text(version, "Deleted").equals("true")) {
+      return "(deleted)";
+    }
+    if (size.equals("0")) {
+      return "(empty)";
+    }
+    if (Json.member(version, "Value") == null) {
+      return "(%s bytes; see %s in that commit)".formatted(size, Json.text(version, "File"));
+    }
+    byte[] bytes = Base64.getDecoder().decode(Json.text(version, "Value"));
+    try {
+      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    } catch (CharacterCodingException e) {
+      return "(" + size + " bytes of binary data)";
+    }
+  }
+}
