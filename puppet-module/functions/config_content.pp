@@ -24,7 +24,8 @@ function discovery::config_content(
     fail("discovery: the configuration has ACL tokens, and with config_mode ${mode} all users could read them: use 0640")
   }
   $watch_tokens = $config.get('watches', []).map |$watch| { $watch['token'] }
-  $hidden = $sensitive or [$acl_tokens, $watch_tokens] !~ Discovery::Nothing
+  $git_secrets = $config.get('git_sync', []).map |$source| { [$source['password'], $source['webhook_secret']] }
+  $hidden = $sensitive or [$acl_tokens, $watch_tokens, $git_secrets] !~ Discovery::Nothing
   $hidden ? {
     true  => discovery::json(Sensitive($config)),
     false => discovery::json($config),

@@ -3,8 +3,8 @@
 # `config_dir` contains
 #
 # * `agent.json`, the agent's configuration;
-# * `puppet.d`, with one file for each service, check, watch and policy. Puppet removes files
-#   that the catalog does not declare;
+# * `puppet.d`, with one file for each service, check, watch, policy and Git source. Puppet
+#   removes files that the catalog does not declare;
 # * `conf.d`, for definitions by hand and from other programs. Puppet creates the directory and never
 #   removes a file from it.
 #
@@ -140,6 +140,8 @@
 #   Titles and parameters of `discovery::watch` resources.
 # @param policies
 #   Titles and parameters of `discovery::policy` resources. Client agents ignore them.
+# @param git_syncs
+#   Titles and parameters of `discovery::git_sync` resources. Client agents ignore them.
 # @param node_name
 #   The name of the node in the catalog of services, unique in its datacenter. The agent defaults to
 #   its host name.
@@ -261,6 +263,7 @@ class discovery (
   Hash[String[1], Hash[String[1], Any]]                          $checks                     = {},
   Hash[String[1], Hash[String[1], Any]]                          $watches                    = {},
   Hash[String[1], Hash[String[1], Any]]                          $policies                   = {},
+  Hash[String[1], Hash[String[1], Any]]                          $git_syncs                  = {},
   Optional[Discovery::Id]                                        $node_name                  = undef,
   Optional[Discovery::Datacenter]                                $datacenter                 = undef,
   Optional[Discovery::Absolute_path]                             $data_dir                   = undef,
@@ -360,7 +363,7 @@ class discovery (
   $config = discovery::agent_config(discovery::tls_defaults($certificates, $verifying, $negotiates, $revocations))
   $content = discovery::config_content($config, $config_hash =~ Sensitive or $acl =~ Sensitive, $config_mode)
   # An agent that is installed by other means may be a server by its options.
-  $reads_policies = $config.get('server', ! $packaged)
+  $may_be_server = $config.get('server', ! $packaged)
 
   $given = {
     'owner'           => $config_owner,
@@ -386,8 +389,12 @@ class discovery (
 
   Class['discovery::install'] -> Class['discovery::config'] -> Class['discovery::daemon']
 
-  $declared = { 'service' => $services, 'check' => $checks, 'watch' => $watches, 'policy' => $policies }
-  $declared.filter |$kind, $_resources| { $kind != 'policy' or $reads_policies }.each |$kind, $resources| {
+  $declared = { 'service' => $services, 'check' => $checks, 'watch' => $watches }
+  $of_servers = $may_be_server ? {
+    true    => { 'policy' => $policies, 'git_sync' => $git_syncs },
+    default => {},
+  }
+  ($declared + $of_servers).each |$kind, $resources| {
     $resources.each |$title, $parameters_of_one| {
       Resource["discovery::${kind}"] { $title:
         * => $parameters_of_one,

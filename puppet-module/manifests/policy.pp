@@ -69,7 +69,7 @@ define discovery::policy (
 
   if $ensure == 'absent' {
     $content = undef
-  } elsif ! $discovery::reads_policies {
+  } elsif ! $discovery::may_be_server {
     warning("${what} has no effect on a client agent: declare it on the servers, or in discovery::policies in Hiera")
     $content = undef
   } else {

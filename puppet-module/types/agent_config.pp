@@ -68,6 +68,7 @@ type Discovery::Agent_config = Struct[
     Optional['encrypt']                              => Discovery::Text,
     Optional['encrypt_verify_incoming']              => Boolean,
     Optional['encrypt_verify_outgoing']              => Boolean,
+    Optional['git_sync']                             => Array[Hash[String[1], Any]],
     Optional['gossip_lan']                           => Hash[String[1], Any],
     Optional['gossip_wan']                           => Any,
     Optional['http_config']                          => Any,

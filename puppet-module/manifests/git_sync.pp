@@ -1,0 +1,112 @@
+# @summary Writes the files of a Git branch to the key/value store.
+#
+# Declare it on all servers; their leader fetches. It takes effect without a restart. A commit is
+# applied as a whole, and errors never delete a key. If the resource is removed, its keys stay.
+#
+# @example Hiera data, one key for each file
+#   class { 'discovery': server => true, bootstrap_expect => 1 }
+#   discovery::git_sync { 'hieradata':
+#     source       => 'git@git.example.lan:puppet/hieradata.git',
+#     branch       => 'production',
+#     prefix       => 'hiera',
+#     validate     => true,
+#     ssh_key_file => '/etc/discovery/hieradata.key',
+#   }
+#
+# @param ensure
+#   Whether the servers follow the branch.
+# @param source
+#   The URL of the repository: `ssh://`, `USER@HOST:PATH`, `https://`, `http://`, `git://` or `file://`.
+# @param branch
+#   The branch. Default: the default branch of the repository.
+# @param prefix
+#   The folder of the store that gets the keys; `/` is the whole store. Default: the title.
+# @param path
+#   The directory of the repository whose files are read. Default: its root.
+# @param exclude
+#   Files that yield no keys, as patterns of `.gitignore`. Names that begin with a dot are excluded, too.
+# @param expand
+#   Whether YAML, JSON and properties files become one key for each value, instead of one for the file.
+# @param validate
+#   Whether a malformed YAML, JSON or properties file stops its commit although `expand` is false.
+# @param interval
+#   The time between two polls. Default: 60s.
+# @param edits
+#   Whether keys that were changed by hand are only reported, which is the default, or reverted.
+# @param max_delete_percent
+#   A commit that deletes a larger share of the keys waits for `discovery git accept`. Default: 20.
+# @param ssh_key_file
+#   The private key for SSH, without a passphrase. The agent's user must be able to read it.
+# @param known_hosts_file
+#   The host keys for SSH. Default: `/etc/ssh/ssh_known_hosts`, which the resource `sshkey` manages.
+# @param username
+#   The user for HTTP and HTTPS.
+# @param password
+#   The password or access token of that user.
+# @param webhook_secret
+#   The secret, of at least 16 characters, with which the Git server may trigger a fetch.
+#
+define discovery::git_sync (
+  Enum['present', 'absent']                      $ensure             = 'present',
+  Optional[String[1]]                            $source             = undef,
+  Optional[String[1]]                            $branch             = undef,
+  Optional[String[1]]                            $prefix             = undef,
+  Optional[String[1]]                            $path               = undef,
+  Optional[Variant[String[1], Array[String[1]]]] $exclude            = undef,
+  Optional[Boolean]                              $expand             = undef,
+  Optional[Boolean]                              $validate           = undef,
+  Optional[Discovery::Interval]                  $interval           = undef,
+  Optional[Enum['report', 'revert']]             $edits              = undef,
+  Optional[Integer[0, 100]]                      $max_delete_percent = undef,
+  Optional[Discovery::Absolute_path]             $ssh_key_file       = undef,
+  Optional[Discovery::Absolute_path]             $known_hosts_file   = undef,
+  Optional[String[1]]                            $username           = undef,
+  Optional[Discovery::Text]                      $password           = undef,
+  Optional[Discovery::Text]                      $webhook_secret     = undef,
+) {
+  include discovery
+
+  $what = "discovery: Discovery::Git_sync['${title}']"
+  if $title !~ /\A[A-Za-z0-9][A-Za-z0-9_.-]{0,63}\z/ {
+    fail("${what} has an invalid name: use at most 64 letters, digits, -, _ and ., with a letter or digit first")
+  }
+
+  if $ensure == 'absent' {
+    $content = undef
+  } elsif ! $discovery::may_be_server {
+    warning("${what} has no effect on a client agent: declare it on the servers, or in discovery::git_syncs in Hiera")
+    $content = undef
+  } else {
+    if $source =~ Undef {
+      fail("${what} has no source: set the URL of the repository")
+    }
+    $given = { 'password' => $password, 'webhook_secret' => $webhook_secret }.filter |$_key, $value| { $value =~ NotUndef }
+    if ! $given.empty and $discovery::config_mode =~ /[4-7]\z/ {
+      fail("${what} has ${given.keys[0]}, and with config_mode ${discovery::config_mode} all users could read it: use 0640")
+    }
+    $secrets = Hash($given.map |$key, $value| { [$key, Sensitive($value.unwrap)] })
+    $settings = {
+      'name'               => $title,
+      'source'             => $source,
+      'branch'             => $branch,
+      'prefix'             => $prefix,
+      'path'               => $path,
+      'exclude'            => $exclude,
+      'expand'             => $expand,
+      'validate'           => $validate,
+      'interval'           => $interval.then |$length| { discovery::duration($length) },
+      'edits'              => $edits,
+      'max_delete_percent' => $max_delete_percent,
+      'ssh_key_file'       => $ssh_key_file,
+      'known_hosts_file'   => $known_hosts_file,
+      'username'           => $username,
+    }.filter |$_key, $value| { $value =~ NotUndef }
+    $content = discovery::json({ 'git_sync' => [$settings + $secrets] })
+  }
+
+  discovery::definition { "git_sync ${title}":
+    kind    => 'git_sync',
+    id      => $title,
+    content => $content,
+  }
+}
