@@ -1,0 +1,173 @@
+package io.discovery.acceptance.git;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.acceptance.Agent;
+import io.discovery.acceptance.Command;
+import io.discovery.acceptance.Distribution;
+import io.discovery.acceptance.Eventually;
+import io.discovery.acceptance.Puppet;
+import io.discovery.acceptance.Servers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The whole way: Puppet declares a source, two servers follow it over SSH, and Hiera reads the
+ * result through a client agent.
+ */
+@Tag("system")
+class GitOverSshTest {
+  private static final String SECRET = "0123456789abcdef";
+
+  private final Path home = Distribution.directory("git-ssh");
+
+  @Test
+  void aPushChangesWhatPuppetLooksUp() throws IOException {
+    Repository repository = new Repository(home);
+    String first = repository.push("echo 'motd: one' > common.yaml");
+    Path definitions = Files.createDirectories(home.resolve("etc/puppet.d"));
+    try (Sshd sshd = new Sshd(home);
+        Servers servers =
+            new Servers(
+                    "git-ssh", 2, 2, _ -> "\"log_level\": \"info\"", "-config-dir=" + definitions)
+                .withRaftMultiplier(5)) {
+      List<Agent> both = List.of(servers.start(), servers.start());
+      Agent client = servers.client("puppetserver").ready();
+      declare(sshd, repository);
+      awaitValue(client, "motd: one\n");
+      assertEquals("one", lookup(client));
+
+      // The interval is an hour, so only the webhook can cause these fetches.
+      String second = repository.push("echo 'motd: two' > common.yaml");
+      assertEquals("403", webhook(client, "X-Hub-Signature-256: sha256=00"));
+      String signature =
+          repository.shell(
+              "printf '{}' | openssl dgst -sha256 -hmac " + SECRET + " -r | cut -c-64");
+      assertEquals("202", webhook(client, "X-Hub-Signature-256: sha256=" + signature.strip()));
+      awaitValue(client, "motd: two\n");
+      assertEquals("two", lookup(client));
+
+      Agent follower = both.get(both.getFirst().equals(servers.leader()) ? 1 : 0);
+      String history =
+          follower.command("kv", "history", "hiera/common.yaml").run().requireSuccess().out();
+      assertTrue(
+          history.matches(
+              "(?s)%s  \\S+Z  ops <ops@example.lan>  change\n    motd: two\n\n%s .*motd: one\n"
+                  .formatted(second.substring(0, 12), first.substring(0, 12))),
+          history);
+      String _ = repository.push("git revert -n HEAD");
+      assertEquals("202", webhook(follower, "X-Gitlab-Token: " + SECRET));
+      awaitValue(client, "motd: one\n");
+
+      sshd.trust("client");
+      String _ = repository.push("echo 'motd: forged' > common.yaml");
+      Command.Finished refused = client.command("git", "sync").run();
+      assertEquals(1, refused.status());
+      assertTrue(refused.err().contains("has the host key ssh-ed25519 SHA256:"), refused.err());
+      assertTrue(client.command("git", "status").run().out().contains("blocked: host_key"));
+      awaitValue(client, "motd: one\n");
+
+      assertFalse(loadsJGit(client));
+      assertTrue(loadsJGit(servers.leader()));
+      assertFalse(servers.leader().logged().contains(SECRET));
+    }
+  }
+
+  private void declare(Sshd sshd, Repository repository) {
+    assertTrue(
+        new Puppet(home)
+            .apply(
+                """
+                class { 'discovery': install_method => none, config_dir => '%s', command => '%s' }
+                discovery::git_sync { 'hieradata':
+                  source => '%s', branch => 'main', prefix => 'hiera', validate => true, interval => '1h',
+                  ssh_key_file => '%s', known_hosts_file => '%s', webhook_secret => Sensitive('%s'),
+                }
+                """
+                    .formatted(
+                        home.resolve("etc"),
+                        Distribution.BUILT.launcher(),
+                        sshd.url(repository.bare()),
+                        sshd.clientKey(),
+                        sshd.knownHosts(),
+                        SECRET)));
+  }
+
+  private static void awaitValue(Agent agent, String value) {
+    Eventually.await(
+        "the key", () -> agent.http().get("/v1/kv/hiera/common.yaml?raw").body(), value::equals);
+  }
+
+  /** Returns the status. */
+  private static String webhook(Agent agent, String header) {
+    String url = "http://127.0.0.1:" + agent.httpPort() + "/v1/git/webhook/hieradata";
+    return Command.of(
+            "curl",
+            "-s",
+            "--noproxy",
+            "*",
+            "-o",
+            "/dev/null",
+            "-w",
+            "%{http_code}",
+            "-H",
+            header,
+            "-H",
+            "Host: discovery.example.lan",
+            "-d",
+            "{}",
+            url)
+        .run()
+        .out();
+  }
+
+  private String lookup(Agent agent) throws IOException {
+    Path module = home.resolve("modules/discovery_hiera");
+    if (!Files.exists(module)) {
+      Files.createSymbolicLink(
+          module, Distribution.BUILT.home().resolve("../../../../hiera-backend").normalize());
+    }
+    Path hiera =
+        Files.writeString(
+            home.resolve("hiera.yaml"),
+            """
+            version: 5
+            hierarchy:
+              - name: discovery
+                lookup_key: discovery_hiera
+                uri: kv:hiera/common.yaml
+                options: { port: %d, timeout: 30 }
+            """
+                .formatted(agent.httpPort()));
+    Path facts = Files.writeString(home.resolve("facts.yaml"), "{\"kernel\": \"Linux\"}");
+    return Command.of(
+            "puppet",
+            "lookup",
+            "motd",
+            "--render-as=s",
+            "--node=web.example.lan",
+            "--facts=" + facts,
+            "--hiera_config=" + hiera,
+            "--confdir=" + home.resolve("conf"),
+            "--vardir=" + home.resolve("var"),
+            "--modulepath=" + module.getParent())
+        .with("LC_ALL", "C.UTF-8")
+        .run()
+        .requireSuccess()
+        .out()
+        .strip();
+  }
+
+  private static boolean loadsJGit(Agent agent) {
+    return Command.of("ls", "-l", "/proc/" + agent.process().pid() + "/fd")
+        .run()
+        .out()
+        .contains("org.eclipse.jgit.jar");
+  }
+}
