@@ -1,4 +1,4 @@
-# @summary Returns the command that restarts the agent once the other servers can do without it.
+# @summary Returns the command that restarts the agent once the other servers have a quorum without it.
 #
 # @param command
 #   The path of the agent's command.

@@ -122,7 +122,7 @@
 #   Accepted for compatibility with existing code, with a warning, and not written: definitions in
 #   files need no token.
 # @param success_before_passing
-#   How many consecutive results must not be critical before a critical check recovers.
+#   How many consecutive passing or warning results a critical check needs to recover.
 # @param failures_before_warning
 #   How many consecutive critical results set the check to warning. The agent defaults to
 #   `failures_before_critical`.

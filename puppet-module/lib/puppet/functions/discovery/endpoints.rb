@@ -29,7 +29,7 @@ require 'timeout'
 # * `timeout`: seconds, more than 0 and at most 30; default 1.0
 # * `address` and `port` of the agent, an IP address and a number; default `127.0.0.1` and `8500`
 # * `token`, or `token_file`, the path of a file with it: the ACL token, if the agent has `acl.enabled`;
-#   `local` asks to be judged as a local user instead
+#   with `local`, the permissions of the local user apply instead
 #
 # @example on the server
 #   discovery::endpoints('db', { 'tag' => 'primary', 'default' => [] })
