@@ -1,5 +1,6 @@
 package io.discovery.access;
 
+import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Check;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.GitCommands;
@@ -61,6 +62,8 @@ public record AuditedChange(String action, String object, long oldIndex) {
               .filter(Objects::nonNull)
               .flatMap(each -> of(each, before).stream())
               .toList();
+      case AlertCommands.Acknowledge c -> one("incident.acknowledge", c.name(), Optional.empty());
+      case Command.Alert _ -> List.of();
       case GitCommands.Reset c -> one("git.reset", c.source(), Optional.empty());
       case GitCommands.Forget c -> one("git.forget", c.source(), Optional.empty());
       case Command.RestoreBegin _, Command.RestorePart _, Command.SessionExpire _, Command.Git _ ->

@@ -45,6 +45,7 @@ public final class CommandRequirements {
     return command instanceof Command.SessionExpire
         || command instanceof Command.DeclarePolicies
         || command instanceof Command.Git
+        || command instanceof Command.Alert
         || command instanceof Command.GossipKeysSet;
   }
 
@@ -73,7 +74,7 @@ public final class CommandRequirements {
               new Requirement.Prefix(
                   Resource.KEY, state.git().source(c.source()).revision().prefix(), Level.WRITE));
       case Command.GossipKeysSet _ -> write(Resource.KEYRING, "");
-      case Command.AutopilotSet _ -> write(Resource.OPERATOR, "");
+      case Command.AutopilotSet _, Command.Alert _ -> write(Resource.OPERATOR, "");
       case Command.Transaction c -> c.operations().forEach(this::operation);
       case Command.RestoreBegin _, Command.RestorePart _, Command.RestoreEnd _, Command.Acl _ ->
           write(Resource.ACL, "");

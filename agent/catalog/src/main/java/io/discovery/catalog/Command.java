@@ -204,6 +204,10 @@ public sealed interface Command {
     String source();
   }
 
+  /** A change of {@link AlertState}. Only servers may submit it. */
+  sealed interface Alert extends Command
+      permits AlertCommands.Decide, AlertCommands.Acknowledge, AlertCommands.Delivery {}
+
   /** A change of {@link AclState}. No such command contains a secret. */
   sealed interface Acl extends Command {
     /** What is changed, such as "token ACCESSOR", for the audit log. */

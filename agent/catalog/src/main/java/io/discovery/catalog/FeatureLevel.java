@@ -16,15 +16,18 @@ public final class FeatureLevel {
    * settings ({@link Command.AutopilotSet}); 2: coordinates of nodes without an agent ({@link
    * Command.UpdateCoordinate}); 3: transactions ({@link Command.Transaction}); 4: a restore may end
    * the restored sessions ({@link Command.RestoreEnd#endSessions}); 5: access control ({@link
-   * Command.Acl}); 6: Git sources ({@link Command.Git}).
+   * Command.Acl}); 6: Git sources ({@link Command.Git}); 7: notifications ({@link Command.Alert}).
    */
-  public static final int SUPPORTED = 6;
+  public static final int SUPPORTED = 7;
 
   /** The first level with access control. */
   public static final int ACCESS_CONTROL = 5;
 
   /** The first level with Git sources. */
   public static final int GIT = 6;
+
+  /** The first level with notifications. */
+  public static final int ALERTS = 7;
 
   private FeatureLevel() {}
 
@@ -52,6 +55,7 @@ public final class FeatureLevel {
       case Command.Transaction _ -> 3;
       case Command.Acl _, Command.GossipKeysSet _ -> ACCESS_CONTROL;
       case Command.Git _ -> GIT;
+      case Command.Alert _ -> ALERTS;
     };
   }
 

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param gossipKeys secret; neither saved in backups nor changed by a restore
  * @param acl policies, roles and tokens; the same object until one of them changes
  * @param git which keys come from Git, and from which commit
+ * @param alerts open incidents and undelivered notifications
  * @param upgraded whether the cluster reached {@link FeatureLevel#ACCESS_CONTROL} from an older
  *     level; see {@link #isUpgraded}
  * @param restoring a restore in progress; readers do not see it
@@ -35,6 +36,7 @@ public record Snapshot(
     GossipKeys gossipKeys,
     AclState acl,
     GitState git,
+    AlertState alerts,
     boolean upgraded,
     @Nullable PendingRestore restoring) {
   /** The state before the first entry. */
@@ -52,10 +54,11 @@ public record Snapshot(
           GossipKeys.NONE,
           AclState.EMPTY,
           GitState.EMPTY,
+          AlertState.EMPTY,
           false,
           null);
 
-  /** A state without Git sources. */
+  /** A state without Git sources and notifications. */
   public Snapshot(
       long index,
       long clusterTime,
@@ -83,45 +86,24 @@ public record Snapshot(
         gossipKeys,
         acl,
         GitState.EMPTY,
+        AlertState.EMPTY,
         upgraded,
         restoring);
   }
 
   /** Sets index and time, and removes the lock delays that have expired by then. */
   Snapshot at(long newIndex, long newTime) {
-    return new Snapshot(
-        newIndex,
-        newTime,
-        featureLevel,
-        termStart,
-        registry,
-        kv,
-        sessions,
-        lockDelays.at(newTime),
-        autopilot,
-        gossipKeys,
-        acl,
-        git,
-        upgraded,
-        restoring);
+    Copy next = new Copy(this);
+    next.index = newIndex;
+    next.clusterTime = newTime;
+    next.lockDelays = lockDelays.at(newTime);
+    return next.finish();
   }
 
   Snapshot with(Registry another) {
-    return new Snapshot(
-        index,
-        clusterTime,
-        featureLevel,
-        termStart,
-        another,
-        kv,
-        sessions,
-        lockDelays,
-        autopilot,
-        gossipKeys,
-        acl,
-        git,
-        upgraded,
-        restoring);
+    Copy next = new Copy(this);
+    next.registry = another;
+    return next.finish();
   }
 
   Snapshot with(KvStore another) {
@@ -129,149 +111,62 @@ public record Snapshot(
   }
 
   Snapshot with(KvStore another, Sessions others, LockDelays delays) {
-    return new Snapshot(
-        index,
-        clusterTime,
-        featureLevel,
-        termStart,
-        registry,
-        another,
-        others,
-        delays,
-        autopilot,
-        gossipKeys,
-        acl,
-        git,
-        upgraded,
-        restoring);
+    Copy next = new Copy(this);
+    next.kv = another;
+    next.sessions = others;
+    next.lockDelays = delays;
+    return next.finish();
   }
 
   Snapshot with(@Nullable PendingRestore another) {
-    return new Snapshot(
-        index,
-        clusterTime,
-        featureLevel,
-        termStart,
-        registry,
-        kv,
-        sessions,
-        lockDelays,
-        autopilot,
-        gossipKeys,
-        acl,
-        git,
-        upgraded,
-        another);
+    Copy next = new Copy(this);
+    next.restoring = another;
+    return next.finish();
   }
 
   Snapshot with(AutopilotSettings settings) {
-    long created = autopilot == null ? index : autopilot.createIndex();
-    return new Snapshot(
-        index,
-        clusterTime,
-        featureLevel,
-        termStart,
-        registry,
-        kv,
-        sessions,
-        lockDelays,
-        new Versioned<>(settings, created, index),
-        gossipKeys,
-        acl,
-        git,
-        upgraded,
-        restoring);
+    Copy next = new Copy(this);
+    next.autopilot =
+        new Versioned<>(settings, autopilot == null ? index : autopilot.createIndex(), index);
+    return next.finish();
   }
 
   Snapshot with(AclState another) {
-    return new Snapshot(
-        index,
-        clusterTime,
-        featureLevel,
-        termStart,
-        registry,
-        kv,
-        sessions,
-        lockDelays,
-        autopilot,
-        gossipKeys,
-        another,
-        git,
-        upgraded,
-        restoring);
+    Copy next = new Copy(this);
+    next.acl = another;
+    return next.finish();
   }
 
   Snapshot with(GitState another) {
-    return new Snapshot(
-        index,
-        clusterTime,
-        featureLevel,
-        termStart,
-        registry,
-        kv,
-        sessions,
-        lockDelays,
-        autopilot,
-        gossipKeys,
-        acl,
-        another,
-        upgraded,
-        restoring);
+    Copy next = new Copy(this);
+    next.git = another;
+    return next.finish();
+  }
+
+  Snapshot with(AlertState another) {
+    Copy next = new Copy(this);
+    next.alerts = another;
+    return next.finish();
   }
 
   Snapshot with(GossipKeys keys) {
-    return new Snapshot(
-        index,
-        clusterTime,
-        featureLevel,
-        termStart,
-        registry,
-        kv,
-        sessions,
-        lockDelays,
-        autopilot,
-        keys,
-        acl,
-        git,
-        upgraded,
-        restoring);
+    Copy next = new Copy(this);
+    next.gossipKeys = keys;
+    return next.finish();
   }
 
   /** Records the start of a leader's term. */
   Snapshot withTermStart(long since) {
-    return new Snapshot(
-        index,
-        clusterTime,
-        featureLevel,
-        since,
-        registry,
-        kv,
-        sessions,
-        lockDelays,
-        autopilot,
-        gossipKeys,
-        acl,
-        git,
-        upgraded,
-        restoring);
+    Copy next = new Copy(this);
+    next.termStart = since;
+    return next.finish();
   }
 
   Snapshot withFeatureLevel(int level) {
-    return new Snapshot(
-        index,
-        clusterTime,
-        level,
-        termStart,
-        registry,
-        kv,
-        sessions,
-        lockDelays,
-        autopilot,
-        gossipKeys,
-        acl,
-        git,
-        level >= FeatureLevel.ACCESS_CONTROL && isUpgraded(),
-        restoring);
+    Copy next = new Copy(this);
+    next.featureLevel = level;
+    next.upgraded = level >= FeatureLevel.ACCESS_CONTROL && isUpgraded();
+    return next.finish();
   }
 
   /**
@@ -308,5 +203,61 @@ public record Snapshot(
           case Topic.Leader _ -> termStart;
         };
     return Math.max(1, changed);
+  }
+
+  /** A snapshot while some components are replaced. It never leaves the method that makes it. */
+  private static final class Copy {
+    long index;
+    long clusterTime;
+    int featureLevel;
+    long termStart;
+    Registry registry;
+    KvStore kv;
+    Sessions sessions;
+    LockDelays lockDelays;
+    @Nullable Versioned<AutopilotSettings> autopilot;
+    GossipKeys gossipKeys;
+    AclState acl;
+    GitState git;
+    AlertState alerts;
+    boolean upgraded;
+    @Nullable PendingRestore restoring;
+
+    Copy(Snapshot of) {
+      index = of.index;
+      clusterTime = of.clusterTime;
+      featureLevel = of.featureLevel;
+      termStart = of.termStart;
+      registry = of.registry;
+      kv = of.kv;
+      sessions = of.sessions;
+      lockDelays = of.lockDelays;
+      autopilot = of.autopilot;
+      gossipKeys = of.gossipKeys;
+      acl = of.acl;
+      git = of.git;
+      alerts = of.alerts;
+      upgraded = of.upgraded;
+      restoring = of.restoring;
+    }
+
+    Snapshot finish() {
+      return new Snapshot(
+          index,
+          clusterTime,
+          featureLevel,
+          termStart,
+          registry,
+          kv,
+          sessions,
+          lockDelays,
+          autopilot,
+          gossipKeys,
+          acl,
+          git,
+          alerts,
+          upgraded,
+          restoring);
+    }
   }
 }

@@ -53,6 +53,7 @@ public final class SnapshotCodec {
         new ArrayList<>(
             List.of(Stream.of(header(snapshot)), nodes, services, keys, sessions, delays));
     parts.add(AclCodec.records(snapshot.acl()));
+    parts.add(AlertCodec.records(snapshot.alerts()));
     GitCodec.records(snapshot.git()).forEach(parts::add);
     parts.add(RestoreCodec.records(snapshot));
     return new RecordIterator(parts);
@@ -101,6 +102,7 @@ public final class SnapshotCodec {
     long records = (long) s.registry().services().size() + s.kv().entries().size();
     records += (long) s.sessions().all().size() + s.lockDelays().until().size();
     records += AclCodec.recordCount(s.acl()) + GitCodec.recordCount(s.git());
+    records += AlertCodec.recordCount(s.alerts());
     for (NodeEntry entry : s.registry().nodes().values()) {
       records += 1L + entry.services().size() + entry.checks().size();
     }
@@ -161,6 +163,7 @@ public final class SnapshotCodec {
     private LockDelays delays = LockDelays.EMPTY;
     private AclState acl = AclState.EMPTY;
     private GitState git = GitState.EMPTY;
+    private AlertState alerts = AlertState.EMPTY;
     private final boolean mayRestore;
     private RestoreCodec.@Nullable Decoder restoring;
 
@@ -193,6 +196,7 @@ public final class SnapshotCodec {
       delays = stopped.partial().lockDelays();
       acl = stopped.partial().acl();
       git = stopped.partial().git();
+      alerts = stopped.partial().alerts();
     }
 
     /**
@@ -217,6 +221,7 @@ public final class SnapshotCodec {
           acl = AclCodec.begin(header);
         }
         case ACL -> acl = AclCodec.plus(acl, record);
+        case ALERT -> alerts = AlertCodec.plus(alerts, record.getAlert());
         case GIT -> git = GitCodec.plus(git, record.getGit(), keys);
         case NODE -> node(record);
         case SERVICE -> service(record);
@@ -368,6 +373,7 @@ public final class SnapshotCodec {
               : GossipKeys.decode(h.getGossipKeys().toByteArray()),
           acl,
           git,
+          alerts,
           h.getUpgraded(),
           restoring == null ? null : restoring.finish());
     }

@@ -67,6 +67,8 @@ public record StateSizeLimit(long bytes) {
           c.changes().stream()
               .anyMatch(each -> each.value() != null && isLarger(each.key(), each.value(), state));
       case Command.Git _ -> false;
+      // A full state must not prevent notifications. They have limits of their own.
+      case Command.Alert _ -> false;
       case Command.Transaction c ->
           c.operations().stream()
               .map(Operation::change)

@@ -7,7 +7,7 @@ import java.util.Iterator;
 /**
  * Converts a snapshot to and from one stream of bytes: its records, each preceded by its length in
  * four bytes. Equal snapshots have equal streams. The stream is for backups, and contains no gossip
- * keys.
+ * keys and no notifications.
  */
 public final class StateStream {
   /**
@@ -23,7 +23,8 @@ public final class StateStream {
   /** The stream in pieces of one record each, which are created when they are requested. */
   public static Iterator<byte[]> encode(Snapshot snapshot) {
     Iterator<byte[]> records =
-        SnapshotCodec.records(snapshot.withoutRestore().with(GossipKeys.NONE));
+        SnapshotCodec.records(
+            snapshot.withoutRestore().with(GossipKeys.NONE).with(AlertState.EMPTY));
     return new Iterator<>() {
       @Override
       public boolean hasNext() {

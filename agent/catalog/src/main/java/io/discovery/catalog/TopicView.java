@@ -119,6 +119,7 @@ public final class TopicView {
         GossipKeys.NONE,
         AclState.EMPTY,
         GitState.EMPTY,
+        AlertState.EMPTY,
         of.upgraded(),
         null);
   }

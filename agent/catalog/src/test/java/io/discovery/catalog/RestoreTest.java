@@ -144,12 +144,12 @@ class RestoreTest {
 
   @Test
   void aStateOfAHigherFeatureLevelIsRefused() {
-    Snapshot newer = saved.withFeatureLevel(7);
+    Snapshot newer = saved.withFeatureLevel(99);
     List<Command> commands = RestoreSource.commands(newer, SMALL);
     history.apply(commands.getFirst());
     String why = refusal(commands.get(1));
     assertTrue(
-        why.contains("feature level 7, this cluster is at level " + FeatureLevel.SUPPORTED), why);
+        why.contains("feature level 99, this cluster is at level " + FeatureLevel.SUPPORTED), why);
     assertNull(history.now().restoring());
   }
 

@@ -19,6 +19,7 @@ import io.discovery.catalog.AclPolicy;
 import io.discovery.catalog.AclRule;
 import io.discovery.catalog.AclRule.Level;
 import io.discovery.catalog.AclRule.Resource;
+import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.CertificateSelector;
 import io.discovery.catalog.Check;
@@ -97,6 +98,7 @@ class NodeCertificateTest {
         new Command.RestoreBegin("r"),
         new Command.RestorePart("r", 0, value),
         new Command.RestoreEnd("r", 0, ""),
+        new AlertCommands.Delivery("message", "contact", true, null),
         new GitCommands.Reset("source"),
         new Command.GossipKeysSet(0, GossipKeys.NONE),
         new Command.AutopilotSet(AutopilotSettings.DEFAULT, OptionalLong.empty()),

@@ -1,0 +1,42 @@
+package io.discovery.catalog;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The commands of {@link Command.Alert}. */
+public final class AlertCommands {
+  private AlertCommands() {}
+
+  /**
+   * Changes incidents and adds their messages to the outbox, in one step. So no change of the
+   * leader can lose a message or write it twice.
+   *
+   * @param version the {@link AlertState#version} on which the decision is based; with another one
+   *     it is a conflict
+   * @param open new and changed incidents
+   * @param closed ids of the incidents that have ended
+   */
+  public record Decide(
+      long version, List<Incident> open, List<String> closed, List<AlertMessage> messages)
+      implements Command.Alert {
+    public Decide {
+      open = List.copyOf(open);
+      closed = List.copyOf(closed);
+      messages = List.copyOf(messages);
+    }
+  }
+
+  /** Acknowledges the incidents of a service or machine; a conflict if it has none. */
+  public record Acknowledge(String name, Incident.Acknowledgement acknowledgement)
+      implements Command.Alert {}
+
+  /**
+   * Records an attempt to deliver a message.
+   *
+   * @param finished whether no further attempt follows
+   * @param failure null if the contact has received it
+   */
+  public record Delivery(
+      String message, String contact, boolean finished, AlertState.@Nullable Failure failure)
+      implements Command.Alert {}
+}
