@@ -60,6 +60,11 @@ class DependencyTest {
   }
 
   @Test
+  void notifyDependsOnlyOnTheCatalog() {
+    dependsOnlyOn(ModuleClasses.NOTIFY, ModuleClasses.CATALOG);
+  }
+
+  @Test
   void historyDependsOnNoOtherModule() {
     dependsOnlyOn(ModuleClasses.HISTORY);
   }

@@ -25,6 +25,7 @@ class DeterministicCoreTest {
     ModuleClasses.LOCAL,
     ModuleClasses.DNS,
     ModuleClasses.ACCESS,
+    ModuleClasses.NOTIFY,
     ModuleClasses.HISTORY,
     ModuleClasses.SIMULATOR
   };

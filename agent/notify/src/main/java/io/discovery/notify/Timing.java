@@ -1,0 +1,30 @@
+package io.discovery.notify;
+
+/**
+ * The times of notifications, ms. All but the reminders follow from the hold time.
+ *
+ * @param hold how long a failure, or its end, must last before it is reported
+ * @param remind time between two reminders; 0: none
+ * @param missing how long a declared service may stay unregistered
+ */
+public record Timing(long hold, long remind, long missing) {
+  /** Time for the services of a machine to start, and without a change until flapping ends. */
+  long grace() {
+    return 10 * hold;
+  }
+
+  /** Failures within this time count for flapping. */
+  long flapWindow() {
+    return 20 * hold;
+  }
+
+  /** Time for agents to report to a new leader what happened while there was none. */
+  long settle() {
+    return hold / 6;
+  }
+
+  /** Time without a leader after which that is reported. */
+  long withoutLeader() {
+    return 2 * hold;
+  }
+}
