@@ -9,6 +9,7 @@ import io.discovery.agent.gossip.Gossip;
 import io.discovery.agent.http.HttpApi;
 import io.discovery.agent.http.ServerView;
 import io.discovery.agent.metrics.MetricsCollector;
+import io.discovery.agent.notifications.Notifications;
 import io.discovery.agent.rpc.PeerConnections;
 import io.discovery.agent.sessions.Renewals;
 import io.discovery.agent.snapshots.AutomaticSnapshots;
@@ -68,6 +69,9 @@ interface AgentBackend {
 
   /** The Git sources of the key/value store; null on a client agent. */
   @Nullable GitSync git();
+
+  /** The notifications about failures; null on a client agent. */
+  @Nullable Notifications notifications();
 
   /** The services that this agent registers for itself. */
   Declaration ownServices();

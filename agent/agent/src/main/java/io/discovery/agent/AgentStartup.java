@@ -4,11 +4,11 @@ import io.discovery.agent.checks.CheckRunners;
 import io.discovery.agent.config.AgentConfig;
 import io.discovery.agent.config.ConfigFile;
 import io.discovery.agent.config.ConfigKeys;
+import io.discovery.agent.config.Sections;
 import io.discovery.agent.dns.DnsServer;
 import io.discovery.agent.dns.FilteredDnsCatalog;
 import io.discovery.agent.explanation.ServiceExplainer;
 import io.discovery.agent.files.ConfigDirectories;
-import io.discovery.agent.git.GitSettings;
 import io.discovery.agent.git.GitSync;
 import io.discovery.agent.gossip.Gossip;
 import io.discovery.agent.host.HeapTrimmer;
@@ -21,6 +21,7 @@ import io.discovery.agent.local.LocalLoop;
 import io.discovery.agent.local.RegistrationStore;
 import io.discovery.agent.metrics.MetricsCollector;
 import io.discovery.agent.metrics.ProcessMetrics;
+import io.discovery.agent.notifications.Notifications;
 import io.discovery.agent.policies.PolicySync;
 import io.discovery.agent.puppet.PuppetRuns;
 import io.discovery.agent.snapshots.AutomaticSnapshots;
@@ -67,7 +68,7 @@ final class AgentStartup implements AutoCloseable {
   private volatile @Nullable StatusReport report;
 
   /** Used by the thread of the definition files. */
-  private boolean warnedOfGitSources;
+  private boolean warnedOfSections;
 
   AgentStartup(AgentConfig config, ConfigReload reloading, ProcessExit exit) {
     this.config = config;
@@ -119,6 +120,7 @@ final class AgentStartup implements AutoCloseable {
     DatacenterMembership.join(members, config);
     followKeysAndRevocations(backend, members, tls.servers(), revocations, data);
     startWatches(watches, api);
+    startNotifications(backend.notifications(), vertx, runners, api);
     status.serving(loaded);
     LOG.log(
         System.Logger.Level.INFO,
@@ -193,21 +195,24 @@ final class AgentStartup implements AutoCloseable {
               var _ = local.definitionsInForce(definitions.inForce()).thenAccept(loaded::complete);
               watches.use(definitions.watches());
               policies.use(definitions.policies());
-              useGitSources(backend.git(), definitions.gitSources());
+              useSections(backend, definitions.sections());
               status.definitionsChanged(definitions.quarantined().size());
             });
     parts.started(directories::close);
     return directories;
   }
 
-  private void useGitSources(@Nullable GitSync git, List<GitSettings> sources) {
-    if (git != null) {
-      git.use(sources);
-    } else if (!sources.isEmpty() && !warnedOfGitSources) {
-      warnedOfGitSources = true;
+  private void useSections(AgentBackend backend, Sections.InForce sections) {
+    GitSync git = backend.git();
+    Notifications notifications = backend.notifications();
+    if (git != null && notifications != null) {
+      git.use(sections.gitSources());
+      notifications.use(sections.notifications());
+    } else if (!sections.equals(Sections.InForce.NOTHING) && !warnedOfSections) {
+      warnedOfSections = true;
       LOG.log(
           System.Logger.Level.WARNING,
-          "git_sync has no effect on a client agent; configure it on the servers");
+          "git_sync and notify have no effect on a client agent; configure them on the servers");
     }
   }
 
@@ -247,6 +252,15 @@ final class AgentStartup implements AutoCloseable {
     if (revocations != null) {
       parts.started(revocations::close);
       revocations.start();
+    }
+  }
+
+  private void startNotifications(
+      @Nullable Notifications notifications, Vertx vertx, CheckRunners runners, HttpApi api)
+      throws IOException {
+    if (notifications != null) {
+      parts.started(notifications::close);
+      notifications.start(vertx, runners, api);
     }
   }
 
@@ -301,6 +315,8 @@ final class AgentStartup implements AutoCloseable {
             backend.agentForwarder(),
             snapshots,
             backend.git(),
+            backend.notifications(),
+            config.puppetStateDirectory(),
             metrics,
             backend.access(),
             ClientListeners.hostNames(config));

@@ -15,6 +15,7 @@ import io.discovery.agent.info.RemoteServerInfo;
 import io.discovery.agent.members.KeyFollower;
 import io.discovery.agent.metrics.Metric;
 import io.discovery.agent.metrics.MetricsCollector;
+import io.discovery.agent.notifications.Notifications;
 import io.discovery.agent.remote.RemoteCatalog;
 import io.discovery.agent.rpc.PeerConnections;
 import io.discovery.agent.rpc.PeerIdentity;
@@ -223,6 +224,11 @@ final class ClientBackend implements AgentBackend {
 
   @Override
   public @Nullable GitSync git() {
+    return null;
+  }
+
+  @Override
+  public @Nullable Notifications notifications() {
     return null;
   }
 

@@ -13,6 +13,7 @@ import io.discovery.agent.cluster.ClusterSettings;
 import io.discovery.agent.cluster.ConfirmedLeadership;
 import io.discovery.agent.cluster.ConnectedAgents;
 import io.discovery.agent.cluster.ServerCluster;
+import io.discovery.agent.cluster.ServerMember;
 import io.discovery.agent.cluster.ServerStatusReporter;
 import io.discovery.agent.cluster.SessionRenewals;
 import io.discovery.agent.config.AgentConfig;
@@ -29,6 +30,7 @@ import io.discovery.agent.members.KeyDistributor;
 import io.discovery.agent.members.KeyRotationLoop;
 import io.discovery.agent.members.Reconciler;
 import io.discovery.agent.metrics.MetricsCollector;
+import io.discovery.agent.notifications.Notifications;
 import io.discovery.agent.rpc.PeerConnections;
 import io.discovery.agent.sessions.Renewals;
 import io.discovery.agent.sessions.SessionKeeper;
@@ -38,6 +40,7 @@ import io.discovery.catalog.Node;
 import io.discovery.catalog.PendingRestore;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.StateSizeLimit;
+import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.local.definition.Declaration;
 import io.discovery.local.definition.ServiceDefinition;
 import io.discovery.raft.Timing;
@@ -72,6 +75,11 @@ final class ServerBackend implements AgentBackend {
   private final PeerInfo peers;
   private final ClientAuthorization authorization;
   private final GitSync git;
+  private final Notifications notifications;
+
+  /** Whether no reachable server has a lower address. */
+  private volatile boolean firstReachable = true;
+
   private @Nullable KeyDistributor distributor;
 
   private ServerBackend(
@@ -90,6 +98,15 @@ final class ServerBackend implements AgentBackend {
         new ServerIdentities(
             catalog, config.datacenter(), config.access(), access.mode(), access.tokens());
     authorization = new ClientAuthorization(access.control(identities), identities, catalog);
+    notifications =
+        new Notifications(
+            new Notifications.Server(
+                config.nodeName(),
+                config.datacenter(),
+                catalog,
+                new ConfirmedLeadership(catalog, SelfInfo.serverAddress(config)),
+                () -> !peers.cluster().isEmpty(),
+                () -> firstReachable));
     git =
         new GitSync(
             catalog,
@@ -219,6 +236,7 @@ final class ServerBackend implements AgentBackend {
     metrics.add(cluster);
     metrics.add(catalog);
     metrics.add(git);
+    metrics.add(notifications);
   }
 
   @Override
@@ -255,6 +273,11 @@ final class ServerBackend implements AgentBackend {
     return git;
   }
 
+  @Override
+  public Notifications notifications() {
+    return notifications;
+  }
+
   /** A server registers itself as a service, so that clients find it through DNS. */
   @Override
   public Declaration ownServices() {
@@ -276,9 +299,14 @@ final class ServerBackend implements AgentBackend {
     parts.started(reconciler::close);
     reconciler.start(peers);
     return members -> {
-      cluster.found(
-          DatacenterMembership.servers(members, config.datacenter()),
-          DatacenterMembership.addresses(members));
+      List<ServerMember> servers = DatacenterMembership.servers(members, config.datacenter());
+      cluster.found(servers, DatacenterMembership.addresses(members));
+      firstReachable =
+          servers.stream()
+              .noneMatch(
+                  each ->
+                      each.memberStatus() == MemberStatus.ALIVE
+                          && each.address().compareTo(SelfInfo.serverAddress(config)) < 0);
       reconciler.found(members);
     };
   }

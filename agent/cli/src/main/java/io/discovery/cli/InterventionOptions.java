@@ -42,7 +42,7 @@ final class InterventionOptions {
   }
 
   /** Returns the user that has run sudo, rather than root. */
-  private static String user() {
+  static String user() {
     Map<String, String> environment = System.getenv();
     return environment.getOrDefault("SUDO_USER", System.getProperty("user.name", ""));
   }

@@ -29,6 +29,7 @@ public final class Main implements Runnable {
   private static final Map<String, Supplier<Object>> COMMANDS = new TreeMap<>();
 
   static {
+    COMMANDS.put("ack", AckCommand::new);
     COMMANDS.put("acl", AclCommand::new);
     COMMANDS.put("agent", AgentCommand::new);
     COMMANDS.put("catalog", CatalogCommand::new);
@@ -47,6 +48,7 @@ public final class Main implements Runnable {
     COMMANDS.put("maint", MaintCommand::new);
     COMMANDS.put("members", MembersCommand::new);
     COMMANDS.put("monitor", MonitorCommand::new);
+    COMMANDS.put("notify", NotifyCommand::new);
     COMMANDS.put("operator", OperatorCommand::new);
     COMMANDS.put("reload", ReloadCommand::new);
     COMMANDS.put("restart", RestartCommand::new);
@@ -109,10 +111,10 @@ public final class Main implements Runnable {
     line.setStopAtPositional(true);
     // Some commands take "@FILE" as data; picocli would replace it by the content of the file.
     line.setExpandAtFiles(false);
-    for (String name : List.of("why", "history")) {
+    for (String name : List.of("why", "history", "ack")) {
       CommandLine command = line.getSubcommands().get(name);
       if (command != null) {
-        // Both take one argument only, and operators often add -node after it.
+        // They take one argument only, and operators often add options after it.
         command.setStopAtPositional(false);
       }
     }

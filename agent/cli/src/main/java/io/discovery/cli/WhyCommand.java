@@ -2,6 +2,7 @@ package io.discovery.cli;
 
 import io.discovery.local.document.Value;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Spec;
     })
 final class WhyCommand implements Callable<Integer> {
   private static final String STOPS = "stops";
+  private static final Duration INCIDENTS_TIMEOUT = Duration.ofSeconds(2);
 
   @Mixin private HttpOptions http;
   @Spec private CommandSpec spec;
@@ -65,11 +67,25 @@ final class WhyCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     out.println(summary(Json.text(explanation, "Service"), answered, instances.size()));
     commonCauses(out, explanation);
+    incidents(out, Json.text(explanation, "Service"));
     for (Value instance : instances) {
       out.println();
       print(out, instance, all || instances.size() == 1);
     }
     return answered > 0 ? 0 : Main.FAILED;
+  }
+
+  /** Only servers know them, and the explanation must not depend on a server. */
+  private void incidents(PrintWriter out, String name) {
+    try {
+      NotifyCommand.print(
+          http.client()
+              .withReadTimeout(INCIDENTS_TIMEOUT)
+              .json("/v1/notify/status?name=" + ApiClient.encode(name)),
+          out);
+    } catch (ApiException e) {
+      // No server answers, or it has a version without notifications.
+    }
   }
 
   private static String summary(String name, long answered, int instances) {

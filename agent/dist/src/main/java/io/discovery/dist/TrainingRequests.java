@@ -62,6 +62,7 @@ final class TrainingRequests {
           "/v1/session/node/training",
           "/v1/snapshot/list",
           "/v1/git/status",
+          "/v1/notify/status",
           "/v1/no/such/path");
 
   private final TrainedAgent agent;

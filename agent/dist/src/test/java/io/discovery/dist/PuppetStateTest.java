@@ -97,6 +97,30 @@ class PuppetStateTest {
   }
 
   @Test
+  void onlyTheNamesOfChangedFilesPackagesAndServicesAreCopied() throws Exception {
+    String status =
+        """
+          %s:
+            resource: %1$s
+            containment_path:
+            - Stage[main]
+            - Profile::Web
+            - %1$s
+            changed: %s
+            events:
+            - message: secret
+        """;
+    Files.writeString(
+        debian.resolve("last_run_report.yaml"),
+        "resource_statuses:\n"
+            + status.formatted("Service[nginx]", true)
+            + status.formatted("File[/etc/motd]", false)
+            + status.formatted("Exec[login secret]", true));
+    assertEquals("", runScript());
+    assertEquals("Service[nginx]\tProfile::Web\n", published("changed_resources"));
+  }
+
+  @Test
   void anUnusualCatalogVersionIsReplacedByAPlaceholder() throws Exception {
     Files.writeString(
         debian.resolve(SUMMARY),

@@ -24,13 +24,6 @@ final class GitRoutes {
 
   private static Route row(
       String method, String path, Permission permission, Route.Handler handler, String docs) {
-    return new Route(
-        method,
-        "/v1/git/" + path,
-        permission,
-        Route.Scope.CLUSTER,
-        new Route.Action.Call(handler),
-        null,
-        docs);
+    return Route.call(method, "/v1/git/" + path, permission, Route.Scope.CLUSTER, handler, docs);
   }
 }

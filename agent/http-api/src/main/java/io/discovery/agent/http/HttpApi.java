@@ -11,6 +11,7 @@ import io.discovery.agent.gossip.Gossip;
 import io.discovery.agent.local.LocalAgent;
 import io.discovery.agent.metrics.MetricValues;
 import io.discovery.agent.metrics.MetricsCollector;
+import io.discovery.agent.notifications.Notifications;
 import io.discovery.agent.sessions.Renewals;
 import io.discovery.agent.snapshots.AutomaticSnapshots;
 import io.discovery.agent.tls.Tls;
@@ -24,6 +25,7 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,6 +79,8 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
       RequestForwarder agents,
       @Nullable AutomaticSnapshots snapshots,
       @Nullable GitSync git,
+      @Nullable Notifications notifications,
+      Path puppetState,
       MetricsCollector metrics,
       AccessControl access,
       Set<String> hostNames) {}

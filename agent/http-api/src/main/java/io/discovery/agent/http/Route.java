@@ -87,6 +87,17 @@ record Route(
     void handle(HttpExchange exchange) throws IOException;
   }
 
+  /** A row with a handler and without a list to filter. */
+  static Route call(
+      String method,
+      String pattern,
+      Permission permission,
+      Scope scope,
+      Handler handler,
+      String docs) {
+    return new Route(method, pattern, permission, scope, new Action.Call(handler), null, docs);
+  }
+
   /** Whether the pattern matches everything below it. */
   boolean isPrefix() {
     return pattern.length() > 1 && pattern.endsWith("/");

@@ -35,6 +35,7 @@ final class Routes {
     routes.health(new Health(of.datacenter()));
     routes.keys(new KvEndpoints(of.catalog()));
     routes.rows.addAll(GitRoutes.table(of));
+    routes.rows.addAll(NotifyEndpoints.table(of, remoteAgents));
     routes.transactions(new Transactions(writes, of.datacenter()));
     routes.operator(new Operator(of.servers(), of.catalog()));
     routes.autopilot(new Autopilot(of.servers(), of.catalog(), of.info()));

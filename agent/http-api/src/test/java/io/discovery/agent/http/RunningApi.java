@@ -231,6 +231,8 @@ final class RunningApi implements AutoCloseable {
         request -> remoteAgents.ask(request),
         snapshots,
         null,
+        null,
+        Path.of("/nonexistent"),
         new MetricsCollector(),
         access,
         Set.of(NODE, "*.consul"));

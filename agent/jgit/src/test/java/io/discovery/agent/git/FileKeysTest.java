@@ -23,15 +23,18 @@ class FileKeysTest extends SyncFixture {
     mapping = EXPANDED;
     Map.of(
             "y.YAML",
-                "base: &b {x: 1, y: 2}\n\n"
-                    + "d:\n"
-                    + "  <<: *b\n"
-                    + "  y: yes\n"
-                    + "l: [1, \"a\\\"\"]\n"
-                    + "n:\n"
-                    + "t: |\n"
-                    + "  a\n"
-                    + "  b\n",
+                """
+                base: &b {x: 1, y: 2}
+
+                d:
+                  <<: *b
+                  y: yes
+                l: [1, "a\\""]
+                n:
+                t: |
+                  a
+                  b
+                """,
             "j.json", "{\"app::port\": 80.50,\n \"e\": {}, \"o\": {\"b\": true}}\n",
             "p.properties", "# c\\\na.b = x\\\n   y\n\nü: \\u00e4\na=1\na=2\n",
             "empty.yaml", "---\n# nothing\n",

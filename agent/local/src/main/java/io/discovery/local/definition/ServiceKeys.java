@@ -98,6 +98,15 @@ final class ServiceKeys {
           "If fewer than this percentage of the instances are healthy, all are answered, and the"
               + " unhealthy ones are marked.");
 
+  static final int MAX_CONTACTS = 8;
+
+  static final DefinitionKey CONTACT =
+      DefinitionKey.of(
+          "contact",
+          new ValueForm.Texts(MAX_CONTACTS, MAX_ADDRESS),
+          "",
+          "Mail addresses and channels that are notified of its failures, beside the global ones.");
+
   static final DefinitionKey ANNOUNCE =
       DefinitionKey.of(
           "announce",
@@ -134,6 +143,7 @@ final class ServiceKeys {
           WEIGHTS,
           ENABLE_TAG_OVERRIDE,
           PROTECT_THRESHOLD,
+          CONTACT,
           ANNOUNCE,
           CHECK,
           CHECKS,

@@ -1,5 +1,6 @@
 package io.discovery.local.definition;
 
+import io.discovery.catalog.Contacts;
 import io.discovery.catalog.InstanceSelection;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.ServiceAddress;
@@ -179,6 +180,7 @@ final class ServiceReader {
           threshold.name(),
           Long.toString(fields.integer(threshold.name(), 0, 0, ServiceKeys.PERCENT)));
     }
+    addContacts(fields, meta);
     if (meta.size() > ServiceKeys.MAX_META) {
       fields.refuse(
           ServiceKeys.META.name(),
@@ -187,6 +189,23 @@ final class ServiceReader {
     }
     meta.forEach((key, value) -> validateMeta(fields, key, value));
     return meta;
+  }
+
+  /** Like the threshold, contacts are stored as metadata. */
+  private static void addContacts(Fields fields, SortedMap<String, String> meta) {
+    String key = ServiceKeys.CONTACT.name();
+    List<String> contacts = fields.textList(key);
+    if (contacts.size() > ServiceKeys.MAX_CONTACTS) {
+      fields.refuse(
+          key, "has " + contacts.size() + " entries", "write at most " + ServiceKeys.MAX_CONTACTS);
+    } else if (!contacts.stream().allMatch(each -> each.matches(Contacts.ANY))) {
+      fields.refuse(
+          key,
+          "has an entry that is neither a mail address nor the name of a channel",
+          "write a list such as [\"ops@example.lan\"]");
+    } else if (!contacts.isEmpty()) {
+      meta.put(Contacts.META, String.join(",", contacts));
+    }
   }
 
   private static void validateMeta(Fields fields, String key, String value) {

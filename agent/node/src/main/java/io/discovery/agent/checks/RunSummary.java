@@ -34,7 +34,8 @@ record RunSummary(
     long failedToRestart,
     long changed,
     long failedEvents,
-    long noopEvents) {
+    long noopEvents,
+    String configVersion) {
   /** Deepest nesting that is read. A summary has two levels; later versions may have more. */
   private static final int MAX_DEPTH = 8;
 
@@ -96,7 +97,8 @@ record RunSummary(
           count("resources.failed_to_restart"),
           count("resources.changed"),
           count("events.failure"),
-          count("events.noop"));
+          count("events.noop"),
+          scalars.getOrDefault("version.config", ""));
     }
 
     private void expect(Event.ID id, String otherwise) throws Malformed {

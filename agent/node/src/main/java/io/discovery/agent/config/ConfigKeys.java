@@ -101,6 +101,7 @@ public final class ConfigKeys {
     act("node_id", "UUID of this node. Default: generated with the data directory.");
     act("node_meta", "Arbitrary key/value pairs of this node.");
     act("node_name", "Name of this node. Default: the host's name.");
+    live("notify", "Who is told when a service fails, read by servers: docs/notifications.md.");
     act("performance", "raft_multiplier: factor for the timeouts between servers. Default: 1.");
     act("pid_file", "File that contains the agent's process id while it runs. Default: none.");
     live("policies", "Permissions by certificate, read by servers: docs/policies.md.");

@@ -202,7 +202,9 @@ public final class ConfigReader {
   }
 
   private static boolean isReadWithDefinitions(String key) {
-    return PolicyFiles.isKey(key) || Keys.fold(key).equals(Keys.fold(GitSyncSection.KEY));
+    return PolicyFiles.isKey(key)
+        || Keys.fold(key).equals(Keys.fold(GitSyncSection.KEY))
+        || Keys.fold(key).equals(NotifySection.KEY);
   }
 
   private AgentConfig complete(String refused) throws ConfigException {

@@ -1,11 +1,9 @@
 package io.discovery.agent.files;
 
 import io.discovery.agent.config.ConfigFile;
-import io.discovery.agent.config.GitSyncSection;
 import io.discovery.agent.config.PolicyFiles;
-import io.discovery.agent.config.SectionFiles;
+import io.discovery.agent.config.Sections;
 import io.discovery.agent.config.WatchFiles;
-import io.discovery.agent.git.GitSettings;
 import io.discovery.agent.watches.Watch;
 import io.discovery.local.definition.Declaration;
 import io.discovery.local.definition.DefinitionSet;
@@ -63,14 +61,14 @@ public final class ConfigDirectories implements AutoCloseable {
    * @param quarantined the problems of each file that is refused, in part or as a whole
    * @param watches the watches in force, of all files
    * @param policies the policies that the files declare
-   * @param gitSources the entries of {@code git_sync} in force
+   * @param sections Git sources and the settings of notifications
    */
   public record Definitions(
       SortedMap<String, Declaration> inForce,
       SortedMap<String, List<Problem>> quarantined,
       Set<Watch> watches,
       PolicyFiles.Declared policies,
-      List<GitSettings> gitSources) {}
+      Sections.InForce sections) {}
 
   /** Receives changes. */
   @FunctionalInterface
@@ -94,7 +92,7 @@ public final class ConfigDirectories implements AutoCloseable {
   private final DefinitionSet set;
   private final WatchFiles watchFiles = new WatchFiles();
   private final PolicyFiles policyFiles = new PolicyFiles();
-  private final SectionFiles<GitSettings> gitFiles = new SectionFiles<>(new GitSyncSection());
+  private final Sections sections = new Sections();
   private final FileStates states;
   private final UnreadFiles unread = new UnreadFiles();
 
@@ -107,7 +105,7 @@ public final class ConfigDirectories implements AutoCloseable {
           Collections.emptySortedMap(),
           Set.of(),
           PolicyFiles.Declared.NOTHING,
-          List.of());
+          Sections.InForce.NOTHING);
 
   // The fields below are used by the files thread only.
   private @Nullable InotifyWatches watches;
@@ -184,7 +182,7 @@ public final class ConfigDirectories implements AutoCloseable {
       var _ =
           take(
               new DefinitionSet.Input.Seen(
-                  gitFiles.observe(watchFiles.observe(System.nanoTime(), files))));
+                  sections.observe(watchFiles.observe(System.nanoTime(), files))));
     }
   }
 
@@ -356,14 +354,14 @@ public final class ConfigDirectories implements AutoCloseable {
         take(
             input instanceof DefinitionSet.Input.Seen seen
                 ? new DefinitionSet.Input.Seen(
-                    gitFiles.observe(
+                    sections.observe(
                         policyFiles.observe(watchFiles.observe(System.nanoTime(), seen.byPath()))))
                 : input);
     Set<Watch> following = watchFiles.inForce();
     changed |= output.changed() || !output.quarantined().equals(quarantined) || !notified;
     PolicyFiles.Declared policies = policyFiles.declared(states.missingDirectories());
     changed |= !following.equals(latest.watches()) || !policies.equals(latest.policies());
-    changed |= !gitFiles.inForce().equals(latest.gitSources());
+    changed |= !sections.inForce().equals(latest.sections());
     quarantined = output.quarantined();
     if (!changed) {
       return;
@@ -372,7 +370,7 @@ public final class ConfigDirectories implements AutoCloseable {
         .forEach(DefinitionLog::log);
     notified = true;
     latest =
-        new Definitions(output.inForce(), quarantined, following, policies, gitFiles.inForce());
+        new Definitions(output.inForce(), quarantined, following, policies, sections.inForce());
     try {
       listener.changed(latest);
     } catch (RuntimeException e) {
@@ -388,7 +386,7 @@ public final class ConfigDirectories implements AutoCloseable {
         watchRun ? Math.min(output.wakeAt(), now + RUN_CHECK_INTERVAL.toNanos()) : output.wakeAt();
     output
         .reports()
-        .forEach(report -> DefinitionLog.log(report, watchFiles, policyFiles, gitFiles));
+        .forEach(report -> DefinitionLog.log(report, watchFiles, policyFiles, sections));
     return output;
   }
 }

@@ -1,7 +1,7 @@
 package io.discovery.agent.files;
 
 import io.discovery.agent.config.PolicyFiles;
-import io.discovery.agent.config.SectionFiles;
+import io.discovery.agent.config.Sections;
 import io.discovery.agent.config.WatchFiles;
 import io.discovery.local.definition.DeclaredId;
 import io.discovery.local.definition.DefinitionSet.InForce;
@@ -17,8 +17,7 @@ final class DefinitionLog {
 
   private DefinitionLog() {}
 
-  static void log(
-      Report report, WatchFiles watches, PolicyFiles policies, SectionFiles<?> section) {
+  static void log(Report report, WatchFiles watches, PolicyFiles policies, Sections sections) {
     switch (report) {
       case Report.Refused refused -> {
         for (Problem problem : refused.problems()) {
@@ -26,9 +25,9 @@ final class DefinitionLog {
             LOG.log(Level.WARNING, line("policy file refused", problem, " in_force=unchanged"));
             continue;
           }
-          if (section.has(problem)) {
-            LOG.log(
-                Level.WARNING, line(section.key() + " refused", problem, " in_force=unchanged"));
+          String key = sections.keyOf(problem);
+          if (!key.isEmpty()) {
+            LOG.log(Level.WARNING, line(key + " refused", problem, " in_force=unchanged"));
             continue;
           }
           boolean watch = watches.isOfWatch(problem);

@@ -213,13 +213,15 @@ final class FileStates {
   }
 
   /**
-   * Whether the content may contain a key for commands, policies or Git sources, in any spelling.
+   * Whether the content may contain a key for commands, policies, Git sources or notifications, in
+   * any spelling.
    */
   private static boolean mayNeedTrust(byte[] bytes) {
     return contains(bytes, "args")
         || contains(bytes, "handler")
         || contains(bytes, "policies")
-        || contains(bytes, "sync");
+        || contains(bytes, "sync")
+        || contains(bytes, "notify");
   }
 
   /** Whether the letters occur in a row, in lower or upper case. */

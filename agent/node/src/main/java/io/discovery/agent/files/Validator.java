@@ -1,8 +1,7 @@
 package io.discovery.agent.files;
 
-import io.discovery.agent.config.GitSyncSection;
 import io.discovery.agent.config.PolicyFiles;
-import io.discovery.agent.config.SectionFiles;
+import io.discovery.agent.config.Sections;
 import io.discovery.agent.config.WatchFiles;
 import io.discovery.local.definition.Declaration;
 import io.discovery.local.definition.Declared;
@@ -178,7 +177,7 @@ public final class Validator {
     }
     List<Problem> notices = new ArrayList<>();
     seen = new PolicyFiles().observe(new WatchFiles().observe(0, seen));
-    seen = new SectionFiles<>(new GitSyncSection()).observe(seen);
+    seen = new Sections().observe(seen);
     for (Report report : set.step(0, new DefinitionSet.Input.Seen(seen)).reports()) {
       if (report instanceof Report.Noticed noticed) {
         notices.addAll(noticed.notices());

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Runs handlers. The caller waits for their end, and may be interrupted. */
-final class WatchHandlers {
+public final class WatchHandlers {
   /**
    * Sets the standard input and the index, and then replaces itself by the program. The input is a
    * file, so a program that does not read it blocks nothing.
@@ -31,7 +31,7 @@ final class WatchHandlers {
 
   private final CheckRunners runners;
 
-  WatchHandlers(CheckRunners runners) {
+  public WatchHandlers(CheckRunners runners) {
     this.runners = runners;
   }
 
@@ -41,7 +41,7 @@ final class WatchHandlers {
    * @param data JSON
    * @throws IOException if the handler fails; the message contains the reason
    */
-  void run(Watch.Handler handler, long index, String data)
+  public void run(Watch.Handler handler, long index, String data)
       throws IOException, InterruptedException {
     switch (handler) {
       case Watch.Handler.Script script -> run(script, Long.toUnsignedString(index), data);

@@ -110,6 +110,20 @@ public enum Metric {
       "Time since the leader last found the newest commit in force.",
       "source"),
 
+  NOTIFY_INCIDENTS("discovery_notify_incidents", Kind.GAUGE, "Open incidents."),
+  NOTIFY_WAITING(
+      "discovery_notify_waiting", Kind.GAUGE, "Notifications that a contact has not received yet."),
+  NOTIFY_FAILING(
+      "discovery_notify_failing",
+      Kind.GAUGE,
+      "1 while the last notification has not reached a contact.",
+      "contact"),
+  NOTIFY_ATTEMPTS(
+      "discovery_notify_attempts_total",
+      Kind.COUNTER,
+      "Attempts of this server to deliver a notification.",
+      "result"),
+
   GOSSIP_MEMBERS(
       "discovery_gossip_members", Kind.GAUGE, "Members of the datacenter, by status.", "status"),
   GOSSIP_PACKETS("discovery_gossip_packets_total", Kind.COUNTER, "Gossip packets.", "direction"),

@@ -1,0 +1,129 @@
+package io.discovery.cli;
+
+import io.discovery.local.document.Value;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code notify}. */
+@Command(
+    name = "notify",
+    description = {
+      "Lists the open incidents, and the contacts that notifications do not reach.",
+      "The exit status is 1 if there is such a contact, or if notifications are off."
+    })
+final class NotifyCommand implements Callable<Integer> {
+  /** Several contacts may each take a minute to fail. */
+  private static final Duration TEST_TIMEOUT = Duration.ofMinutes(10);
+
+  @Mixin private HttpOptions http;
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "-test",
+      description = "Sends a test message from a server, and prints the SMTP dialogue.")
+  private boolean test;
+
+  @Parameters(
+      paramLabel = "CONTACT",
+      description = "With -test: mail addresses and channels. Default: notify.contacts.")
+  private List<String> contacts = new ArrayList<>();
+
+  @Override
+  public Integer call() {
+    PrintWriter out = spec.commandLine().getOut();
+    if (test) {
+      return test(out);
+    }
+    if (!contacts.isEmpty()) {
+      throw new ParameterException(spec.commandLine(), "Contacts need -test.");
+    }
+    Value status = http.client().json("/v1/notify/status");
+    boolean configured = Json.text(status, "Configured").equals("true");
+    if (!configured) {
+      out.println(
+          "Notifications are off on "
+              + Json.text(status, "Server")
+              + ": set notify on all servers.");
+    } else if (Json.items(Json.member(status, "Incidents")).isEmpty()) {
+      out.println("No incident is open.");
+    }
+    print(status, out);
+    return configured && Json.items(Json.member(status, "Failures")).isEmpty() ? 0 : Main.FAILED;
+  }
+
+  /** Prints the incidents and failed deliveries of a status. */
+  static void print(Value status, PrintWriter out) {
+    for (Value each : Json.items(Json.member(status, "Incidents"))) {
+      String contacts =
+          Json.items(Json.member(each, "Contacts")).stream()
+              .map(Json::text)
+              .collect(Collectors.joining(", "));
+      line(out, "incident", Json.text(each, "Summary") + "; since " + Json.text(each, "Since"));
+      line(
+          out,
+          "message",
+          contacts.isEmpty()
+              ? "none, because it has no contacts"
+              : Json.text(each, "Notified") + " for " + contacts);
+      if (Json.member(each, "Acknowledged") instanceof Value.Obj given) {
+        line(
+            out,
+            "ack",
+            "by %s at %s: %s"
+                .formatted(
+                    Json.text(given, "Author"),
+                    Json.text(given, "Time"),
+                    Json.text(given, "Reason")));
+      }
+    }
+    for (Value each : Json.items(Json.member(status, "Failures"))) {
+      line(
+          out,
+          "problem",
+          "notifications do not reach %s since %s: %s"
+              .formatted(
+                  Json.text(each, "Contact"), Json.text(each, "Since"), Json.text(each, "Text")));
+    }
+  }
+
+  private static void line(PrintWriter out, String label, String text) {
+    out.println("  " + label + " ".repeat(9 - label.length()) + TerminalText.of(text));
+  }
+
+  private int test(PrintWriter out) {
+    String query =
+        contacts.stream()
+            .map(each -> "contact=" + ApiClient.encode(each))
+            .collect(Collectors.joining("&"));
+    Value answer =
+        ApiClient.parse(
+            http.client().withReadTimeout(TEST_TIMEOUT).put("/v1/notify/test?" + query, ""));
+    boolean all = true;
+    for (Value each : Json.items(Json.member(answer, "Results"))) {
+      Json.items(Json.member(each, "Dialogue"))
+          .forEach(line -> out.println(TerminalText.of(Json.text(line))));
+      String failure = Json.text(each, "Failure");
+      all &= failure.isEmpty();
+      out.println(
+          TerminalText.of(
+              "%s: %s from %s%s"
+                  .formatted(
+                      Json.text(each, "Contact"),
+                      failure.isEmpty() ? "delivered" : "NOT delivered",
+                      Json.text(answer, "Server"),
+                      failure.isEmpty() ? "" : ": " + failure)));
+    }
+    return all ? 0 : Main.FAILED;
+  }
+}

@@ -1,0 +1,63 @@
+package io.discovery.agent.notifications;
+
+import io.discovery.agent.watches.Watch;
+import io.discovery.notify.MessageText;
+import io.discovery.notify.Timing;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The key {@code notify} of the configuration.
+ *
+ * @param contacts mail addresses and names of channels that get every message
+ * @param channels by name
+ * @param heartbeatUrl requested by the leader every minute; empty: none
+ */
+public record NotifySettings(
+    List<String> contacts,
+    Smtp smtp,
+    Map<String, Channel> channels,
+    Timing timing,
+    MessageText text,
+    String heartbeatUrl) {
+
+  /** How a mail server is reached. */
+  public enum Encryption {
+    /** STARTTLS is required. */
+    STARTTLS,
+    /** TLS from the first byte on. */
+    TLS,
+    NONE
+  }
+
+  /**
+   * The mail server.
+   *
+   * @param from empty: {@code discovery@} and the name of the sending server
+   * @param username empty: no login
+   */
+  public record Smtp(
+      String host, int port, Encryption encryption, String from, String username, String password) {
+    /** Without the password. */
+    @Override
+    public String toString() {
+      return host + ":" + port;
+    }
+  }
+
+  /** The JSON that a channel gets. */
+  public enum Format {
+    JSON,
+    SLACK,
+    ALERTMANAGER
+  }
+
+  /** A webhook or a program. */
+  public record Channel(Watch.Handler handler, Format format) {}
+
+  /** Without URLs and passwords. */
+  @Override
+  public String toString() {
+    return "notify " + contacts;
+  }
+}
