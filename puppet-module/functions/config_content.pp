@@ -25,7 +25,7 @@ function discovery::config_content(
   }
   $watch_tokens = $config.get('watches', []).map |$watch| { $watch['token'] }
   $git_secrets = $config.get('git_sync', []).map |$source| { [$source['password'], $source['webhook_secret']] }
-  $hidden = $sensitive or [$acl_tokens, $watch_tokens, $git_secrets] !~ Discovery::Nothing
+  $hidden = $sensitive or [$acl_tokens, $watch_tokens, $git_secrets, $config['notify']] !~ Discovery::Nothing
   $hidden ? {
     true  => discovery::json(Sensitive($config)),
     false => discovery::json($config),

@@ -38,7 +38,7 @@ function discovery::service_definition(
     default => { 'checks' => $checks },
   }
 
-  $copied = ['id', 'name', 'address', 'weights', 'protect_threshold']
+  $copied = ['id', 'name', 'address', 'weights', 'protect_threshold', 'contact']
   $service.reduce($with_checks) |Hash $definition, Tuple $entry| {
     [$key, $value] = $entry
     $written = case $key {

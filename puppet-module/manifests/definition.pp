@@ -10,9 +10,9 @@
 #
 # @api private
 define discovery::definition (
-  Enum['service', 'check', 'watch', 'policy', 'git_sync'] $kind,
-  Discovery::Id                                           $id,
-  Optional[Variant[String, Sensitive[String]]]            $content = undef,
+  Enum['service', 'check', 'watch', 'policy', 'git_sync', 'notify'] $kind,
+  Discovery::Id                                                     $id,
+  Optional[Variant[String, Sensitive[String]]]                      $content = undef,
 ) {
   $escaped_id = discovery::file_name($id)
   $path = "${discovery::config_dir}/puppet.d/${kind}_${escaped_id}.json"
@@ -26,6 +26,8 @@ define discovery::definition (
       Sensitive => $discovery::config_mode,
       default   => $discovery::chosen['definition_mode'],
     }
+    # By this tag, the report processor discovery_expected finds the services of a run.
+    tag("discovery_${kind}")
     file { $path:
       ensure    => file,
       owner     => $discovery::chosen['owner'],

@@ -142,6 +142,9 @@
 #   Titles and parameters of `discovery::policy` resources. Client agents ignore them.
 # @param git_syncs
 #   Titles and parameters of `discovery::git_sync` resources. Client agents ignore them.
+# @param notifications
+#   Who is told when a service fails, and how: the agent's key `notify`. Client agents ignore it. Logs
+#   and diffs do not show it.
 # @param node_name
 #   The name of the node in the catalog of services, unique in its datacenter. The agent defaults to
 #   its host name.
@@ -264,6 +267,7 @@ class discovery (
   Hash[String[1], Hash[String[1], Any]]                          $watches                    = {},
   Hash[String[1], Hash[String[1], Any]]                          $policies                   = {},
   Hash[String[1], Hash[String[1], Any]]                          $git_syncs                  = {},
+  Optional[Discovery::Notifications]                             $notifications              = undef,
   Optional[Discovery::Id]                                        $node_name                  = undef,
   Optional[Discovery::Datacenter]                                $datacenter                 = undef,
   Optional[Discovery::Absolute_path]                             $data_dir                   = undef,
@@ -388,6 +392,17 @@ class discovery (
   contain discovery::daemon
 
   Class['discovery::install'] -> Class['discovery::config'] -> Class['discovery::daemon']
+
+  if $notifications and $may_be_server {
+    if $config_mode =~ /[4-7]\z/ {
+      fail("discovery: notifications may contain secrets, and with config_mode ${config_mode} all users could read them: use 0640")
+    }
+    discovery::definition { 'notify settings':
+      kind    => 'notify',
+      id      => 'settings',
+      content => discovery::json(Sensitive({ 'notify' => $notifications })),
+    }
+  }
 
   $declared = { 'service' => $services, 'check' => $checks, 'watch' => $watches }
   $of_servers = $may_be_server ? {

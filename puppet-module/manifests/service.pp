@@ -47,6 +47,9 @@
 # @param protect_threshold
 #   If fewer than this percentage of the instances are healthy, all instances are answered, and the
 #   unhealthy ones are marked.
+# @param contact
+#   Up to eight mail addresses and channels that are notified of its failures, beside the contacts in
+#   the parameter `notifications` of the servers.
 # @param checks
 #   The checks of this service.
 # @param announce
@@ -70,6 +73,7 @@ define discovery::service (
   Optional[Discovery::Tagged_addresses]                                            $tagged_addresses    = undef,
   Boolean                                                                          $enable_tag_override = false,
   Optional[Integer[0, 100]]                                                        $protect_threshold   = undef,
+  Optional[Discovery::Contacts]                                                    $contact             = undef,
   Array[Discovery::Check_definition]                                               $checks              = [],
   Optional[Discovery::Announce]                                                    $announce            = undef,
   Variant[Discovery::Service_definition, Sensitive[Discovery::Service_definition]] $service_config_hash = {},
@@ -94,6 +98,7 @@ define discovery::service (
       'tagged_addresses'    => $tagged_addresses,
       'enable_tag_override' => $enable_tag_override,
       'protect_threshold'   => $protect_threshold,
+      'contact'             => $contact,
       'checks'              => $checks,
       'announce'            => $chosen_announce,
       'token'               => $token,

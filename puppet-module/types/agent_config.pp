@@ -86,6 +86,7 @@ type Discovery::Agent_config = Struct[
     Optional['node_meta']                            => Discovery::Meta,
     Optional['node_name']                            => Discovery::Id,
     Optional['non_voting_server']                    => Any,
+    Optional['notify']                               => Hash[String[1], Any],
     Optional['performance']                          => Discovery::Performance,
     Optional['pid_file']                             => Discovery::Absolute_path,
     Optional['policies']                             => Array[Hash[String[1], Any]],

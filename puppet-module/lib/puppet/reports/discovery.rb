@@ -20,8 +20,7 @@ Puppet::Reports.register_report(:discovery) do
 
   # Puppet calls this when a node is cleaned.
   def self.destroy(host)
-    agent = ENV.fetch('DISCOVERY_HTTP_ADDR', '').strip
-    agent = '127.0.0.1:8500' if agent.empty?
+    agent = agent_address
     answer = request(agent, Net::HTTP::Put.new("/v1/agent/force-leave/#{escaped(host)}?prune=1"))
     return if answer.code == '200'
     return warn_of_similar_names(host, agent) if answer.body.to_s.include?('No node found')
@@ -30,6 +29,11 @@ Puppet::Reports.register_report(:discovery) do
     warn_of_failure(host, "the agent at #{agent} answered with status #{answer.code} (#{answer.body.to_s.scrub[0, 200].strip})")
   rescue StandardError => e
     warn_of_failure(host, "the agent at #{agent} did not answer (#{e.message})")
+  end
+
+  def self.agent_address
+    address = ENV.fetch('DISCOVERY_HTTP_ADDR', '').strip
+    address.empty? ? '127.0.0.1:8500' : address
   end
 
   def self.warn_of_denial(host, agent, answer)

@@ -1,0 +1,46 @@
+# frozen_string_literal: true
+
+require 'net/http'
+require 'puppet'
+
+Puppet::Reports.register_report(:discovery_expected) do
+  desc <<-TEXT
+    Tells service discovery which services Puppet has declared on a node, so that its contacts are
+    notified of one that never registers. To enable it, add it to the reports in `puppet.conf` of the
+    Puppet server, for instance `reports = store,discovery,discovery_expected`.
+
+    It writes the ids to the key `discovery/expected/CERTNAME`, through the same agent as the report
+    processor `discovery`. The user of the Puppet server must be allowed to write it.
+  TEXT
+
+  def process
+    # A run without a catalog says nothing about its services, and one with --noop has declared none.
+    return if resource_statuses.empty? || noop
+
+    ids = resource_statuses.values.map { |status| declared_id(status) }.compact.sort
+    Puppet::Reports.report(:discovery_expected).store(host, ids.map { |id| "#{id}\n" }.join)
+  end
+
+  # The file of a service is named after its id, unless that is too long.
+  def declared_id(status)
+    return unless status.resource_type == 'File' && status.tags.include?('discovery_service')
+
+    status.title[%r{/service_([^/~]+)\.json\z}, 1]&.b&.gsub(/%\h\h/n) { |byte| byte[1, 2].hex.chr }
+  end
+
+  # Puppet calls this when a node is cleaned.
+  def self.destroy(host)
+    store(host, '')
+  end
+
+  def self.store(host, ids)
+    client = Puppet::Reports.report(:discovery)
+    path = "/v1/kv/discovery/expected/#{client.escaped(host)}"
+    request = ids.empty? ? Net::HTTP::Delete.new(path) : Net::HTTP::Put.new(path, 'Content-Type' => 'text/plain')
+    request.body = ids unless ids.empty?
+    answer = client.request(client.agent_address, request)
+    raise "the agent answered with status #{answer.code} (#{answer.body.to_s.scrub[0, 400].strip})" unless answer.code == '200'
+  rescue StandardError => e
+    Puppet.warning("discovery: the declared services of #{host} were not stored: #{e.message}")
+  end
+end
