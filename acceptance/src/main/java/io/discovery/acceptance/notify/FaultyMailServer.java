@@ -1,0 +1,81 @@
+package io.discovery.acceptance.notify;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A mail server that offers a login, and answers recipients as the test says. */
+final class FaultyMailServer implements AutoCloseable {
+  final List<Mail> mails = new CopyOnWriteArrayList<>();
+  final List<String> logins = new CopyOnWriteArrayList<>();
+  final AtomicInteger recipients = new AtomicInteger();
+  volatile String recipientReply = "250 ok";
+
+  private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+
+  FaultyMailServer() throws IOException {
+    Thread.ofPlatform().daemon().start(this::serve);
+  }
+
+  int port() {
+    return listener.getLocalPort();
+  }
+
+  private void serve() {
+    while (!listener.isClosed()) {
+      try (Socket client = listener.accept()) {
+        converse(
+            new BufferedReader(
+                new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8)),
+            new PrintStream(client.getOutputStream(), true, StandardCharsets.UTF_8));
+      } catch (IOException e) {
+        // The client has gone, or the test has ended.
+      }
+    }
+  }
+
+  private void converse(BufferedReader in, PrintStream out) throws IOException {
+    out.print("220 faulty ESMTP\r\n");
+    for (String line = in.readLine(); line != null; line = in.readLine()) {
+      String reply =
+          switch (line.split(" ", -1)[0]) {
+            case "EHLO" -> "250-faulty\r\n250 AUTH PLAIN";
+            case "AUTH" -> {
+              logins.add(line.substring("AUTH PLAIN ".length()));
+              yield "235 ok";
+            }
+            case "RCPT" -> {
+              recipients.incrementAndGet();
+              yield recipientReply;
+            }
+            case "DATA" -> receive(in, out);
+            case "QUIT" -> "221 bye";
+            default -> "250 ok";
+          };
+      out.print(reply + "\r\n");
+    }
+  }
+
+  private String receive(BufferedReader in, PrintStream out) throws IOException {
+    out.print("354 go on\r\n");
+    StringBuilder mail = new StringBuilder();
+    for (String line = in.readLine(); line != null && !line.equals("."); line = in.readLine()) {
+      mail.append(line).append('\n');
+    }
+    mails.add(new Mail(mail.toString()));
+    return "250 queued";
+  }
+
+  @Override
+  public void close() throws IOException {
+    listener.close();
+  }
+}
