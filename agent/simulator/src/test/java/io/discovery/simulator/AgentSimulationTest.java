@@ -48,6 +48,14 @@ class AgentSimulationTest {
     var _ = SimulationRunner.seed(2_013_015_499L, LockBug.STAMPS_BEFORE_EARLIER_STAMPS_ARE_APPLIED);
   }
 
+  /**
+   * The agent reads the catalog, gets the answer to its first command, and then reads its files.
+   */
+  @Test
+  void theFirstComparisonMayIncludeWhatWasReadBeforeTheFirstAnswer() {
+    var _ = SimulationRunner.seed(2_021_016_282L);
+  }
+
   @Test
   void aSeedAlwaysGivesTheSameRun() {
     List<String> once = SimulationRunner.trace(FIRST);

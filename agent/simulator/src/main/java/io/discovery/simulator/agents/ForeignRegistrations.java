@@ -19,10 +19,14 @@ final class ForeignRegistrations {
   /** The index of the catalog when this process first learned that a command was applied. */
   private long observedSince = Long.MAX_VALUE;
 
+  /** The newest index that the first comparison of this process may include. */
+  private long comparedUpTo;
+
   /** A new process starts. It compares everything that it finds. */
   void processStarted() {
     own.clear();
     writtenAt.clear();
+    comparedUpTo = 0;
     observedSince = Long.MAX_VALUE;
   }
 
@@ -35,9 +39,7 @@ final class ForeignRegistrations {
 
   /** The first comparison of the process may include everything up to this index. */
   void read(long index) {
-    if (observedSince < Long.MAX_VALUE) {
-      observedSince = Math.max(observedSince, index);
-    }
+    comparedUpTo = Math.max(comparedUpTo, index);
   }
 
   /** The process submits a command. */
@@ -69,6 +71,7 @@ final class ForeignRegistrations {
     return entry != null
         && found != null
         && found.modifyIndex() > Math.max(observedSince, entry.node().createIndex())
+        && found.modifyIndex() > comparedUpTo
         && contains(found);
   }
 }
