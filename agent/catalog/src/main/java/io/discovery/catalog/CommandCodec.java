@@ -32,7 +32,7 @@ public final class CommandCodec {
               io.discovery.catalog.wire.DeregisterCheck.newBuilder()
                   .setNode(c.node())
                   .setCheckId(c.checkId()));
-      case Command.UpdateCoordinate c -> entry.setLocate(updateCoordinate(c));
+      case Command.UpdateCoordinate c -> entry.setUpdateCoordinate(updateCoordinate(c));
       case Command.KvPut c -> entry.setKvPut(kvPut(c));
       case Command.KvDelete c -> entry.setKvDelete(kvDelete(c));
       case Command.KvDeleteTree c ->
@@ -138,9 +138,10 @@ public final class CommandCodec {
         var m = entry.getDeregisterCheck();
         yield new Command.DeregisterCheck(m.getNode(), m.getCheckId());
       }
-      case LOCATE ->
+      case UPDATE_COORDINATE ->
           new Command.UpdateCoordinate(
-              entry.getLocate().getNode(), ModelCodec.decode(entry.getLocate().getPlace()));
+              entry.getUpdateCoordinate().getNode(),
+              ModelCodec.decode(entry.getUpdateCoordinate().getPlace()));
       case KV_PUT -> {
         var m = entry.getKvPut();
         yield new Command.KvPut(
@@ -204,8 +205,9 @@ public final class CommandCodec {
         m.getChecksList().stream().map(ModelCodec::decode).toList());
   }
 
-  private static io.discovery.catalog.wire.Locate updateCoordinate(Command.UpdateCoordinate c) {
-    return io.discovery.catalog.wire.Locate.newBuilder()
+  private static io.discovery.catalog.wire.UpdateCoordinate updateCoordinate(
+      Command.UpdateCoordinate c) {
+    return io.discovery.catalog.wire.UpdateCoordinate.newBuilder()
         .setNode(c.node())
         .setPlace(ModelCodec.encode(c.coordinate()))
         .build();

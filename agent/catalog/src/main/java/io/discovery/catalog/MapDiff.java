@@ -32,9 +32,9 @@ public final class MapDiff {
       return;
     }
     Iterator<Map.Entry<String, V>> olds = before.entrySet().iterator();
-    Iterator<Map.Entry<String, V>> news = after.entrySet().iterator();
+    Iterator<Map.Entry<String, V>> newEntries = after.entrySet().iterator();
     Map.Entry<String, V> was = next(olds);
-    Map.Entry<String, V> now = next(news);
+    Map.Entry<String, V> now = next(newEntries);
     while (was != null || now != null) {
       int order = order(was, now);
       V old = was == null || order > 0 ? null : was.getValue();
@@ -45,7 +45,7 @@ public final class MapDiff {
         visitor.differs(entry.getKey(), old, found);
       }
       was = order <= 0 ? next(olds) : was;
-      now = order >= 0 ? next(news) : now;
+      now = order >= 0 ? next(newEntries) : now;
     }
   }
 

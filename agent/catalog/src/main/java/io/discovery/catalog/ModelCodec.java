@@ -50,8 +50,8 @@ final class ModelCodec {
         new TreeMap<>(m.getMetaMap()));
   }
 
-  static io.discovery.catalog.wire.Place encode(NodeCoordinate p) {
-    return io.discovery.catalog.wire.Place.newBuilder()
+  static io.discovery.catalog.wire.Coordinate encode(NodeCoordinate p) {
+    return io.discovery.catalog.wire.Coordinate.newBuilder()
         .addAllVector(p.vector())
         .setError(p.error())
         .setAdjustment(p.adjustment())
@@ -59,7 +59,7 @@ final class ModelCodec {
         .build();
   }
 
-  static NodeCoordinate decode(io.discovery.catalog.wire.Place m) {
+  static NodeCoordinate decode(io.discovery.catalog.wire.Coordinate m) {
     return new NodeCoordinate(m.getVectorList(), m.getError(), m.getAdjustment(), m.getHeight());
   }
 

@@ -55,7 +55,7 @@ final class RestoreCodec {
       return Stream.empty();
     }
     var restoring =
-        io.discovery.catalog.wire.Restoring.newBuilder()
+        io.discovery.catalog.wire.RestoreInProgress.newBuilder()
             .setId(r.id())
             .setParts(r.parts())
             .setBytes(r.bytes())
@@ -83,10 +83,10 @@ final class RestoreCodec {
 
   /** Decodes a restore in progress. Used by one thread. */
   static final class Decoder {
-    private final io.discovery.catalog.wire.Restoring m;
+    private final io.discovery.catalog.wire.RestoreInProgress m;
     private final SnapshotCodec.Reader partial = SnapshotCodec.Reader.ofRestoredState();
 
-    Decoder(io.discovery.catalog.wire.Restoring m) {
+    Decoder(io.discovery.catalog.wire.RestoreInProgress m) {
       this.m = m;
     }
 

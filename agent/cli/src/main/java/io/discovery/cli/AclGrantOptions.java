@@ -8,7 +8,10 @@ import picocli.CommandLine.Option;
 
 /** Options for the description, policies and identities of a token or a role. */
 final class AclGrantOptions {
-  @Option(names = "-description", paramLabel = "<text>", description = "What it is for.")
+  @Option(
+      names = "-description",
+      paramLabel = "<text>",
+      description = "Description of its purpose.")
   private @Nullable String description;
 
   @Option(
@@ -26,13 +29,16 @@ final class AclGrantOptions {
   @Option(
       names = "-service-identity",
       paramLabel = "<service[:dc,...]>",
-      description = "Allows registering this service and discovering all. May be repeated.")
+      description =
+          "Allows registering the named service and discovering all services and nodes. May be"
+              + " repeated.")
   private List<String> services = new ArrayList<>();
 
   @Option(
       names = "-node-identity",
       paramLabel = "<node:dc>",
-      description = "Allows what the agent of this node needs. May be repeated.")
+      description =
+          "Allows registering the named node and discovering all services. May be repeated.")
   private List<String> nodes = new ArrayList<>();
 
   boolean grantsNothing() {

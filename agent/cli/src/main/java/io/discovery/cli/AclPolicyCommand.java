@@ -23,7 +23,10 @@ import picocli.CommandLine.Spec;
 final class AclPolicyCommand {
   /** Options for the properties of a policy. */
   static final class Content {
-    @Option(names = "-description", paramLabel = "<text>", description = "What it is for.")
+    @Option(
+        names = "-description",
+        paramLabel = "<text>",
+        description = "Description of its purpose.")
     private @Nullable String description;
 
     @Option(

@@ -85,10 +85,10 @@ public final class PeerInfo implements ServerView {
     if (known != null) {
       return known == MemberStatus.ALIVE;
     }
-    long silentMillis = cluster.lastContactMillis(member.id());
+    long lastContactMillis = cluster.lastContactMillis(member.id());
     return !now.leads()
         || member.id().equals(cluster.self())
-        || (silentMillis >= 0 && silentMillis <= FAILED_AFTER_MILLIS);
+        || (lastContactMillis >= 0 && lastContactMillis <= FAILED_AFTER_MILLIS);
   }
 
   /**

@@ -24,7 +24,7 @@ public final class KeyRotation {
    * @param leads whether this server is the leader
    * @param enforcing whether the access mode is enforcing; otherwise only an operator creates the
    *     first key
-   * @param allSupport whether all living members fetch keys
+   * @param allSupport whether all live members fetch keys
    * @param revoked whether this server has learned of a revocation since it last began a rotation
    */
   public record Input(

@@ -277,7 +277,7 @@ public final class ServerCluster
   public String replacedBy(UUID successor) {
     return ("cluster %s was rebuilt as %s from a surviving log (discovery operator recover),"
             + " and %s contains the state before that; to have this server join, stop its agent,"
-            + " move the directory raft out of there and start it")
+            + " move the directory raft out of its data directory and start it")
         .formatted(cluster, successor, directory.path());
   }
 

@@ -10,6 +10,11 @@
  * <p>{@link io.discovery.agent.cluster.LeaderProxy} sends writes and changes of the cluster's
  * members to the leader. There, {@code LeaderOperations} makes the changes.
  *
+ * <p><b>Module.</b> This is the main package of {@code cluster}. Beside it, {@code consensus} runs
+ * the Raft core, {@code catalog} publishes the state, {@code rpc} connects agents, {@code remote}
+ * and {@code clientrpc} are the two sides of a client agent's requests, and {@code access}
+ * authorizes them.
+ *
  * <p>Without certificates a connection is accepted or refused by its address: {@code
  * ConnectionPolicy} accepts the configured addresses and those of members.
  */

@@ -99,13 +99,16 @@ public final class ForwardingCodec {
   /**
    * Decodes the reply to FORWARD_HTTP.
    *
-   * @param rests returns the access to the rest of the body with a number
+   * @param continuations returns the access to the rest of the body with a number
    */
   public static ForwardedResponse decodeResponse(
-      byte[] body, LongFunction<ResponsePart.Continuation> rests) {
+      byte[] body, LongFunction<ResponsePart.Continuation> continuations) {
     HttpResponse m = read("response", () -> HttpResponse.parseFrom(body));
     return new ForwardedResponse(
-        m.getStatus(), decode(m.getHeadersList()), decodePart(m.getBody(), rests), m.getAbout());
+        m.getStatus(),
+        decode(m.getHeadersList()),
+        decodePart(m.getBody(), continuations),
+        m.getAbout());
   }
 
   /** Creates the reply to a failed call. */
@@ -127,23 +130,25 @@ public final class ForwardingCodec {
 
   /** Decodes the reply to NEXT_PART. */
   public static ResponsePart decodePart(
-      byte[] body, LongFunction<ResponsePart.Continuation> rests) {
-    return decodePart(read("part", () -> io.discovery.agent.rpc.wire.Piece.parseFrom(body)), rests);
+      byte[] body, LongFunction<ResponsePart.Continuation> continuations) {
+    return decodePart(
+        read("part", () -> io.discovery.agent.rpc.wire.BodyPart.parseFrom(body)), continuations);
   }
 
-  private static io.discovery.agent.rpc.wire.Piece wire(
+  private static io.discovery.agent.rpc.wire.BodyPart wire(
       ResponsePart piece, ToLongFunction<ResponsePart.Continuation> tickets) {
     ResponsePart.Continuation rest = piece.continuation();
-    return io.discovery.agent.rpc.wire.Piece.newBuilder()
+    return io.discovery.agent.rpc.wire.BodyPart.newBuilder()
         .setContent(wrap(piece.content()))
         .setRest(rest == null ? 0 : tickets.applyAsLong(rest))
         .build();
   }
 
   private static ResponsePart decodePart(
-      io.discovery.agent.rpc.wire.Piece m, LongFunction<ResponsePart.Continuation> rests) {
+      io.discovery.agent.rpc.wire.BodyPart m,
+      LongFunction<ResponsePart.Continuation> continuations) {
     return new ResponsePart(
-        m.getContent().toByteArray(), m.getRest() == 0 ? null : rests.apply(m.getRest()));
+        m.getContent().toByteArray(), m.getRest() == 0 ? null : continuations.apply(m.getRest()));
   }
 
   /**
@@ -218,13 +223,13 @@ public final class ForwardingCodec {
 
   /** Decodes the reply to FOLLOW. */
   public static TopicUpdate decodeTopicUpdate(
-      byte[] body, LongFunction<ResponsePart.Continuation> rests) {
+      byte[] body, LongFunction<ResponsePart.Continuation> continuations) {
     Followed m = read("content", () -> Followed.parseFrom(body));
     return new TopicUpdate(
         cluster(m.getCluster()),
         m.getIndex(),
         m.getMark(),
-        m.hasContent() ? decodePart(m.getContent(), rests) : null);
+        m.hasContent() ? decodePart(m.getContent(), continuations) : null);
   }
 
   /** Encodes the reply to SERVER_STATE. */

@@ -126,7 +126,7 @@ final class PeerConnection {
       pending.sent = true;
       calls.put(id, pending);
     } else {
-      pending.fail(address + " does not read what it is sent");
+      pending.fail(address + " does not read the data sent to it");
     }
   }
 

@@ -126,7 +126,8 @@ final class AclShapes {
   }
 
   private static <T> void objects(
-      JsonText out, String key, List<T> items, HttpExchange.Then<T> members) throws IOException {
+      JsonText out, String key, List<T> items, HttpExchange.Callback<T> members)
+      throws IOException {
     if (!items.isEmpty()) {
       out.name(key).list();
       for (T each : items) {

@@ -189,7 +189,7 @@ final class AclWrites {
     return catalog.published().snapshot().acl();
   }
 
-  private void withBody(HttpExchange exchange, HttpExchange.Then<AclBodies> then) {
+  private void withBody(HttpExchange exchange, HttpExchange.Callback<AclBodies> then) {
     exchange.body(
         HttpLimits.BODY,
         bytes -> whenCurrent(exchange, () -> then.accept(new AclBodies(bytes, state()))));
@@ -222,7 +222,7 @@ final class AclWrites {
   }
 
   private void submit(
-      HttpExchange exchange, Command.Acl command, HttpExchange.Then<Long> withIndex) {
+      HttpExchange exchange, Command.Acl command, HttpExchange.Callback<Long> withIndex) {
     exchange.after(
         exchange.submit(catalog, command),
         applied -> {

@@ -79,7 +79,7 @@ final class BrowserGuard {
 
   private void refuse(Request request, String header, String value, String key) {
     String remedy =
-        "if the header %s: %s is right, add it to %s"
+        "if the header %s: %s is legitimate, add its value to %s"
             .formatted(
                 header,
                 LogText.value(value.substring(0, Math.min(value.length(), MAX_SHOWN))),

@@ -97,7 +97,7 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
   /**
    * For tests, with a clock of their own.
    *
-   * @param clock nanoseconds, by which connections are judged
+   * @param clock nanoseconds, for the timeouts of connections
    * @param sweep interval at which connections are checked
    */
   HttpApi(

@@ -180,14 +180,14 @@ final class HttpExchange {
   }
 
   /** Continues with the value of a stage. */
-  interface Then<T extends @Nullable Object> {
+  interface Callback<T extends @Nullable Object> {
     void accept(T value) throws IOException;
   }
 
   /**
    * Continues with the stage's value on this event loop, or answers with its failure. Any thread.
    */
-  <T extends @Nullable Object> void after(CompletionStage<T> stage, Then<T> then) {
+  <T extends @Nullable Object> void after(CompletionStage<T> stage, Callback<T> then) {
     stage.whenComplete(
         (value, failure) ->
             loop.runOnContext(
@@ -215,12 +215,12 @@ final class HttpExchange {
   }
 
   /** Continues with the whole body; refuses a body of more than {@code limit} bytes. */
-  void body(int limit, Then<byte[]> then) {
+  void body(int limit, Callback<byte[]> then) {
     bodies.collect(this, limit, bytes -> guarded(() -> then.accept(bytes)));
   }
 
   /** Like {@link #after}, before the body is read. Continues at once if the value is there. */
-  <T extends @Nullable Object> void afterPaused(CompletableFuture<T> stage, Then<T> then)
+  <T extends @Nullable Object> void afterPaused(CompletableFuture<T> stage, Callback<T> then)
       throws IOException {
     if (stage.state() == Future.State.SUCCESS) {
       then.accept(stage.resultNow());

@@ -10,7 +10,7 @@ import java.util.List;
 final class Routes {
   private static final String MESH = "service mesh is not supported: disable it in the client";
   private static final String LATER =
-      "not available in this version: see the README for the available endpoints";
+      "not available in this version: docs/routes.md lists the available endpoints";
 
   private final List<Route> rows = new ArrayList<>();
 

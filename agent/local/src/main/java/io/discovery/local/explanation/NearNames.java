@@ -9,7 +9,7 @@ import java.util.List;
 /** Suggests existing names for a mistyped one. */
 final class NearNames {
   /** Maximum number of suggestions. */
-  private static final int MOST = 3;
+  private static final int MAX_SUGGESTIONS = 3;
 
   /** One typing error is accepted for each three letters; with more, it is a different name. */
   private static final int LETTERS_PER_EDIT = 3;
@@ -33,7 +33,7 @@ final class NearNames {
       }
     }
     near.sort(Comparator.comparingInt(Near::edits).thenComparing(Near::name));
-    return near.stream().limit(MOST).map(Near::name).toList();
+    return near.stream().limit(MAX_SUGGESTIONS).map(Near::name).toList();
   }
 
   /** Number of letters to insert, delete, replace or swap (Damerau-Levenshtein distance). */

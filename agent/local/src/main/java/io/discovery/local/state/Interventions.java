@@ -51,7 +51,10 @@ final class Interventions {
     put(given, given.since(), step);
     step.store(new Output.Storing.PutIntervention(given));
     step.notice(
-        "intervention begun check=" + given.key().checkId() + " terms=" + given.authorAndExpiry());
+        "intervention begun check="
+            + given.key().checkId()
+            + " details="
+            + given.authorAndExpiry());
   }
 
   /**

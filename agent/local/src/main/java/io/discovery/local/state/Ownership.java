@@ -307,19 +307,20 @@ final class Ownership {
    */
   void restored(Input.Restored stored, StepContext step) {
     // Restored registrations need not be stored again.
-    StepContext unstored = new StepContext(step.now);
+    StepContext transientStep = new StepContext(step.now);
     for (ServiceDefinition definition : stored.services()) {
       String id = definition.service().id();
       if (ownServices.containsKey(id)) {
-        step.warn("registration forgotten service=" + id + "; the agent itself declares that id");
+        step.warn(
+            "stored registration dropped service=" + id + "; the agent itself declares that id");
         step.store(new Output.Storing.DropService(id));
       } else {
-        api.register(definition, false, unstored);
+        api.register(definition, false, transientStep);
       }
     }
-    stored.checks().forEach(check -> api.register(check, unstored));
-    step.touchedServices.addAll(unstored.touchedServices);
-    step.touchedChecks.addAll(unstored.touchedChecks);
+    stored.checks().forEach(check -> api.register(check, transientStep));
+    step.touchedServices.addAll(transientStep.touchedServices);
+    step.touchedChecks.addAll(transientStep.touchedChecks);
     takeOver(step);
   }
 }

@@ -85,16 +85,16 @@ final class ServiceReporter {
   private ServiceReport.Declared declared(
       Service service, SortedMap<String, Check> shown, long now) {
     String id = service.id();
-    List<ServiceReport.Measured> judging = new ArrayList<>();
+    List<ServiceReport.Measured> measuredChecks = new ArrayList<>();
     for (Check check : shown.values()) {
       if (check.serviceId().isEmpty() || check.serviceId().equals(id)) {
-        judging.add(measured(check, checks.get(check.id()), now));
+        measuredChecks.add(measured(check, checks.get(check.id()), now));
       }
     }
     ServiceReport.SyncStatus syncStatus = syncStatus(id);
     String problem = syncStatus == ServiceReport.SyncStatus.KEPT ? problem(id) : "";
     return new ServiceReport.Declared(
-        service, owners.getOrDefault(id, new Owner.Agent()), syncStatus, problem, judging);
+        service, owners.getOrDefault(id, new Owner.Agent()), syncStatus, problem, measuredChecks);
   }
 
   private static ServiceReport.Measured measured(

@@ -21,12 +21,12 @@ import org.junit.jupiter.api.Test;
 class AliasesTest {
   private final SimulatedMachine machine = SimulatedMachine.ready();
 
-  private static CheckDefinition alias(String id, String judges, String node, String service) {
+  private static CheckDefinition alias(String id, String serviceId, String node, String service) {
     return new CheckDefinition(
         id,
         id,
         "",
-        judges,
+        serviceId,
         CheckStatus.CRITICAL,
         new CheckKind.Alias(node, service),
         Duration.ZERO,

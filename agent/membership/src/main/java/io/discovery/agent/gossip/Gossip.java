@@ -308,7 +308,8 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
                   : failed(
                       "not every member has this key: "
                           + String.join(", ", without)
-                          + "; install it on them first, or use force and lose these members");
+                          + "; install it on them first, or use -force, which disconnects these"
+                          + " members");
             });
   }
 

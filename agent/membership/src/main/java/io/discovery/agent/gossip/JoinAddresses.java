@@ -31,15 +31,15 @@ final class JoinAddresses implements JoinRetry.Members {
   private final GossipAccess access;
   private final Semaphore resolving = new Semaphore(1);
   private final GossipEvents events;
-  private final Post post;
+  private final InputSink post;
   private final Semaphore joins = new Semaphore(MAX_JOINS);
 
   /** Passes inputs to the core. */
-  interface Post {
+  interface InputSink {
     void post(Input input) throws GossipFailure;
   }
 
-  JoinAddresses(GossipSettings settings, GossipAccess access, GossipEvents events, Post post) {
+  JoinAddresses(GossipSettings settings, GossipAccess access, GossipEvents events, InputSink post) {
     addresses = new AddressBook(settings.listen(), settings.advertised());
     configured.addAll(settings.joins().startJoin());
     configured.addAll(settings.joins().retryJoin());

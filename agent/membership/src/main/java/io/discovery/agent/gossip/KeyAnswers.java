@@ -21,7 +21,7 @@ final class KeyAnswers {
   private int failed;
 
   /**
-   * @param asked names of the living members
+   * @param asked names of the live members
    */
   KeyAnswers(Set<String> asked) {
     this.asked = Set.copyOf(asked);

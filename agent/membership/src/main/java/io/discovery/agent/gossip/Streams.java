@@ -67,7 +67,7 @@ final class Streams implements AutoCloseable {
 
   private final ConnectionLimit<StreamConnection> limit =
       new ConnectionLimit<>(MAX_ACCEPTED, MAX_ACCEPTED);
-  private final RefusalLog closed = new RefusalLog(LOG, "silent gossip stream closed");
+  private final RefusalLog closed = new RefusalLog(LOG, "idle gossip stream closed");
   private final Set<StreamConnection> opened = new LinkedHashSet<>();
   private long next;
 

@@ -112,7 +112,7 @@ class AdmissionTest {
   }
 
   @Test
-  void aLocalSenderIsJudgedByTheOwnerOfItsSocket() throws IOException {
+  void aLocalSenderIsIdentifiedByTheOwnerOfItsSocket() throws IOException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     known.setMembers(member(new Endpoint(loopback, 1), Member.Status.ALIVE));
     Endpoint sender;

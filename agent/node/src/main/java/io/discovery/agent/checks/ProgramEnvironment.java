@@ -71,7 +71,7 @@ final class ProgramEnvironment {
 
   /** Refuses a program that other users can write: they could make the agent run anything. */
   private static void refuseWritableByOthers(Path file) throws IOException {
-    FileTrust.Others others = FileTrust.of(file);
+    FileTrust.Violation others = FileTrust.of(file);
     if (others != null) {
       throw new IOException(
           file + " is not run, because " + others.reason() + "; " + others.remedy());

@@ -239,7 +239,7 @@ final class FileStates {
   }
 
   private static DefinitionPermissions trust(Path path) throws IOException {
-    FileTrust.Others others = FileTrust.of(path);
+    FileTrust.Violation others = FileTrust.of(path);
     return others == null
         ? DefinitionPermissions.FULL
         : DefinitionPermissions.withoutCommands(

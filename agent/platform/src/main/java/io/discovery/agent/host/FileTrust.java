@@ -41,18 +41,18 @@ public final class FileTrust {
    * @param reason the component and the users that may write it
    * @param remedy the command that removes their permission
    */
-  public record Others(String reason, String remedy) {}
+  public record Violation(String reason, String remedy) {}
 
   private FileTrust() {}
 
   /** Returns null if only root and the agent's user can have written the file. Blocks shortly. */
-  public static @Nullable Others of(Path file) throws IOException {
+  public static @Nullable Violation of(Path file) throws IOException {
     Set<Integer> trusted = trusted();
     Deque<Path> rest = new ArrayDeque<>();
     append(rest, file.toAbsolutePath());
     Path at = Path.of("/");
     int links = 0;
-    Others others = check(at, stat(at), trusted);
+    Violation others = check(at, stat(at), trusted);
     while (others == null && !rest.isEmpty()) {
       String name = rest.removeFirst().toString();
       if (name.isEmpty() || name.equals(".")) {
@@ -95,9 +95,9 @@ public final class FileTrust {
         (Integer) Objects.requireNonNull(all.get("mode")));
   }
 
-  private static @Nullable Others check(Path path, Stat stat, Set<Integer> trusted) {
+  private static @Nullable Violation check(Path path, Stat stat, Set<Integer> trusted) {
     if (!trusted.contains(stat.uid())) {
-      return new Others(
+      return new Violation(
           path + " is owned by user " + stat.uid() + ", not by root or the agent's user",
           "chown root " + path);
     }
@@ -107,7 +107,7 @@ public final class FileTrust {
       return null;
     }
     String writers = (stat.mode() & OTHERS_WRITE) != 0 ? "everybody" : "its group";
-    return new Others(path + " may be written by " + writers, "chmod go-w " + path);
+    return new Violation(path + " may be written by " + writers, "chmod go-w " + path);
   }
 
   /**

@@ -32,7 +32,7 @@ public final class HeapTrimmer {
   /** Checks the heap once, and runs a full collection if it would free much. */
   public void trimIfNeeded() {
     long used = used();
-    if (isWorthAPause(used, live) && isPauseAcceptable(used, before)) {
+    if (justifiesFullCollection(used, live) && isPauseAcceptable(used, before)) {
       System.gc();
       live = used();
     }
@@ -46,7 +46,7 @@ public final class HeapTrimmer {
    * @param used size of the used heap, bytes
    * @param live what the last full collection left, bytes
    */
-  static boolean isWorthAPause(long used, long live) {
+  static boolean justifiesFullCollection(long used, long live) {
     return used - live > MIN_GARBAGE + live + live / LARGE_LIVE_DATA * live;
   }
 

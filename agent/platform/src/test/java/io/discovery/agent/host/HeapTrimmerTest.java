@@ -19,7 +19,7 @@ class HeapTrimmerTest {
     "256, 1600, true",
   })
   void moreLiveDataRequiresMoreGarbage(long kept, long used, boolean worth) {
-    assertEquals(worth, HeapTrimmer.isWorthAPause(used * MIB, kept * MIB));
+    assertEquals(worth, HeapTrimmer.justifiesFullCollection(used * MIB, kept * MIB));
   }
 
   @ParameterizedTest

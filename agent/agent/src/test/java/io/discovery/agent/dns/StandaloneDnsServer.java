@@ -19,13 +19,13 @@ import java.util.TreeMap;
  * Serves a fixed catalog, for manual tests with {@code dig} and {@code dnsperf}. Arguments: port,
  * then addresses (default 127.0.0.1).
  */
-final class DnsServerByHand {
+final class StandaloneDnsServer {
   private Snapshot snapshot = Snapshot.EMPTY;
 
-  private DnsServerByHand() {}
+  private StandaloneDnsServer() {}
 
   public static void main(String[] args) throws Exception {
-    DnsServerByHand catalog = new DnsServerByHand();
+    StandaloneDnsServer catalog = new StandaloneDnsServer();
     catalog.fill();
     List<InetAddress> addresses = new ArrayList<>();
     for (int i = 1; i < args.length; i++) {
