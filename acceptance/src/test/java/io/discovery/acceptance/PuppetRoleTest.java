@@ -35,7 +35,7 @@ class PuppetRoleTest {
       }
       """;
 
-  private final PuppetsAgent master = new PuppetsAgent("seed");
+  private final PuppetManagedAgent master = new PuppetManagedAgent("role");
 
   @Test
   void aPuppetRoleIsInDnsWhileItIsHealthy() throws Exception {
@@ -59,7 +59,7 @@ class PuppetRoleTest {
 
   private static void answers(Agent agent) {
     Eventually.await(
-        "the seed's answer", () -> agent.dig().brief(NAME, "SRV"), List.of(ANSWER)::equals);
+        "the expected answer", () -> agent.dig().brief(NAME, "SRV"), List.of(ANSWER)::equals);
     List<String> address = List.of("127.0.0.1");
     assertEquals(address, agent.dig().brief("puppetmaster.example.lan.node.home.consul.", "A"));
     assertEquals(address, agent.dig().brief("puppet." + NAME, "A"));

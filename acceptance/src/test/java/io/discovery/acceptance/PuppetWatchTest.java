@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Watches and removed services after Puppet runs that do not notify the agent. */
 @Tag("system")
 class PuppetWatchTest {
-  private final PuppetsAgent node = new PuppetsAgent("puppet-watch");
+  private final PuppetManagedAgent node = new PuppetManagedAgent("puppet-watch");
   private final Path handled = node.directory().resolve("handled");
 
   @Test

@@ -51,8 +51,8 @@ record Losses(Map<Link, Integer> percent) {
   }
 
   /** Drops all packets to an agent; its own packets arrive. */
-  static Losses to(int slots, int deaf) {
-    return everywhere(slots, (_, to) -> to == deaf ? ALL : 0);
+  static Losses to(int slots, int target) {
+    return everywhere(slots, (_, to) -> to == target ? ALL : 0);
   }
 
   /** Drops this percentage of the packets from an agent, which receives everything. */

@@ -3,7 +3,7 @@ package io.discovery.acceptance;
 import java.nio.file.Path;
 
 /** An agent on this machine whose configuration and definitions Puppet writes. */
-final class PuppetsAgent {
+final class PuppetManagedAgent {
   private final Path directory;
   private final Path etc;
   private final Puppet puppet;
@@ -15,7 +15,7 @@ final class PuppetsAgent {
   /**
    * @param name of the agent's directory
    */
-  PuppetsAgent(String name) {
+  PuppetManagedAgent(String name) {
     directory = Distribution.directory(name);
     etc = directory.resolve("etc");
     puppet = new Puppet(directory);
