@@ -18,12 +18,21 @@ import org.junit.jupiter.api.io.TempDir;
 /** The metrics of a real agent. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MetricsTest {
-  /** Metrics that a single agent without gossip, watches and snapshots does not report. */
+  /** Metrics that a single agent with nothing but one service does not report. */
   private static final Set<Metric> NOT_REPORTED =
       EnumSet.of(
           Metric.ACCESS_DENIED,
           Metric.ACCESS_TOLERATED,
           Metric.CATALOG_AGE,
+          Metric.GIT_KEYS,
+          Metric.GIT_EDITED_KEYS,
+          Metric.GIT_BLOCKED,
+          Metric.GIT_PROBLEM,
+          Metric.GIT_SYNC_AGE,
+          Metric.NOTIFY_INCIDENTS,
+          Metric.NOTIFY_WAITING,
+          Metric.NOTIFY_FAILING,
+          Metric.NOTIFY_ATTEMPTS,
           Metric.GOSSIP_PACKETS,
           Metric.GOSSIP_BYTES,
           Metric.RPC_CALLS,
