@@ -148,7 +148,11 @@ final class Fetcher {
             "the history of %s has a file of more than %d MiB, an eighth of the leader's heap; use a branch without it"
                 .formatted(remote.url(), BoundedRepository.MAX_OBJECT_BYTES >> 20));
       }
-      String message = String.valueOf(each.getMessage()).replace(remote.url() + ": ", "").strip().replace("\n", "; ");
+      String message =
+          String.valueOf(each.getMessage())
+              .replace(remote.url() + ": ", "")
+              .strip()
+              .replace("\n", "; ");
       if (each.getMessage() != null && !causes.toString().contains(message)) {
         causes.add(message);
       }
