@@ -27,7 +27,7 @@ final class Client {
   /** The client gives up a request after this time, ns. */
   private static final long TIMEOUT_NANOS = 900_000_000;
 
-  /** The client usually continues at once and sometimes rests, ns. */
+  /** The client usually continues at once and sometimes pauses, ns. */
   private static final long MAX_PAUSE_NANOS = 150_000_000;
 
   private static final long MAX_LONG_PAUSE_NANOS = 2_000_000_000;

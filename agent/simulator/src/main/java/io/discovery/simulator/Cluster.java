@@ -135,7 +135,7 @@ final class Cluster implements CommittedHistory.Watcher {
     return clientNetwork;
   }
 
-  /** What the life is about. */
+  /** The kind of this run. */
   Kind kind() {
     return kind;
   }

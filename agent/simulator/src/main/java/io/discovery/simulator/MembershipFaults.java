@@ -5,7 +5,7 @@ import io.discovery.simulator.world.RandomSource;
 import io.discovery.simulator.world.World;
 import java.util.List;
 
-/** The {@link ScriptedFaults} that strike during a change of members. */
+/** The {@link ScriptedFaults} that occur during a change of members. */
 final class MembershipFaults {
   private static final long MILLI = 1_000_000L;
   private static final long ELECTION = Cluster.TIMING.electionNanos();

@@ -19,7 +19,7 @@ public record Key(String base64) {
       throw new IllegalArgumentException(
           "the key has "
               + length
-              + " bytes; it must have 16, 24 or 32, as `discovery keygen` makes");
+              + " bytes; it must have 16, 24 or 32, like the keys of `discovery keygen`");
     }
   }
 

@@ -14,7 +14,7 @@ import java.util.Map;
  * times are recent ones, the latest valid ones, or arbitrary ones.
  */
 final class HostileMember extends ArbitraryMessages {
-  private static final ProtocolVersions USUAL = new ProtocolVersions(1, 5, 2, 2, 5, 5);
+  private static final ProtocolVersions DEFAULT_VERSIONS = new ProtocolVersions(1, 5, 2, 2, 5, 5);
 
   /** Incarnations at which a number can overflow. */
   private static final long[] EDGES = {0, 0x7fff_ffffL, 0x8000_0000L, 0xffff_fffeL, 0xffff_ffffL};
@@ -91,7 +91,7 @@ final class HostileMember extends ArbitraryMessages {
 
   @Override
   protected ProtocolVersions versions() {
-    return random.nextInt(8) == 0 ? super.versions() : USUAL;
+    return random.nextInt(8) == 0 ? super.versions() : DEFAULT_VERSIONS;
   }
 
   @Override

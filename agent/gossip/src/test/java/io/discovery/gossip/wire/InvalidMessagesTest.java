@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Well-formed messages with senseless content. */
+/** Well-formed messages with invalid content. */
 class InvalidMessagesTest {
   private static final int STEPS = Integer.getInteger("gossip.steps", 20_000);
   private static final Endpoint HERE = new Endpoint(InetAddress.getLoopbackAddress(), 8301);
