@@ -58,39 +58,6 @@ public record Snapshot(
           false,
           null);
 
-  /** A state without Git sources and notifications. */
-  public Snapshot(
-      long index,
-      long clusterTime,
-      int featureLevel,
-      long termStart,
-      Registry registry,
-      KvStore kv,
-      Sessions sessions,
-      LockDelays lockDelays,
-      @Nullable Versioned<AutopilotSettings> autopilot,
-      GossipKeys gossipKeys,
-      AclState acl,
-      boolean upgraded,
-      @Nullable PendingRestore restoring) {
-    this(
-        index,
-        clusterTime,
-        featureLevel,
-        termStart,
-        registry,
-        kv,
-        sessions,
-        lockDelays,
-        autopilot,
-        gossipKeys,
-        acl,
-        GitState.EMPTY,
-        AlertState.EMPTY,
-        upgraded,
-        restoring);
-  }
-
   /** Sets index and time, and removes the lock delays that have expired by then. */
   Snapshot at(long newIndex, long newTime) {
     Copy next = new Copy(this);

@@ -197,6 +197,8 @@ enum LockBug implements BugSeams {
             now.autopilot(),
             now.gossipKeys(),
             now.acl(),
+            now.git(),
+            now.alerts(),
             now.upgraded(),
             now.restoring());
     return new ApplyResult(next, applied.result(), applied.changed());
@@ -215,6 +217,8 @@ enum LockBug implements BugSeams {
         state.autopilot(),
         state.gossipKeys(),
         state.acl(),
+        state.git(),
+        state.alerts(),
         state.upgraded(),
         state.restoring());
   }

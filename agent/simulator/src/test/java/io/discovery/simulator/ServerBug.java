@@ -121,6 +121,8 @@ enum ServerBug implements BugSeams {
           beforeLastEntry.autopilot(),
           beforeLastEntry.gossipKeys(),
           beforeLastEntry.acl(),
+          beforeLastEntry.git(),
+          beforeLastEntry.alerts(),
           beforeLastEntry.upgraded(),
           beforeLastEntry.restoring());
     }
@@ -155,6 +157,8 @@ enum ServerBug implements BugSeams {
               applied.next().autopilot(),
               applied.next().gossipKeys(),
               applied.next().acl(),
+              applied.next().git(),
+              applied.next().alerts(),
               applied.next().upgraded(),
               null);
       return new ApplyResult(next, applied.result(), applied.changed());
@@ -184,6 +188,8 @@ enum ServerBug implements BugSeams {
               applied.next().autopilot(),
               applied.next().gossipKeys(),
               applied.next().acl(),
+              applied.next().git(),
+              applied.next().alerts(),
               applied.next().upgraded(),
               pending);
       return new ApplyResult(next, applied.result(), applied.changed());
