@@ -390,30 +390,7 @@ class discovery (
   contain discovery::install
   contain discovery::config
   contain discovery::daemon
+  contain discovery::declarations
 
   Class['discovery::install'] -> Class['discovery::config'] -> Class['discovery::daemon']
-
-  if $notifications and $may_be_server {
-    if $config_mode =~ /[4-7]\z/ {
-      fail("discovery: notifications may contain secrets, and with config_mode ${config_mode} all users could read them: use 0640")
-    }
-    discovery::definition { 'notify settings':
-      kind    => 'notify',
-      id      => 'settings',
-      content => discovery::json(Sensitive({ 'notify' => $notifications })),
-    }
-  }
-
-  $declared = { 'service' => $services, 'check' => $checks, 'watch' => $watches }
-  $of_servers = $may_be_server ? {
-    true    => { 'policy' => $policies, 'git_sync' => $git_syncs },
-    default => {},
-  }
-  ($declared + $of_servers).each |$kind, $resources| {
-    $resources.each |$title, $parameters_of_one| {
-      Resource["discovery::${kind}"] { $title:
-        * => $parameters_of_one,
-      }
-    }
-  }
 }

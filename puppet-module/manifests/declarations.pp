@@ -1,0 +1,29 @@
+# @summary Declares the definitions that are given as parameters of the class `discovery`.
+#
+# @api private
+class discovery::declarations {
+  if $discovery::notifications and $discovery::may_be_server {
+    $mode = $discovery::config_mode
+    if $mode =~ /[4-7]\z/ {
+      fail("discovery: notifications may contain secrets, and with config_mode ${mode} all users could read them: use 0640")
+    }
+    discovery::definition { 'notify settings':
+      kind    => 'notify',
+      id      => 'settings',
+      content => discovery::json(Sensitive({ 'notify' => $discovery::notifications })),
+    }
+  }
+
+  $declared = { 'service' => $discovery::services, 'check' => $discovery::checks, 'watch' => $discovery::watches }
+  $of_servers = $discovery::may_be_server ? {
+    true    => { 'policy' => $discovery::policies, 'git_sync' => $discovery::git_syncs },
+    default => {},
+  }
+  ($declared + $of_servers).each |$kind, $resources| {
+    $resources.each |$title, $parameters| {
+      Resource["discovery::${kind}"] { $title:
+        * => $parameters,
+      }
+    }
+  }
+}
