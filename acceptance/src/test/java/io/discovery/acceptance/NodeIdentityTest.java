@@ -137,10 +137,10 @@ class NodeIdentityTest {
     int http = Ports.free();
     int dns = Ports.free();
     String options =
-        ("-config-file=agent.json -node=web -datacenter=home -data-dir=data -bind=127.0.0.2"
-             + " -retry-join=127.0.0.1 -http-port=%d -dns-port=%d -server-port=%d"
-             + " -serf-lan-port=%d")
-            .formatted(http, dns, servers.serverPort(), servers.gossipPort());
+        "-config-file=agent.json -node=web -datacenter=home -data-dir=data -bind=127.0.0.2"
+            + " -retry-join=127.0.0.1 -http-port=%d -dns-port=%d".formatted(http, dns)
+            + " -server-port=%d".formatted(servers.serverPort())
+            + " -serf-lan-port=%d".formatted(servers.gossipPort());
     return Agent.of(directory, http, dns, options.split(" ")).ready();
   }
 

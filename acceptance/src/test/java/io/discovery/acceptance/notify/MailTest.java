@@ -41,9 +41,7 @@ class MailTest {
     return new ServerSocket(port, 10_000, InetAddress.getLoopbackAddress());
   }
 
-  @Test
-  void aFailureAndItsRecoveryAreOneThread(@TempDir Path puppet) throws IOException {
-    assumeTrue(Postfix.canRun(), "Postfix needs root");
+  private static void writePuppetRun(Path puppet) throws IOException {
     Files.writeString(
         puppet.resolve("last_run_summary.yaml"),
         """
@@ -60,6 +58,12 @@ class MailTest {
     Files.writeString(
         puppet.resolve("changed_resources"),
         "File[/etc/puppet/puppet.conf]\tProfile::Puppetmaster\n");
+  }
+
+  @Test
+  void aFailureAndItsRecoveryAreOneThread(@TempDir Path puppet) throws IOException {
+    assumeTrue(Postfix.canRun(), "Postfix needs root");
+    writePuppetRun(puppet);
     int port = Ports.free();
     try (Postfix postfix = new Postfix();
         Servers servers =
@@ -96,15 +100,7 @@ class MailTest {
       }
       System.out.println(problem.raw());
 
-      client
-          .command("ack", "puppetmaster", "-reason", "new disk", "-author", "ops")
-          .run()
-          .requireSuccess();
-      Eventually.await(
-          "the acknowledgement",
-          () -> client.command("why", "puppetmaster").run().out(),
-          text -> text.matches("(?s).*ack +by ops at \\S+: new disk\n.*"));
-
+      acknowledge(client);
       try (ServerSocket _ = listen(port)) {
         Mail recovery = postfix.await(2);
         assertTrue(
@@ -117,6 +113,17 @@ class MailTest {
         deadMachine(postfix, server, client);
       }
     }
+  }
+
+  private static void acknowledge(Agent client) {
+    client
+        .command("ack", "puppetmaster", "-reason", "new disk", "-author", "ops")
+        .run()
+        .requireSuccess();
+    Eventually.await(
+        "the acknowledgement",
+        () -> client.command("why", "puppetmaster").run().out(),
+        text -> text.matches("(?s).*ack +by ops at \\S+: new disk\n.*"));
   }
 
   private static void deadMachine(Postfix postfix, Agent server, Agent client) throws IOException {
