@@ -40,7 +40,9 @@ class JoinedModeTest {
   void theLogHasPriority() throws IOException {
     try (Fleet fleet = new Fleet(root, 1, 1)) {
       Fleet.Server server = fleet.start(0);
-      server.put("key", "value");
+      // A write may be applied before the leader has raised the level of a new cluster.
+      fleet.await(
+          "a feature level", () -> server.catalog.published().snapshot().featureLevel() > 0);
       assertTrue(enforcesAfter(OLDER, server));
     }
   }
