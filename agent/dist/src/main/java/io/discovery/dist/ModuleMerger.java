@@ -1,8 +1,12 @@
 package io.discovery.dist;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassFile.ClassHierarchyResolverOption;
+import java.lang.classfile.ClassFile.StackMapsOption;
+import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.attribute.ModuleAttribute;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ModuleDesc;
@@ -19,6 +23,7 @@ import java.util.TreeSet;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges all jars into one module of the runtime image. With a class path, each start would open
@@ -30,6 +35,7 @@ final class ModuleMerger {
   static final String NAME = "discovery";
 
   private static final String DESCRIPTOR = "module-info.class";
+  private static final String OWN_CODE = "io/discovery/";
   private static final String META = "META-INF/";
   private static final String SERVICES = META + "services/";
 
@@ -82,13 +88,35 @@ final class ModuleMerger {
 
   /** Writes the module as a jar. */
   void write(Path to) throws IOException {
-    ClassFileUpgrade classes = new ClassFileUpgrade(entries);
+    ClassFile classFile =
+        ClassFile.of(
+            StackMapsOption.GENERATE_STACK_MAPS,
+            ClassHierarchyResolverOption.of(
+                ClassHierarchyResolver.ofResourceParsing(this::open)
+                    .orElse(ClassHierarchyResolver.defaultResolver())
+                    .cached()));
     try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(to))) {
       put(out, DESCRIPTOR, descriptor());
       for (Map.Entry<String, byte[]> each : entries.entrySet()) {
-        put(out, each.getKey(), classes.upgraded(each.getKey(), each.getValue()));
+        put(out, each.getKey(), rewritten(classFile, each.getKey(), each.getValue()));
       }
     }
+  }
+
+  /** Returns an entry in the form that an ahead-of-time cache covers best. */
+  private static byte[] rewritten(ClassFile classFile, String name, byte[] content) {
+    if (!name.endsWith(".class")) {
+      return content;
+    }
+    return name.startsWith(OWN_CODE)
+        ? Desugaring.apply(classFile, content)
+        : ClassFileUpgrade.apply(classFile, content);
+  }
+
+  private @Nullable InputStream open(ClassDesc type) {
+    byte[] bytes =
+        entries.get(type.packageName().replace('.', '/') + "/" + type.displayName() + ".class");
+    return bytes == null ? null : new ByteArrayInputStream(bytes);
   }
 
   private static void put(JarOutputStream out, String name, byte[] content) throws IOException {
