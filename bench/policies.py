@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Measures health queries of one server without ACLs, and with tokens, in alternating rounds. Needs wrk.
+"""Measures health queries of one server without ACLs, and with tokens, in short alternating rounds. Needs wrk.
 
-    bench/policies.py [--seconds 4] [--rounds 5] [--ours COMMAND]
+    bench/policies.py [--seconds 1] [--rounds 30] [--ours COMMAND]
 """
 import argparse
 import json
@@ -17,7 +17,7 @@ from agents import Agent  # noqa: E402
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 QUERY = "/v1/health/service/web?passing"
-WARM_ROUNDS = 2
+WARM_ROUNDS = 8
 ACL = {"acl": {"enabled": True, "default_policy": "deny", "tokens": {"initial_management": "root", "default": "root"}}}
 RULES = {
     "a token that reads everything": 'node_prefix "" { policy = "read" } service_prefix "" { policy = "read" }',
@@ -60,8 +60,8 @@ def measure(plain, protected, options):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--seconds", type=int, default=4, help="duration of each load")
-    parser.add_argument("--rounds", type=int, default=5)
+    parser.add_argument("--seconds", type=int, default=1, help="duration of each load")
+    parser.add_argument("--rounds", type=int, default=30)
     parser.add_argument("--ours", default=os.path.join(ROOT, "agent/dist/target/discovery/bin/discovery"))
     options = parser.parse_args()
     plain, protected = Agent(options.ours), Agent(options.ours)

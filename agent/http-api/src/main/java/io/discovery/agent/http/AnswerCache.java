@@ -21,20 +21,7 @@ final class AnswerCache {
    */
   private static final String NEAR = "near=";
 
-  /** Equality is written by hand: the generated methods take milliseconds at their first call. */
-  private record Key(String target, Permissions visibility) {
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof Key that
-          && target.equals(that.target)
-          && visibility.equals(that.visibility);
-    }
-
-    @Override
-    public int hashCode() {
-      return 31 * target.hashCode() + visibility.hashCode();
-    }
-  }
+  private record Key(String target, Permissions visibility) {}
 
   /** Number of answers by target. */
   private final Map<String, Integer> targets = new HashMap<>();

@@ -203,7 +203,13 @@ final class Authentication {
   private void checkLogin(HttpExchange exchange, String secret, Identity token) {
     Request request = exchange.request();
     Credential.Agent via = request.via();
-    if (!access.allowsLogin(via == null ? request.caller() : via.caller(), secret, token)) {
+    Caller client = via == null ? request.caller() : via.caller();
+    ClientConnection connection = request.connection();
+    boolean allowed =
+        connection != null
+            ? connection.allowsLogin(client, secret, token)
+            : access.allowsLogin(client, secret, token);
+    if (!allowed) {
       throw new HttpProblem(429, AccessControl.TOO_MANY_LOGINS);
     }
     // A page of another site does not know a secret.

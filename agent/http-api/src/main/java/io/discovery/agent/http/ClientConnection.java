@@ -1,6 +1,7 @@
 package io.discovery.agent.http;
 
 import io.discovery.access.Caller;
+import io.discovery.access.Identity;
 import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.access.LocalUsers;
 import io.discovery.agent.tls.PeerCertificate;
@@ -15,6 +16,7 @@ final class ClientConnection {
   private final AccessControl access;
   private final boolean tls;
   private Caller caller;
+  private @Nullable Identity lastLogin;
 
   /** Called with the first request, when a TLS handshake is complete. */
   ClientConnection(Channel channel, boolean tls, AccessControl access) {
@@ -56,6 +58,22 @@ final class ClientConnection {
         LocalUsers.of(channel, access.config().trustedUsers());
     return user.thenAcceptAsync(
         found -> caller = found, user.isDone() ? Runnable::run : channel.eventLoop());
+  }
+
+  /**
+   * Records the use of a token, as {@link AccessControl#allowsLogin} does. A client that repeats a
+   * valid token guesses nothing, and so does not take the lock that all event loops share.
+   */
+  @SuppressWarnings("ReferenceEquality") // a token has one identity until the policies change
+  boolean allowsLogin(Caller client, String secret, Identity token) {
+    if (token == lastLogin) {
+      return true;
+    }
+    boolean allowed = access.allowsLogin(client, secret, token);
+    if (allowed && token.isKnown()) {
+      lastLogin = token;
+    }
+    return allowed;
   }
 
   /** Whether a browser can reach it under any name: it is neither HTTPS nor a Unix socket. */

@@ -24,6 +24,11 @@ final class EncodedAnswer {
   private final boolean filtered;
   private @Nullable Buffer gzipped;
 
+  /** The permissions that {@link #isVisibleTo} has checked last, and the result. */
+  private @Nullable Permissions checked;
+
+  private boolean visibleToChecked;
+
   /**
    * @param unfiltered see {@link CatalogRead#unfiltered}
    * @param filtered whether something was left out for lack of permissions
@@ -57,8 +62,13 @@ final class EncodedAnswer {
   }
 
   /** Whether nothing of the read can be hidden from a client with these permissions. */
+  @SuppressWarnings("ReferenceEquality") // comparing the rules would take longer than the check
   boolean isVisibleTo(Permissions permissions) {
-    return permissions.allowsAll(unfiltered);
+    if (permissions != checked) {
+      visibleToChecked = permissions.allowsAll(unfiltered);
+      checked = permissions;
+    }
+    return visibleToChecked;
   }
 
   String index() {
