@@ -31,6 +31,8 @@ final class RuntimeImage {
   private static final List<String> OPTIONS =
       List.of(
           "--strip-debug",
+          // The modules of Debian's JDK contain 600 MB of separate debug symbols.
+          "--exclude-files=**.debuginfo",
           "--no-header-files",
           "--no-man-pages",
           "--compress=zip-6",
