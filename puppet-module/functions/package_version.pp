@@ -1,7 +1,7 @@
 # @summary Returns the version to install from a package file.
 #
 # @param source
-#   The location of the file, which Debian's tools name `NAME_VERSION_ARCH.deb`.
+#   The location of the file, which is named `NAME_VERSION_ARCH.deb` or `NAME-VERSION-RELEASE.ARCH.rpm`.
 #
 # @param wanted
 #   The value of `package_ensure`, if it is set.
@@ -12,6 +12,7 @@
 # @example
 #   discovery::package_version('puppet:///modules/profile/discovery_0.1.0_amd64.deb') # => '0.1.0'
 #   discovery::package_version('https://example.lan/discovery_1.0%7Erc1_arm64.deb') # => '1.0~rc1'
+#   discovery::package_version('/srv/discovery-0.1.0-1.x86_64.rpm') # => '0.1.0-1'
 function discovery::package_version(
   Discovery::Package_source $source,
   Optional[Discovery::Package_version] $wanted = undef,
@@ -26,9 +27,10 @@ function discovery::package_version(
     # A URL may contain these characters of a version in their percent-encoded form.
     $plain = $name.regsubst(/%7[Ee]/, '~', 'G').regsubst(/%2[Bb]/, '+', 'G')
     $version = $plain ? {
-      /\A[^_]+_(\d[A-Za-z0-9.+~-]*)_[a-z0-9-]+\.deb\z/ => $1,
-      default                                          => fail(
-        "discovery: the file name ${name} has no version: name the file discovery_VERSION_ARCH.deb or set package_ensure to the version"
+      /\A[^_]+_(\d[A-Za-z0-9.+~-]*)_[a-z0-9-]+\.deb\z/            => $1,
+      /\A.+-(\d[A-Za-z0-9.+~]*-[A-Za-z0-9.]+)\.[a-z0-9_]+\.rpm\z/ => $1,
+      default                                                     => fail(
+        "discovery: the file name ${name} has no version: name the file as the build did, or set package_ensure to the version"
       ),
     }
   }

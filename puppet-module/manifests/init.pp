@@ -50,13 +50,6 @@
 #     config_dir     => '/tmp/discovery',
 #   }
 #
-# @example A server with a snapshot every six hours, kept for a week
-#   class { 'discovery':
-#     server           => true,
-#     bootstrap_expect => 1,
-#     snapshots        => { 'every' => '6h', 'keep' => 28 },
-#   }
-#
 # @example Services from Hiera
 #   class { 'discovery':
 #     services => {
@@ -68,6 +61,9 @@
 #   The source of the agent: `package`, the repositories of the node; `file`, the file at
 #   `package_source`; `none`, the agent is installed by other means. The defaults of owner, group,
 #   modes and service depend on it.
+# @param repository
+#   A repository to add for `install_method => package`: the `url` of the directory that `./run --package`
+#   has published, and the `key`, the text of its `discovery.asc`.
 # @param package_name
 #   The name of the package.
 # @param package_ensure
@@ -75,8 +71,8 @@
 #   version in the file name of `package_source`.
 # @param package_source
 #   The package for `install_method => file`: a `puppet:`, `http:`, `https:` or `file:` URL or a
-#   path on the node. The file name must be `discovery_VERSION_ARCH.deb`, unless `package_ensure` is
-#   a version.
+#   path on the node. The file name must be `discovery_VERSION_ARCH.deb` or
+#   `discovery-VERSION-RELEASE.ARCH.rpm`, unless `package_ensure` is a version.
 # @param package_checksum
 #   The SHA-256 digest of that package; required with `install_method => file`.
 # @param command
@@ -237,6 +233,7 @@
 #
 class discovery (
   Enum['package', 'file', 'none']                                $install_method             = 'package',
+  Optional[Discovery::Package_repository]                        $repository                 = undef,
   String[1]                                                      $package_name               = 'discovery',
   Optional[Discovery::Package_version]                           $package_ensure             = undef,
   Optional[Discovery::Package_source]                            $package_source             = undef,

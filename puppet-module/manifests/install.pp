@@ -1,12 +1,20 @@
 # @summary Installs the agent's package.
 #
-# A package file is installed by apt, which resolves dependencies and opens the file only if another
+# A package file is installed by apt, or on the RedHat family by rpm. They open the file only if another
 # version is installed. The file keeps its name for all versions, so that old files do not
 # accumulate.
 #
 # @api private
 class discovery::install {
   $cache = '/var/cache/discovery'
+
+  if $discovery::repository {
+    if $discovery::install_method != 'package' {
+      fail("discovery: repository has no effect with install_method ${discovery::install_method}: remove one of them")
+    }
+    contain discovery::repository
+    Class['discovery::repository'] -> Package[$discovery::package_name]
+  }
 
   case $discovery::install_method {
     'package': {
@@ -27,6 +35,11 @@ class discovery::install {
         fail('discovery: install_method is file and package_checksum is missing: set it to the SHA-256 digest of the package')
       }
       $version = discovery::package_version($source, $discovery::package_ensure)
+      [$suffix, $provider] = $facts.get('os.family') ? {
+        'RedHat' => ['rpm', 'rpm'],
+        default  => ['deb', 'apt'],
+      }
+      $cached = "${cache}/${discovery::package_name}.${suffix}"
       file {
         default:
           owner => 'root',
@@ -36,7 +49,7 @@ class discovery::install {
           ensure => directory,
           mode   => '0755',
           ;
-        "${cache}/${discovery::package_name}.deb":
+        $cached:
           ensure         => file,
           mode           => '0644',
           source         => $source,
@@ -48,8 +61,8 @@ class discovery::install {
       }
       -> package { $discovery::package_name:
         ensure   => $version,
-        provider => 'apt',
-        source   => "${cache}/${discovery::package_name}.deb",
+        provider => $provider,
+        source   => $cached,
       }
     }
     default: {}

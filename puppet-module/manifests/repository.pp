@@ -1,0 +1,55 @@
+# @summary Adds the repository of the agent's package to apt, or on the RedHat family to dnf.
+#
+# The key comes with the catalog, so the web server of the repository need not be trusted.
+#
+# @api private
+class discovery::repository {
+  $url = $discovery::repository['url'].regsubst(/\/\z/, '')
+  $key = $discovery::repository['key'].strip
+  $file = { 'ensure' => 'file', 'owner' => 'root', 'group' => 'root', 'mode' => '0644' }
+
+  case $facts.get('os.family') {
+    'Debian': {
+      $source = '/etc/apt/sources.list.d/discovery.sources'
+      # In a field of several lines, each begins with a blank, and an empty one is a dot.
+      $signed_by = $key.split("\n").map |$line| { if $line.strip == '' { ' .' } else { " ${line}" } }.join("\n")
+      file { $source:
+        *       => $file,
+        content => "Types: deb\nURIs: ${url}/apt\nSuites: stable\nComponents: main\nSigned-By:\n${signed_by}\n",
+      }
+
+      # The list is read whenever it lacks the wanted version. A refresh by the file would not be repeated after
+      # a failure, and would miss new versions. Other sources are left alone, so that they cannot fail the run.
+      $alone = "-o Dir::Etc::SourceList=${source} -o Dir::Etc::SourceParts=- -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache="
+      $wanted = $discovery::package_ensure ? {
+        /\A\d/  => " ${discovery::package_ensure} |",
+        default => '|',
+      }
+      $name_in_shell = $discovery::package_name.regsubst(/'/, "'\\\\''", 'G')
+      exec { 'discovery: apt reads the repository':
+        command => "apt-get update --quiet --error-on=any --no-list-cleanup ${alone}",
+        unless  => "apt-cache ${alone} madison '${name_in_shell}' | grep -qF '${wanted}'",
+        path    => ['/usr/bin', '/bin'],
+        require => File[$source],
+      }
+    }
+    'RedHat': {
+      $key_file = '/etc/pki/rpm-gpg/RPM-GPG-KEY-discovery'
+      $settings = ["baseurl=${url}/rpm", "gpgkey=file://${key_file}", 'gpgcheck=1', 'repo_gpgcheck=1', 'metadata_expire=5m']
+      file {
+        default:
+          * => $file,
+          ;
+        $key_file:
+          content => "${key}\n",
+          ;
+        '/etc/yum.repos.d/discovery.repo':
+          content => "[discovery]\nname=discovery\n${settings.join("\n")}\n",
+          ;
+      }
+    }
+    default: {
+      fail("discovery: repository is for the families Debian and RedHat, and this node is ${facts.get('os.family')}: remove repository")
+    }
+  }
+}
