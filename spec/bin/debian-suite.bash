@@ -23,12 +23,12 @@ mirror() {
 }
 
 # Writes a separate apt configuration for a suite; set APT_CONFIG=STATE/apt.conf to use it.
-configure() { # suite state uri
-    local suite=$1 state=$2 uri=$3
+configure() { # suite state uri [architecture]
+    local suite=$1 state=$2 uri=$3 architecture=${4:-$(dpkg --print-architecture)}
     mkdir -p "$state"/{lists/partial,cache/archives/partial,empty.d}
     : >"$state/status"
     cat >"$state/sources.list" <<LINE
-deb [arch=$(dpkg --print-architecture) signed-by=$keyring] $uri $suite main
+deb [arch=$architecture signed-by=$keyring] $uri $suite main
 LINE
     cat >"$state/apt.conf" <<CONF
 Dir::State "$state";
@@ -39,6 +39,7 @@ Dir::Etc::sourcelist "$state/sources.list";
 Dir::Etc::sourceparts "$state/empty.d";
 Dir::Etc::preferences "/dev/null";
 Dir::Etc::preferencesparts "$state/empty.d";
+APT::Architecture "$architecture";
 APT::Sandbox::User "";
 APT::Get::AllowUnauthenticated "false";
 Acquire::AllowInsecureRepositories "false";

@@ -23,7 +23,12 @@ record Products(Path agent, Path modules) {
 
   /** Builds the packages from the distribution that the build has just made. */
   static Products built() {
-    Command.of("./run", "--package").in(PROJECT).within(TIMEOUT).run().requireSuccess();
+    // The developer's own repository must not get the commits of a test run.
+    Command.of("./run", "--package", "--to=target/acceptance/published")
+        .in(PROJECT)
+        .within(TIMEOUT)
+        .run()
+        .requireSuccess();
     return new Products(agentPackage(), PROJECT.resolve("target/puppet/modules"));
   }
 

@@ -8,12 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** OpenSSH's server on the loopback. It admits the present user with one Ed25519 key. */
-final class Sshd implements AutoCloseable {
+public final class Sshd implements AutoCloseable {
   private final Path home;
   private final int port = Ports.free();
   private final Process process;
 
-  Sshd(Path home) throws IOException {
+  /** Starts the server, with its keys and its log in this directory. */
+  public Sshd(Path home) throws IOException {
     this.home = home;
     for (String key : new String[] {"host", "client"}) {
       Command.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key)
@@ -55,8 +56,15 @@ final class Sshd implements AutoCloseable {
         knownHosts(), "[127.0.0.1]:" + port + " " + Files.readString(home.resolve(key + ".pub")));
   }
 
-  String url(Path repository) {
+  /** Returns the address of a repository on this server. */
+  public String url(Path repository) {
     return "ssh://" + System.getProperty("user.name") + "@127.0.0.1:" + port + repository;
+  }
+
+  /** Returns the value of {@code GIT_SSH_COMMAND} with which Git reaches this server. */
+  public String command() {
+    return "ssh -F none -o IdentitiesOnly=yes -i '%s' -o UserKnownHostsFile='%s'"
+        .formatted(clientKey(), knownHosts());
   }
 
   Path clientKey() {

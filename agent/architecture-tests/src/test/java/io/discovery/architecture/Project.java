@@ -14,7 +14,7 @@ import java.util.Set;
 /** The files of the project, without the results of builds. */
 final class Project {
   private static final Set<String> IGNORED =
-      Set.of("target", ".git", ".idea", ".vscode", "node_modules");
+      Set.of("target", "published", ".git", ".idea", ".vscode", "node_modules");
 
   /** The topmost of the directories with a pom.xml above the current one. */
   static final Path ROOT = root();

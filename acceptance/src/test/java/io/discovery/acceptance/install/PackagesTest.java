@@ -1,0 +1,225 @@
+package io.discovery.acceptance.install;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.discovery.acceptance.Command;
+import io.discovery.acceptance.Distribution;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * The signed repositories for apt and dnf. Tests of versions and keys package a minimal
+ * distribution, which takes a second.
+ */
+@Tag("system")
+class PackagesTest {
+  private static final String APT = "export APT_CONFIG=$PWD/apt.conf; ";
+  private static final String UPDATE = APT + "rm -rf lists/*_*; apt-get update";
+  private static final String DNF =
+      "echo [main] >dnf.conf; dnf -y --quiet --noplugins -c dnf.conf --installroot=$PWD/root"
+          + " --releasever=9 --setopt=reposdir=$PWD/published ";
+
+  @TempDir private Path home;
+  private Shell shell;
+  private WebServer server;
+  private Published published;
+  private Path minimal;
+
+  @BeforeEach
+  void prepare() throws IOException {
+    shell = new Shell(home);
+    server = new WebServer(home);
+    published = server.published();
+    minimal = home.resolve("minimal");
+    shell.run(
+        """
+        install -D /bin/sh minimal/runtime/bin/java
+        install -D /bin/true minimal/bin/discovery
+        echo first >minimal/LICENSE
+        mkdir -p lists/partial archives/partial none
+        cat >apt.conf <<T
+        Dir::State "$PWD"; Dir::State::lists "$PWD/lists"; Dir::State::status "/dev/null";
+        Dir::Cache "$PWD"; Dir::Etc::parts "$PWD/none"; Dir::Etc::trustedparts "$PWD/none";
+        Dir::Etc::sourcelist "$PWD/published/discovery.sources"; Dir::Etc::sourceparts "$PWD/none";
+        APT::Sandbox::User "$(id -un)";
+        T
+        """);
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  @Test
+  void aptReadsTheIndexByItsHashWithoutAWarningAndRefusesOneChangedByte() throws IOException {
+    published.packages("apt", "1.0", minimal).run().requireSuccess();
+    assertEquals("", shell.script(UPDATE).run().requireSuccess().err());
+    String index =
+        server.requests().stream()
+            .filter(path -> path.contains("/by-hash/"))
+            .findAny()
+            .orElseThrow();
+
+    Path deb = Path.of(shell.run("ls $PWD/published/apt/pool/*"));
+    Shell.changeOneByte(deb);
+    assertContains("Hash Sum mismatch", shell.refuse(APT + "apt-get download discovery"));
+    Shell.changeOneByte(deb);
+    shell.run(APT + "rm -f discovery_*; apt-get download discovery && cmp discovery_*.deb $1", deb);
+
+    Shell.changeOneByte(published.file(index.substring(1)));
+    assertContains("Hash Sum mismatch", shell.refuse(UPDATE));
+    shell.run("sed -i 's/^Label: d/Label: e/' published/apt/dists/stable/InRelease");
+    assertContains("is not signed", shell.refuse(UPDATE));
+  }
+
+  @Test
+  void eachChangedSnapshotGetsAHigherVersionAndOldVersionsStay() throws IOException {
+    String message =
+        published.packages("apt", "1.0-SNAPSHOT", minimal).run().requireSuccess().err();
+    assertContains("Created a signing key without a passphrase in " + home, message);
+    String indexes = shell.run("find published/apt -path '*/SHA256/*'");
+    message = published.packages("apt", "1.0-SNAPSHOT", minimal).run().requireSuccess().err();
+    assertFalse(message.contains("Created"), message);
+    assertEquals(List.of("1.0~snapshot1"), versions());
+
+    Files.writeString(minimal.resolve("LICENSE"), "second");
+    published.packages("apt", "1.0-SNAPSHOT", minimal).run().requireSuccess();
+    published.packages("apt", "1.0", minimal).run().requireSuccess();
+    assertEquals(List.of("1.0", "1.0~snapshot2", "1.0~snapshot1"), versions());
+    indexes.lines().forEach(index -> assertTrue(Files.exists(home.resolve(index)), index));
+    shell.run(APT + "apt-get download discovery=1.0~snapshot1");
+
+    Files.writeString(minimal.resolve("LICENSE"), "third");
+    assertRefused("with --version, such as 1.0+1", published.packages("apt", "1.0", minimal));
+    shell.run("rm published/apt/pool/*snapshot1*");
+    published.packages("apt", "1.0+1", minimal).run().requireSuccess();
+    assertEquals(List.of("1.0+1", "1.0", "1.0~snapshot2"), versions());
+  }
+
+  @Test
+  void theKeyOfTheUserSignsAndTheDirectoryKeepsItsKey() throws IOException {
+    String keyring = home.resolve(".gnupg").toString();
+    try {
+      shell.run(
+          """
+          mkdir -m 700 .gnupg
+          GNUPGHOME=$1 gpg --batch --passphrase '' --quick-generate-key ops@example.test ed25519 sign
+          """,
+          keyring);
+      Command named = published.packages("apt", "1.0", minimal).with("GNUPGHOME", keyring);
+      assertRefused("no secret key 'nobody'", named.with("DISCOVERY_KEY", "nobody"));
+      named.with("DISCOVERY_KEY", "ops@example.test").run().requireSuccess();
+      assertEquals(List.of("1.0"), versions());
+      assertContains("ops@example.test", shell.run("gpg --show-keys published/discovery.asc"));
+      assertFalse(Files.exists(home.resolve("data")), "no second key");
+    } finally {
+      shell.run("GNUPGHOME=$1 gpgconf --kill gpg-agent", keyring);
+    }
+    assertRefused("its clients would refuse another", published.packages("apt", "1.1", minimal));
+    assertEquals(List.of("1.0"), versions());
+  }
+
+  @Test
+  void theRpmIsSignedAndInstallsTheFilesOfTheDebianPackage() throws IOException {
+    published.packages("apt,rpm", "1.0", Distribution.BUILT.home()).run().requireSuccess();
+    Path rpm = Path.of(shell.run("ls $PWD/published/rpm/*.rpm"));
+    shell.run("rpmkeys --dbpath $PWD/keys --import published/discovery.asc");
+    String check = "rpm --dbpath $PWD/keys -Kv $1";
+    String checked = shell.run(check, rpm);
+    assertContains("RSA/SHA256 Signature", checked);
+    assertContains("Payload SHA256 digest: OK", checked);
+    checked.lines().skip(1).forEach(line -> assertTrue(line.endsWith(": OK"), checked));
+    String query = "rpm --dbpath $PWD/keys -qp $1 --qf \"$2\"";
+    assertEquals("8", shell.run(query, rpm, "%{FILEDIGESTALGO}"), "SHA-256");
+    assertEquals(
+        List.of(
+            "root:discovery /etc/discovery",
+            "root:discovery /etc/discovery/conf.d",
+            "root:discovery /etc/discovery/puppet.d",
+            "discovery:discovery /var/lib/discovery",
+            "discovery:discovery /var/lib/discovery-snapshots"),
+        shell
+            .run(query, rpm, "[%{FILEUSERNAME}:%{FILEGROUPNAME} %{FILENAMES}\\n]")
+            .lines()
+            .filter(line -> !line.startsWith("root:root "))
+            .toList());
+    // In an empty database, everything that the package does not provide itself is missing.
+    String missing = shell.refuse("rpm --dbpath $PWD/keys --install --test $1", rpm);
+    assertContains("libc.so.6(GLIBC_2.34)", missing);
+    assertFalse(missing.contains("(discovery)") || missing.contains("libj"), missing);
+    Shell.changeOneByte(rpm);
+    assertContains("BAD", shell.refuse(check, rpm));
+    Shell.changeOneByte(rpm);
+
+    assumeTrue(System.getProperty("user.name").equals("root"), "rpm --root needs root");
+    // An empty root has no shell for the scripts. Those of the Debian package create /var.
+    shell.run(
+        """
+        rpm --root $PWD/rpm --dbpath /var/lib/rpm --install --nodeps --noscripts $1
+        dpkg-deb --extract published/apt/pool/*.deb deb
+        diff -r --no-dereference -x var deb rpm
+        modes() { find $1/etc $1/usr -printf '%M %P\\n' | sort; }
+        diff <(modes deb) <(modes rpm)
+        rpm/usr/bin/discovery version
+        """,
+        rpm);
+  }
+
+  @Test
+  void dnfListsAllVersionsAndRefusesAChangedIndex() throws IOException {
+    assumeTrue(System.getProperty("user.name").equals("root"), "dnf --installroot needs root");
+    published.packages("rpm", "1.0-SNAPSHOT", minimal).run().requireSuccess();
+    published.packages("rpm", "1.0", minimal).run().requireSuccess();
+    assertFalse(Files.exists(published.file("apt")));
+    String query = DNF + "--setopt=skip_if_unavailable=false repoquery --qf '%{version} '";
+    String listed = shell.script(query).run().requireSuccess().out().strip();
+    assertEquals(List.of("1.0", "1.0~snapshot1"), List.of(listed.split("\\s+")));
+    shell.run("rm -r root; sed -i 's/<revision>1/<revision>2/' published/rpm/repodata/repomd.xml");
+    assertContains("signature", shell.refuse(query));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--deb | has no option",
+        "--to | --to needs a value",
+        "--url --apt | --url needs a value",
+        "--url=packages.example.test | use the form https://HOST/PATH",
+        "--version 1.0-2 | use only letters, digits and",
+        "--arch=s390x | use amd64 or arm64",
+        "--jmods jdk | --jmods needs --arch",
+        "--key ops | --key signs only with --apt or --rpm",
+      })
+  void aWrongOptionIsRefusedBeforeTheBuild(String options, String message) {
+    assertContains(message, shell.refuse("\"$1/run\" --package $2", Published.PROJECT, options));
+  }
+
+  private List<String> versions() {
+    shell.run(UPDATE);
+    return shell.run(APT + "apt-cache madison discovery | awk '{ print $3 }'").lines().toList();
+  }
+
+  private static void assertRefused(String message, Command command) {
+    Command.Finished finished = command.run();
+    assertEquals(1, finished.status(), finished::output);
+    assertContains(message, finished.err());
+  }
+
+  private static void assertContains(String part, String text) {
+    assertTrue(text.contains(part), text);
+  }
+}

@@ -1,0 +1,95 @@
+# The command `./run --package`. ./run sources this file after prerequisites.bash, in the root directory
+# of the project.
+# shellcheck shell=bash
+
+readonly JMODS_SUITE=trixie
+
+published=published formats='' version='' architecture='' jmods=''
+
+# Paths are relative to the directory in which the user has called ./run.
+absolute() { # directory path
+    case $2 in
+        /*) printf '%s\n' "$2" ;;
+        *) printf '%s\n' "$1/$2" ;;
+    esac
+}
+
+read_package_options() { # directory of the user, option...
+    local from=$1 name value apt='' rpm=''
+    shift
+    while [ $# -gt 0 ]; do
+        name=${1%%=*}
+        case $1 in
+            --apt) apt=apt && shift && continue ;;
+            --rpm) rpm=rpm && shift && continue ;;
+            --help | -h) usage && exit ;;
+        esac
+        [[ $name =~ ^--(to|url|key|version|arch|jmods)$ ]] || fail "--package has no option '$1'; see ./run --help."
+        if [[ $1 = *=* ]]; then value=${1#*=}; else shift && value=${1:-}; fi
+        [[ -n $value && $value != --* ]] || fail "$name needs a value; see ./run --help."
+        shift
+        case $name in
+            --to) published=$(absolute "$from" "$value") ;;
+            --url) export DISCOVERY_URL=$value ;;
+            --key) export DISCOVERY_KEY=$value ;;
+            --version) version=$value ;;
+            --arch) architecture=$value ;;
+            --jmods) jmods=$(absolute "$from" "$value") ;;
+        esac
+    done
+    formats=$apt${apt:+${rpm:+,}}$rpm
+    check_package_options
+}
+
+check_package_options() {
+    # The address is written into Puppetfiles, which are Ruby, and into the sources of apt and dnf.
+    local address='^(https?://|file:///)[][A-Za-z0-9._~:/%+-]+$'
+    [[ -z ${DISCOVERY_URL:-} || $DISCOVERY_URL =~ $address ]] ||
+        fail "--url is '$DISCOVERY_URL'; use the form https://HOST/PATH, http://HOST/PATH or file:///PATH, without a password."
+    [[ -z $version || $version =~ ^[0-9][A-Za-z0-9.+~]*(-SNAPSHOT)?$ ]] ||
+        fail "--version is '$version'; begin with a digit and use only letters, digits and . + ~"
+    [[ $architecture =~ ^(amd64|arm64|)$ ]] || fail "--arch is '$architecture'; use amd64 or arm64."
+    [[ -z $jmods || -n $architecture ]] || fail "--jmods needs --arch, the architecture of that JDK."
+    [[ -z ${DISCOVERY_KEY:-} || -n $formats ]] || fail "--key signs only with --apt or --rpm; add one of them."
+    [ "$architecture" != "$(dpkg --print-architecture)" ] || architecture=
+}
+
+need_package_tools() {
+    local tool tools=git:git missing=()
+    [ -z "$formats" ] || tools+=' gpg:gpg gpg-agent:gpg-agent'
+    [[ $formats != *apt* ]] || tools+=' apt-ftparchive:apt-utils'
+    [[ $formats != *rpm* ]] || tools+=' rpmbuild:rpm createrepo_c:createrepo-c'
+    for tool in $tools; do
+        command -v "${tool%%:*}" >/dev/null || missing+=("${tool#*:}")
+    done
+    install_packages "the packages" "${missing[@]}"
+}
+
+cross_build() {
+    local jdk=${XDG_CACHE_HOME:-$HOME/.cache}/discovery/jdk-$JDK-$architecture
+    need_build_tools
+    if [ -z "$jmods" ]; then
+        packaging/fetch-debian $JMODS_SUITE "$architecture" "$jdk" "openjdk-$JDK-jdk-headless"
+        jmods=$jdk/usr/lib/jvm/java-$JDK-openjdk-$architecture/jmods
+    fi
+    packaging/cross-build "$architecture" "$jmods" "$DISTRIBUTION-$architecture"
+}
+
+# Builds the Debian packages and the Puppet modules, and publishes them.
+package() {
+    local distributions=("$DISTRIBUTION") each package
+    [ -n "$version" ] || version=$(sed -n 's:^ *<version>\(.*\)</version>.*:\1:p' pom.xml | head -n 1)
+    if [ -n "$architecture" ]; then
+        cross_build
+        distributions+=("$DISTRIBUTION-$architecture")
+    fi
+    # An older package could be mistaken for this one.
+    rm -f agent/dist/target/discovery_*.deb
+    for each in "${distributions[@]}"; do
+        package=$(agent/dist/src/main/deb/build "$each" "$version" agent/dist/target)
+        say "Packaged: $package"
+    done
+    spec/bin/build-modules target/puppet
+    packaging/publish-modules "$published" target/puppet/modules
+    [ -z "$formats" ] || packaging/publish-packages "$published" "$formats" "$version" "${distributions[@]}"
+}
