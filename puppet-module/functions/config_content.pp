@@ -23,9 +23,13 @@ function discovery::config_content(
   if $acl_tokens !~ Discovery::Nothing and $mode =~ /[4-7]\z/ {
     fail("discovery: the configuration has ACL tokens, and with config_mode ${mode} all users could read them: use 0640")
   }
+  $transfer_keys = $config.get('zone_transfer.secondaries', []).map |$secondary| { $secondary['key_secret'] }
+  if $transfer_keys !~ Discovery::Nothing and $mode =~ /[4-7]\z/ {
+    fail("discovery: zone_transfer has a key_secret, and with config_mode ${mode} all users could read it: use 0640")
+  }
   $watch_tokens = $config.get('watches', []).map |$watch| { $watch['token'] }
   $git_secrets = $config.get('git_sync', []).map |$source| { [$source['password'], $source['webhook_secret']] }
-  $hidden = $sensitive or [$acl_tokens, $watch_tokens, $git_secrets, $config['notify']] !~ Discovery::Nothing
+  $hidden = $sensitive or [$acl_tokens, $watch_tokens, $git_secrets, $transfer_keys, $config['notify']] !~ Discovery::Nothing
   $hidden ? {
     true  => discovery::json(Sensitive($config)),
     false => discovery::json($config),

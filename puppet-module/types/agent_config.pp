@@ -152,5 +152,6 @@ type Discovery::Agent_config = Struct[
     Optional['verify_outgoing']                      => Boolean,
     Optional['verify_server_hostname']               => Boolean,
     Optional['watches']                              => Array[Hash[String[1], Any]],
+    Optional['zone_transfer']                        => Hash[String[1], Any],
   }
 ]

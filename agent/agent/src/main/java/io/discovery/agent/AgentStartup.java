@@ -6,7 +6,6 @@ import io.discovery.agent.config.ConfigFile;
 import io.discovery.agent.config.ConfigKeys;
 import io.discovery.agent.config.Sections;
 import io.discovery.agent.dns.DnsServer;
-import io.discovery.agent.dns.FilteredDnsCatalog;
 import io.discovery.agent.explanation.ServiceExplainer;
 import io.discovery.agent.files.ConfigDirectories;
 import io.discovery.agent.git.GitSync;
@@ -342,9 +341,7 @@ final class AgentStartup implements AutoCloseable {
       Vertx vertx, AgentBackend backend, HttpApi api, ListenerTls tls, Gossip members)
       throws IOException {
     ClientListeners.http(api, config, tls.https());
-    DnsServer dns =
-        ClientListeners.dns(
-            vertx, new FilteredDnsCatalog(backend.names(), backend.access().identities()), config);
+    DnsServer dns = ClientListeners.dns(vertx, backend, config);
     if (dns != null) {
       parts.started(dns::close);
       metrics.add(dns);

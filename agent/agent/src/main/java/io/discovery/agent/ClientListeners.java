@@ -1,10 +1,13 @@
 package io.discovery.agent;
 
+import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.clientrpc.ClientRpcHandler;
 import io.discovery.agent.cluster.ServerCluster;
 import io.discovery.agent.config.AgentConfig;
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.dns.DnsServer;
+import io.discovery.agent.dns.FilteredDnsCatalog;
+import io.discovery.agent.dns.ZoneTransfers;
 import io.discovery.agent.host.HostPort;
 import io.discovery.agent.host.PortHolder;
 import io.discovery.agent.http.HttpApi;
@@ -13,6 +16,7 @@ import io.discovery.agent.tls.Tls;
 import io.discovery.agent.tls.TlsSettings;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.ServiceTtls;
+import io.discovery.dns.TransferSettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.SocketAddress;
@@ -114,7 +118,7 @@ final class ClientListeners {
   }
 
   /** Listens for DNS; returns null if DNS is turned off. */
-  static @Nullable DnsServer dns(Vertx vertx, DnsCatalog catalog, AgentConfig config)
+  static @Nullable DnsServer dns(Vertx vertx, AgentBackend backend, AgentConfig config)
       throws IOException {
     if (config.ports().dns() < 0) {
       return null;
@@ -132,8 +136,24 @@ final class ClientListeners {
             ttls(dns.serviceTtls()),
             seconds(dns.nodeTtl()),
             seconds(dns.negativeTtl()));
+    DnsCatalog catalog = new FilteredDnsCatalog(backend.names(), backend.access().identities());
     DnsServer server =
         new DnsServer(vertx, addresses, config.ports().dns(), catalog, settings, dns.recursors());
+    TransferSettings transfers = dns.transfers();
+    if (transfers != null && config.server()) {
+      CatalogAccess whole = backend.catalog();
+      String self = SelfInfo.serverAddress(config);
+      server.serve(
+          new ZoneTransfers(
+              settings,
+              transfers,
+              catalog,
+              () -> whole.published().snapshot(),
+              () -> whole.published().leader().equals(self)));
+    }
+    if (transfers != null) {
+      warnOfUselessTransfers(config.server(), addresses);
+    }
     try {
       server.start();
     } catch (BindException e) {
@@ -145,6 +165,19 @@ final class ClientListeners {
         System.Logger.Level.INFO,
         "dns listening on=" + config.dnsAddresses() + " port=" + config.ports().dns());
     return server;
+  }
+
+  private static void warnOfUselessTransfers(boolean server, List<InetAddress> addresses) {
+    if (!server) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "zone_transfer has no effect on a client agent; configure it on the servers");
+    } else if (addresses.stream().allMatch(InetAddress::isLoopbackAddress)) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "zone_transfer serves only this machine, because dns listens on loopback; set"
+              + " addresses.dns for other machines");
+    }
   }
 
   /** Listens for other servers. A single server starts even if that fails, and logs a warning. */

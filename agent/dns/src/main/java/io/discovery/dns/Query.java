@@ -2,8 +2,8 @@ package io.discovery.dns;
 
 /**
  * A query that is being read. Each thread has one and uses it again and again. It reads the header,
- * the question and an OPT record, and skips all other records. Lengths in the message are checked
- * against the number of received bytes before they are used.
+ * the question, an OPT record and what zone transfers need, and skips all other records. Lengths in
+ * the message are checked against the number of received bytes before they are used.
  */
 final class Query {
   /** Length of a message's header, in bytes. */
@@ -52,6 +52,8 @@ final class Query {
   private int ednsSize;
   private int ednsVersion;
   private int ednsFlags;
+  private int signatureAt;
+  private long clientSerial;
 
   byte[] bytes() {
     return bytes;
@@ -64,6 +66,8 @@ final class Query {
     ednsVersion = 0;
     ednsFlags = 0;
     nameLength = 0;
+    signatureAt = -1;
+    clientSerial = -1;
     if (length < HEADER) {
       return ParseResult.NO_QUERY;
     }
@@ -130,6 +134,13 @@ final class Query {
         ednsSize = u16(at + 2);
         ednsVersion = bytes[at + 5] & 0xFF;
         ednsFlags = u16(at + 6);
+      } else if (u16(at) == RecordType.TSIG && i >= before && signatureAt < 0) {
+        signatureAt = owner;
+      } else if (u16(at) == RecordType.SOA && i < before) {
+        int serialAt = next - RecordData.Authority.SERIAL_BEFORE_END;
+        if (serialAt >= at + RECORD_FIXED) {
+          clientSerial = ((long) u16(serialAt) << Short.SIZE) | u16(serialAt + Short.BYTES);
+        }
       }
       at = next;
     }
@@ -153,6 +164,16 @@ final class Query {
       }
     }
     return -1;
+  }
+
+  /** The position of the first TSIG record, or -1. */
+  int signatureAt() {
+    return signatureAt;
+  }
+
+  /** The serial of the SOA record that a query for IXFR contains, or -1. */
+  long clientSerial() {
+    return clientSerial;
   }
 
   int questionEnd() {

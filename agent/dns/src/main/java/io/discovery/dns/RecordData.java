@@ -98,15 +98,9 @@ sealed interface RecordData {
 
   /**
    * SOA (RFC 1035 §3.3.13); {@code minimum} is the time to live of negative answers (RFC 2308 §4).
-   * Refresh, retry and expire have Consul's values and no effect, because there are no secondary
-   * servers.
    */
-  record Authority(WireName primary, WireName mailbox, int serial, int minimum)
+  record Authority(WireName primary, WireName mailbox, int serial, SoaTimers timers, int minimum)
       implements RecordData {
-    private static final int REFRESH_SECONDS = 3600;
-    private static final int RETRY_SECONDS = 600;
-    private static final int EXPIRE_SECONDS = 86_400;
-
     /** The position of the serial, in bytes before the end of the data. */
     static final int SERIAL_BEFORE_END = 5 * Integer.BYTES;
 
@@ -120,9 +114,9 @@ sealed interface RecordData {
       out.compressibleName(primary);
       out.compressibleName(mailbox);
       out.u32(serial);
-      out.u32(REFRESH_SECONDS);
-      out.u32(RETRY_SECONDS);
-      out.u32(EXPIRE_SECONDS);
+      out.u32(timers.refresh());
+      out.u32(timers.retry());
+      out.u32(timers.expire());
       out.u32(minimum);
     }
   }

@@ -9,6 +9,9 @@ final class ResponseCode {
   static final int NOTIMP = 4;
   static final int REFUSED = 5;
 
+  /** The signature is not accepted (RFC 8945 §5.2). */
+  static final int NOTAUTH = 9;
+
   /** Does not fit into the header's four bits; the upper bits are in the OPT record. */
   static final int BADVERS = 16;
 

@@ -88,14 +88,20 @@ final class ZoneAnswers {
     return new ResourceRecord(
         zone.apex(),
         ttl,
-        new RecordData.Authority(zone.primary(), zone.mailbox(), serial(question.registry()), ttl));
+        new RecordData.Authority(
+            zone.primary(), zone.mailbox(), serial(question.registry()), SoaTimers.UNUSED, ttl));
   }
 
   /** Changes with the registry, and increases in the arithmetic of RFC 1982. */
   static int serial(Registry registry) {
+    return (int) index(registry);
+  }
+
+  /** The index of the last change of the registry, at least 1. */
+  static long index(Registry registry) {
     long newest =
         Math.max(registry.nodesIndex(), Math.max(registry.servicesIndex(), registry.checksIndex()));
-    return (int) Math.max(1, newest);
+    return Math.max(1, newest);
   }
 
   private ResourceRecord record(WireName owner, RecordData data) {

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves DNS on UDP and TCP, on one port of one or several addresses.
@@ -24,6 +25,7 @@ public final class DnsServer implements MetricValues.Source, AutoCloseable {
   private final DnsCounters counters = new DnsCounters();
   private final List<UdpListener> datagrams = new ArrayList<>();
   private final List<TcpListener> streams = new ArrayList<>();
+  private @Nullable ZoneTransfers transfers;
 
   /**
    * Creates a server that does not listen yet.
@@ -48,6 +50,11 @@ public final class DnsServer implements MetricValues.Source, AutoCloseable {
     this.settings = settings;
   }
 
+  /** Also serves secondary name servers. Called before {@link #start}. */
+  public void serve(ZoneTransfers secondaries) {
+    transfers = secondaries;
+  }
+
   /**
    * Binds all sockets and starts to answer. If one cannot be bound, all are closed.
    *
@@ -58,16 +65,26 @@ public final class DnsServer implements MetricValues.Source, AutoCloseable {
     try {
       for (InetAddress address : addresses) {
         InetSocketAddress at = new InetSocketAddress(address, port);
-        datagrams.add(UdpListener.bind(at, catalog, deferred, settings, counters));
+        datagrams.add(UdpListener.bind(at, catalog, deferred, transfers, settings, counters));
         streams.add(
             TcpListener.bind(
-                vertx, at, catalog, deferred, settings, counters, TcpListener.IDLE_MILLIS));
+                vertx,
+                at,
+                catalog,
+                deferred,
+                transfers,
+                settings,
+                counters,
+                TcpListener.IDLE_MILLIS));
       }
     } catch (IOException e) {
       close();
       throw e;
     }
     datagrams.forEach(UdpListener::start);
+    if (transfers != null) {
+      transfers.start(addresses);
+    }
   }
 
   /** Addresses for UDP, with the actual ports. */
@@ -90,6 +107,9 @@ public final class DnsServer implements MetricValues.Source, AutoCloseable {
   public void close() {
     datagrams.forEach(UdpListener::close);
     streams.forEach(TcpListener::close);
+    if (transfers != null) {
+      transfers.close();
+    }
     datagrams.clear();
     streams.clear();
   }

@@ -1,9 +1,13 @@
 package io.discovery.agent.dns;
 
 import io.discovery.dns.DnsResponder;
+import io.netty.channel.Channel;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 
 /**
@@ -106,23 +110,31 @@ final class TcpConnection {
   }
 
   private boolean answer() {
-    Buffer answer = listener.respond(partial.flip().position(LENGTH_BYTES), this::send);
+    Buffer answer = listener.respond(partial.flip().position(LENGTH_BYTES), this);
     partial.clear();
     if (answer == null) {
       abort();
       return false;
     }
     if (answer.length() > 0) {
-      send(answer);
+      var _ = send(answer);
     }
     return true;
   }
 
-  private void send(Buffer answer) {
-    Object _ = socket.write(answer);
+  /** The address of the client. */
+  InetAddress client() {
+    Channel channel = ((NetSocketInternal) socket).channelHandlerContext().channel();
+    return ((InetSocketAddress) channel.remoteAddress()).getAddress();
+  }
+
+  /** Completes when the response has been written. */
+  Future<Void> send(Buffer answer) {
+    Future<Void> written = socket.write(answer);
     if (!socket.writeQueueFull()) {
       queryCompleted();
     }
+    return written;
   }
 
   private void queryCompleted() {

@@ -9,6 +9,7 @@ import io.discovery.dns.DnsSettings;
 import io.discovery.dns.Transport;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -24,10 +25,11 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +61,7 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
   private final InetSocketAddress at;
   private final DnsCatalog catalog;
   private final DeferredQueries deferred;
+  private final @Nullable ZoneTransfers transfers;
   private final DnsResponder responder;
   private final long idleMillis;
   private final DnsCounters counters;
@@ -83,6 +86,7 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
       InetSocketAddress at,
       DnsCatalog catalog,
       DeferredQueries deferred,
+      @Nullable ZoneTransfers transfers,
       DnsSettings settings,
       DnsCounters counters,
       long idleMillis) {
@@ -90,6 +94,7 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
     this.at = at;
     this.catalog = catalog;
     this.deferred = deferred;
+    this.transfers = transfers;
     this.responder = new DnsResponder(settings, deferred.forwards());
     this.idleMillis = idleMillis;
   }
@@ -99,11 +104,13 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
       InetSocketAddress at,
       DnsCatalog catalog,
       DeferredQueries deferred,
+      @Nullable ZoneTransfers transfers,
       DnsSettings settings,
       DnsCounters counters,
       long idleMillis)
       throws IOException {
-    TcpListener listener = new TcpListener(at, catalog, deferred, settings, counters, idleMillis);
+    TcpListener listener =
+        new TcpListener(at, catalog, deferred, transfers, settings, counters, idleMillis);
     listener.host = vertx;
     try {
       await(vertx.deployVerticle(listener));
@@ -177,11 +184,12 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
 
   /**
    * Returns the response after its length; null if there is none, and an empty buffer if the
-   * response follows later.
-   *
-   * @param later gets a later response, on this event loop
+   * response is sent to the connection later.
    */
-  @Nullable Buffer respond(ByteBuffer query, Consumer<Buffer> later) {
+  @Nullable Buffer respond(ByteBuffer query, TcpConnection connection) {
+    if (transfers != null && transfers.answer(query, connection.client(), transfer(connection))) {
+      return Buffer.buffer();
+    }
     int begin = query.position();
     answer.clear();
     int length = responder.respond(catalog, query, answer, Transport.TCP, seed++);
@@ -193,7 +201,7 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
           Transport.TCP,
           response -> {
             Buffer framed = framed(response.array(), response.limit());
-            loop.runOnContext(_ -> later.accept(framed));
+            loop.runOnContext(_ -> connection.send(framed));
           });
       return Buffer.buffer();
     }
@@ -203,6 +211,17 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
     }
     counters.answered(Transport.TCP, answer);
     return framed(answer.array(), length);
+  }
+
+  /** Sends the messages of a zone transfer, from any thread. */
+  private Function<byte[], CompletableFuture<?>> transfer(TcpConnection connection) {
+    return message -> {
+      counters.answered(Transport.TCP, ByteBuffer.wrap(message));
+      Buffer framed = framed(message, message.length);
+      Promise<Void> written = Promise.promise();
+      context.runOnContext(_ -> connection.send(framed).onComplete(written));
+      return written.future().toCompletionStage().toCompletableFuture();
+    };
   }
 
   private static Buffer framed(byte[] message, int length) {

@@ -14,6 +14,7 @@ import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
+import org.jspecify.annotations.Nullable;
 
 /** Answers UDP queries at one address, on a thread of its own. */
 final class UdpListener implements AutoCloseable {
@@ -35,6 +36,7 @@ final class UdpListener implements AutoCloseable {
   private final InetSocketAddress address;
   private final DnsCatalog catalog;
   private final DeferredQueries deferred;
+  private final @Nullable ZoneTransfers transfers;
   private final DnsCounters counters;
   private final DnsResponder responder;
   private final Thread thread;
@@ -44,6 +46,7 @@ final class UdpListener implements AutoCloseable {
       InetSocketAddress address,
       DnsCatalog catalog,
       DeferredQueries deferred,
+      @Nullable ZoneTransfers transfers,
       DnsSettings settings,
       DnsCounters counters) {
     this.counters = counters;
@@ -51,6 +54,7 @@ final class UdpListener implements AutoCloseable {
     this.address = address;
     this.catalog = catalog;
     this.deferred = deferred;
+    this.transfers = transfers;
     this.responder = new DnsResponder(settings, deferred.forwards());
     this.thread =
         Thread.ofPlatform()
@@ -63,6 +67,7 @@ final class UdpListener implements AutoCloseable {
       InetSocketAddress at,
       DnsCatalog catalog,
       DeferredQueries deferred,
+      @Nullable ZoneTransfers transfers,
       DnsSettings settings,
       DnsCounters counters)
       throws IOException {
@@ -75,7 +80,7 @@ final class UdpListener implements AutoCloseable {
       channel.setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BUFFER);
       channel.bind(at);
       InetSocketAddress bound = (InetSocketAddress) channel.getLocalAddress();
-      return new UdpListener(channel, bound, catalog, deferred, settings, counters);
+      return new UdpListener(channel, bound, catalog, deferred, transfers, settings, counters);
     } catch (BindException e) {
       channel.close();
       throw ListenFailure.of("udp", at, e);
@@ -100,8 +105,16 @@ final class UdpListener implements AutoCloseable {
     while (true) {
       try {
         SocketAddress client = channel.receive(query.clear());
+        query.flip();
         answer.clear();
-        int length = responder.respond(catalog, query.flip(), answer, Transport.UDP, seed++);
+        byte[] forSecondary =
+            transfers == null
+                ? null
+                : transfers.answer(query, ((InetSocketAddress) client).getAddress());
+        int length =
+            forSecondary == null
+                ? responder.respond(catalog, query, answer, Transport.UDP, seed++)
+                : answer.put(forSecondary).position();
         if (length > 0) {
           channel.send(answer.flip(), client);
           counters.answered(Transport.UDP, answer);

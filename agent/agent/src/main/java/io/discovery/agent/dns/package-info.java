@@ -16,6 +16,8 @@
  * <p><b>Client agents</b> have no complete catalog. The first query for a name waits until the name
  * has been fetched from a server, without blocking other queries ({@code DeferredQueries}).
  *
+ * <p><b>Secondary name servers</b> are served by {@code ZoneTransfers}, if they are configured.
+ *
  * <p><b>Threads.</b> Each thread has its own {@link io.discovery.dns.DnsResponder}. Each query
  * reads the published registry once.
  */

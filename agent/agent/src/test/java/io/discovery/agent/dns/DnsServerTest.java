@@ -88,6 +88,7 @@ class DnsServerTest {
             catalog,
             new DeferredQueries(
                 catalog, DnsSettings.of("home"), new DnsCounters(), new Forwarder(List.of())),
+            /* transfers= */ null,
             DnsSettings.of("home"),
             new DnsCounters(),
             idleMillis);

@@ -3,6 +3,7 @@ package io.discovery.agent.config;
 import io.discovery.agent.access.AccessConfig;
 import io.discovery.agent.tls.TlsSettings;
 import io.discovery.catalog.AutopilotSettings;
+import io.discovery.dns.TransferSettings;
 import io.discovery.gossip.swim.Timing;
 import io.discovery.local.document.Problem;
 import java.net.InetSocketAddress;
@@ -179,6 +180,7 @@ public record AgentConfig(
    * @param serviceTtls by service name, by prefix with a star, and the default under a star alone
    * @param maxStale age up to which the last known data is served
    * @param recursors name servers for all other names, in the order in which they are queried
+   * @param transfers who may transfer the zones; null: nobody
    */
   public record Dns(
       String domain,
@@ -188,7 +190,8 @@ public record AgentConfig(
       Duration negativeTtl,
       boolean onlyPassing,
       Duration maxStale,
-      List<InetSocketAddress> recursors) {}
+      List<InetSocketAddress> recursors,
+      @Nullable TransferSettings transfers) {}
 
   /** Files and directories from which definitions are read. */
   public record Sources(List<Path> files, List<Path> directories) {}

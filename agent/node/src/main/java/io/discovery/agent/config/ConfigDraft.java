@@ -3,6 +3,7 @@ package io.discovery.agent.config;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Session;
 import io.discovery.dns.DnsSettings;
+import io.discovery.dns.TransferSettings;
 import io.discovery.local.document.Fields;
 import io.discovery.local.document.Keys;
 import io.discovery.local.document.Problems;
@@ -53,6 +54,7 @@ final class ConfigDraft {
   Duration maxStale = Duration.ofDays(3_650);
 
   final List<String> recursors = new ArrayList<>();
+  @Nullable TransferSettings transfers;
 
   boolean server;
   boolean bootstrap;
@@ -135,6 +137,10 @@ final class ConfigDraft {
     domain = fields.text("domain", domain);
     altDomain = fields.text("alt_domain", altDomain);
     recursors.addAll(fields.textList("recursors"));
+    Fields zoneTransfer = fields.child("zone_transfer");
+    if (zoneTransfer != null) {
+      transfers = ZoneTransferSection.read(zoneTransfer);
+    }
     Fields addresses = fields.child("addresses");
     if (addresses != null) {
       httpAddress = addresses.text("http", httpAddress);

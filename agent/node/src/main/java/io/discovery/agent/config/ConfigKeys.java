@@ -148,6 +148,7 @@ public final class ConfigKeys {
     act("verify_outgoing", "Whether connections to other servers must use TLS.");
     act("verify_server_hostname", "Whether a server's certificate must name server.DC.DOMAIN.");
     live("watches", "Handlers that run when something changes: docs/watches.md.");
+    act("zone_transfer", "Secondary name servers that may copy the zone: docs/zone-transfer.md.");
     also(
         "acl_enforce_version_8 acl_replication_token"
             + " advertise_addr_ipv4 advertise_addr_ipv6 advertise_addr_wan advertise_addr_wan_ipv4"

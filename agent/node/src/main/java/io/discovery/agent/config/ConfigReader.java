@@ -241,15 +241,7 @@ public final class ConfigReader {
         protection(),
         draft.access.finish(),
         draft.limits.finish(),
-        new AgentConfig.Dns(
-            trimDots(draft.domain),
-            trimDots(draft.altDomain),
-            draft.nodeTtl,
-            draft.serviceTtls,
-            draft.negativeTtl,
-            draft.onlyPassing,
-            draft.maxStale,
-            Addresses.recursors(draft.recursors)),
+        dns(),
         draft.serverService,
         draft.settleNew,
         draft.settleRemoved,
@@ -266,6 +258,19 @@ public final class ConfigReader {
         List.copyOf(files),
         refused,
         List.copyOf(notices));
+  }
+
+  private AgentConfig.Dns dns() throws ConfigException {
+    return new AgentConfig.Dns(
+        trimDots(draft.domain),
+        trimDots(draft.altDomain),
+        draft.nodeTtl,
+        draft.serviceTtls,
+        draft.negativeTtl,
+        draft.onlyPassing,
+        draft.maxStale,
+        Addresses.recursors(draft.recursors),
+        draft.transfers);
   }
 
   private AgentConfig.Protection protection() throws ConfigException {

@@ -65,7 +65,16 @@ class PagesTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"configuration", "cluster", "tls", "watches", "consul", "backups", "policies"})
+      strings = {
+        "configuration",
+        "cluster",
+        "tls",
+        "watches",
+        "consul",
+        "backups",
+        "policies",
+        "zone-transfer"
+      })
   void theExamplesOfTheDocumentationAreValid(String page, @TempDir Path directory)
       throws IOException {
     Matcher example = EXAMPLE.matcher(Files.readString(DOCS.resolve(page + ".md")));

@@ -1,0 +1,181 @@
+package io.discovery.agent.dns;
+
+import io.discovery.agent.host.RefusalLog;
+import io.discovery.dns.NotifySchedule;
+import io.discovery.dns.TransferResponder;
+import io.discovery.dns.TransferSettings;
+import io.discovery.dns.TsigKey;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.PortUnreachableException;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Sends NOTIFY to secondary servers while this server leads, on a thread of its own. */
+final class ZoneNotifier implements AutoCloseable {
+  private static final System.Logger LOG = System.getLogger(ZoneNotifier.class.getName());
+
+  /** Time between two looks at the serial and at answers, ms. */
+  private static final long TICK_MILLIS = 200;
+
+  /** Of an answer only the header is read, in bytes. */
+  private static final int HEADER = 12;
+
+  private static final int CODE_BYTE = 3;
+  private static final int CODE_MASK = 0xF;
+
+  private final TransferResponder responder;
+  private final LongSupplier index;
+  private final BooleanSupplier leads;
+  private final List<Target> targets = new ArrayList<>();
+  private final RefusalLog failures = new RefusalLog(LOG, "dns notify not confirmed");
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("dns-notify").factory());
+
+  /** One zone on one secondary. */
+  private static final class Target {
+    final InetSocketAddress address;
+    final @Nullable TsigKey key;
+    final int zone;
+    final NotifySchedule schedule = new NotifySchedule();
+
+    /** Open while the last message has no answer. */
+    @Nullable DatagramChannel channel;
+
+    short id;
+
+    Target(InetSocketAddress address, @Nullable TsigKey key, int zone) {
+      this.address = address;
+      this.key = key;
+      this.zone = zone;
+    }
+  }
+
+  /**
+   * @param index of the zones; negative while it is unknown
+   */
+  ZoneNotifier(
+      TransferResponder responder,
+      TransferSettings settings,
+      LongSupplier index,
+      BooleanSupplier leads) {
+    this.responder = responder;
+    this.index = index;
+    this.leads = leads;
+    for (TransferSettings.Secondary each : settings.secondaries()) {
+      InetAddress address = each.notifyAt();
+      for (int zone = 0; address != null && zone < responder.zones(); zone++) {
+        targets.add(
+            new Target(new InetSocketAddress(address, each.notifyPort()), each.key(), zone));
+      }
+    }
+  }
+
+  void start(List<InetAddress> own) {
+    var _ = thread.scheduleWithFixedDelay(() -> tick(own), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void tick(List<InetAddress> own) {
+    long current = index.getAsLong();
+    boolean sends = current >= 0 && leads.getAsBoolean();
+    for (Target target : targets) {
+      try {
+        receive(target);
+        long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        if (sends && target.schedule.due(now, current)) {
+          send(target, own);
+        }
+      } catch (PortUnreachableException e) {
+        disconnect(target);
+        failed(
+            target, "nothing listens on its port; start it, or correct zone_transfer.secondaries");
+      } catch (IOException | RuntimeException e) {
+        // An exception would end all later ticks.
+        disconnect(target);
+        failed(target, e + "; check its address and port in zone_transfer.secondaries");
+      }
+    }
+  }
+
+  private void send(Target target, List<InetAddress> own) throws IOException {
+    if (target.channel != null) {
+      disconnect(target);
+      failed(target, "no answer; check that the secondary runs, and the firewall");
+    }
+    DatagramChannel channel = DatagramChannel.open();
+    target.channel = channel;
+    channel.configureBlocking(false);
+    channel.bind(source(own, target.address.getAddress())).connect(target.address);
+    target.id = (short) ThreadLocalRandom.current().nextInt();
+    channel.write(
+        ByteBuffer.wrap(
+            responder.notification(
+                target.zone, target.id, target.key, ZoneTransfers.nowSeconds())));
+  }
+
+  /** A secondary accepts NOTIFY only from an address that it transfers from; null: any. */
+  private static @Nullable InetSocketAddress source(List<InetAddress> own, InetAddress to) {
+    for (InetAddress each : own) {
+      if (each.getClass() == to.getClass() && each.isLoopbackAddress() == to.isLoopbackAddress()) {
+        return new InetSocketAddress(each, 0);
+      }
+    }
+    return null;
+  }
+
+  private void receive(Target target) throws IOException {
+    DatagramChannel channel = target.channel;
+    if (channel == null) {
+      return;
+    }
+    ByteBuffer answer = ByteBuffer.allocate(HEADER);
+    if (channel.read(answer) < HEADER || answer.getShort(0) != target.id) {
+      return;
+    }
+    disconnect(target);
+    target.schedule.answered();
+    int code = answer.get(CODE_BYTE) & CODE_MASK;
+    // A secondary may have only one of the zones; the first is the main one.
+    if (code != 0 && target.zone == 0) {
+      failed(
+          target,
+          "response code "
+              + code
+              + "; check that the secondary has the zone, lists this server as a primary and has"
+              + " the same key");
+    }
+  }
+
+  private void failed(Target target, String why) {
+    failures.add(target.address.getAddress().getHostAddress(), why);
+  }
+
+  private static void disconnect(Target target) {
+    DatagramChannel channel = target.channel;
+    target.channel = null;
+    try {
+      if (channel != null) {
+        channel.close();
+      }
+    } catch (IOException e) {
+      // The descriptor is released nevertheless.
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.close();
+    targets.forEach(ZoneNotifier::disconnect);
+  }
+}

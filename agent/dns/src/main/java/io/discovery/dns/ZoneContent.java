@@ -1,0 +1,123 @@
+package io.discovery.dns;
+
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Instance;
+import io.discovery.catalog.Registry;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Lists the records of a zone, without its SOA record. It lists the names that the catalog implies
+ * and asks {@link Answers} for each, so a secondary answers what an agent would answer. Used once.
+ */
+final class ZoneContent {
+  /** The longest text, in characters; at three bytes each it fits into a message. */
+  private static final int MAX_TEXT = 8192;
+
+  private static final List<String> PROTOCOLS = List.of("tcp", "udp");
+
+  private final DnsSettings settings;
+  private final Answers answers;
+  private final NameGrammar grammar;
+  private final Zone zone;
+  private final Registry registry;
+  private final int maxRecords;
+  private final Consumer<ResourceRecord> out;
+  private final Set<WireName> listed = new HashSet<>();
+
+  ZoneContent(
+      DnsSettings settings,
+      Zone zone,
+      Registry registry,
+      int maxRecords,
+      Consumer<ResourceRecord> out) {
+    this.settings = settings;
+    this.answers = new Answers(settings);
+    this.grammar = new NameGrammar(settings);
+    this.zone = zone;
+    this.registry = registry;
+    this.maxRecords = maxRecords;
+    this.out = out;
+  }
+
+  void list() {
+    // Secondaries send NOTIFY to port 53 of every name server except that of the SOA record.
+    RecordData server = new RecordData.NameServer(zone.primary());
+    out.accept(new ResourceRecord(zone.apex(), settings.nodeTtlSeconds(), server));
+    list(zone.primary(), RecordType.ANY);
+    for (String datacenter : List.of("", "." + settings.datacenter())) {
+      for (String node : registry.nodes().keySet()) {
+        list(node + ".node" + datacenter, RecordType.ANY);
+      }
+      for (String service : registry.services().keySet()) {
+        service(service, datacenter);
+      }
+    }
+  }
+
+  private void service(String service, String datacenter) {
+    String below = ".service" + datacenter;
+    list(service + below, RecordType.ANY, RecordType.SRV);
+    for (String protocol : PROTOCOLS) {
+      list("_" + service + "._" + protocol + below, RecordType.SRV);
+      list("_" + service + "._" + protocol + datacenter, RecordType.SRV);
+    }
+    Set<String> tags = new TreeSet<>();
+    for (Instance instance : registry.instances(service)) {
+      instance.service().value().tags().forEach(tag -> tags.add(FoldedNames.fold(tag)));
+    }
+    for (String tag : tags) {
+      list(tag + "." + service + below, RecordType.ANY, RecordType.SRV);
+      list("_" + service + "._" + tag + below, RecordType.SRV);
+    }
+  }
+
+  private void list(String relative, int... types) {
+    WireName name = WireName.below(relative, zone.apex());
+    // In a zone, the label * would answer for all other names (RFC 4592).
+    if (name != null && !("." + relative).contains(".*.")) {
+      list(name, types);
+    }
+  }
+
+  private void list(WireName name, int... types) {
+    if (!listed.add(name)) {
+      return;
+    }
+    Set<ResourceRecord> records = new LinkedHashSet<>();
+    for (int type : types) {
+      Answer answer = answers.answer(name, type, new Lookup(_ -> registry));
+      for (Answer.Choice choice : answer.choices()) {
+        ResourceRecord record = choice.records().getFirst();
+        if (record.data() instanceof RecordData.Alias) {
+          // A name with an alias has no other record (RFC 1034 §3.6.2).
+          emit(record);
+          return;
+        }
+        records.add(record);
+      }
+    }
+    int[] byType = new int[RecordType.ANY];
+    for (ResourceRecord record : records) {
+      boolean fits = !(record.data() instanceof RecordData.Text t) || t.text().length() <= MAX_TEXT;
+      if (fits && byType[record.data().type()]++ < maxRecords) {
+        emit(record);
+      }
+    }
+  }
+
+  private void emit(ResourceRecord record) {
+    out.accept(record);
+    WireName target = record.data().target();
+    // Every address has such a name, so only those are listed to which a record refers.
+    if (target != null
+        && grammar.parse(target, RecordType.ANY) instanceof QueryName.Address address
+        && address.zone().equals(zone)) {
+      list(target, RecordType.ANY);
+    }
+  }
+}
