@@ -114,6 +114,9 @@
 #   Requirements for the last Puppet run: it must have succeeded, and not be older than `max_age`,
 #   by default an hour. `state_dir` is the directory with the state of the run, if it is not
 #   `puppet_state_dir` of the class `discovery`.
+# @param resolver
+#   Tests that the machine's resolver forwards the agent's domain. The keys `file`, `sha256` and `unit`
+#   let the output name the cause of a failure. `discovery::forwarder` declares such a check.
 # @param interval
 #   The time between two runs; a number without a unit is in seconds.
 # @param timeout
@@ -172,6 +175,7 @@ define discovery::check (
   Optional[Discovery::Id]                                                $alias_node                        = undef,
   Optional[Discovery::Interval]                                          $ttl                               = undef,
   Optional[Discovery::Puppet_run]                                        $puppet                            = undef,
+  Optional[Discovery::Resolver_check]                                    $resolver                          = undef,
   Optional[Discovery::Interval]                                          $interval                          = undef,
   Optional[Discovery::Interval]                                          $timeout                           = undef,
   Optional[Discovery::Text]                                              $token                             = undef,
@@ -218,6 +222,7 @@ define discovery::check (
       'alias_node'                        => $alias_node,
       'ttl'                               => $ttl,
       'puppet'                            => $puppet,
+      'resolver'                          => $resolver,
       'interval'                          => $interval,
       'timeout'                           => $timeout,
       'token'                             => $token,

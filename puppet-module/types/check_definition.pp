@@ -29,6 +29,7 @@ type Discovery::Check_definition = Struct[
     Optional['alias_service']                     => Optional[Discovery::Id],
     Optional['alias_node']                        => Optional[Discovery::Id],
     Optional['puppet']                            => Optional[Discovery::Puppet_run],
+    Optional['resolver']                          => Optional[Discovery::Resolver_check],
     Optional['ttl']                               => Optional[Discovery::Interval],
     Optional['interval']                          => Optional[Discovery::Interval],
     Optional['timeout']                           => Optional[Discovery::Interval],

@@ -201,8 +201,8 @@ class CheckTest {
       quoteCharacter = '`',
       value = {
         "notes => 'x' |"
-            + " needs exactly one of args, script, http, tcp, ttl, puppet, grpc, udp, os_service,"
-            + " docker_container_id and alias_service, and has none of them: add one",
+            + " needs exactly one of args, script, http, tcp, ttl, puppet, resolver, grpc, udp,"
+            + " os_service, docker_container_id and alias_service, and has none of them: add one",
         "tcp => 'a:1', ttl => 10                     | has tcp and ttl: declare one check for each",
         "args => ['a'], script => 'a', interval => 1 |"
             + " has args and script: declare one check for each",

@@ -25,7 +25,8 @@ import org.testcontainers.utility.DockerImageName;
 @Tag("container")
 class DockerCheckTest {
   private final Vertx vertx = Vertx.vertx();
-  private final CheckRunners runners = new CheckRunners(vertx, Path.of("/nonexistent"));
+  private final CheckRunners runners =
+      new CheckRunners(vertx, Path.of("/nonexistent"), "discovery", "127.0.0.1");
 
   @AfterEach
   void stop() throws Exception {

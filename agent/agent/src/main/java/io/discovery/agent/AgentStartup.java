@@ -94,7 +94,9 @@ final class AgentStartup implements AutoCloseable {
 
     // The services and checks of this node, from definition files and from the HTTP API.
     PuppetRuns puppetRuns = new PuppetRuns(config.puppetStateDirectory());
-    CheckRunners runners = new CheckRunners(vertx, config.puppetStateDirectory());
+    CheckRunners runners =
+        new CheckRunners(
+            vertx, config.puppetStateDirectory(), config.dns().domain(), node.address());
     RegistrationStore store = new RegistrationStore(data, config.scriptChecksOverHttp());
     LocalLoop local =
         new LocalLoop(

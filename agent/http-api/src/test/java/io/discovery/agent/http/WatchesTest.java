@@ -33,7 +33,8 @@ class WatchesTest {
   @TempDir private Path directory;
   private final RunningApi api = new RunningApi();
   private final Vertx vertx = Vertx.vertx();
-  private final CheckRunners programs = new CheckRunners(vertx, Path.of("/nonexistent"));
+  private final CheckRunners programs =
+      new CheckRunners(vertx, Path.of("/nonexistent"), "discovery", "127.0.0.1");
 
   @AfterEach
   void end() throws Exception {

@@ -39,6 +39,12 @@ final class CheckDigest {
         digest.addNonDefault(grpc.useTls(), "tls").addNonDefault(grpc.tls());
       }
       case CheckKind.OsService service -> digest.add(service.unit());
+      case CheckKind.Resolver resolver ->
+          digest
+              .add(resolver.domain())
+              .add(resolver.file())
+              .add(resolver.sha256())
+              .add(resolver.unit());
       case CheckKind.Udp udp -> digest.add(udp.host()).add(udp.port()).add(udp.send());
     }
     return digest.state == 0 ? 1 : digest.state;

@@ -150,6 +150,25 @@ public sealed interface CheckKind {
   }
 
   /**
+   * Looks up the agent's own name with the machine's resolver; critical if that fails. Each
+   * component may be empty.
+   *
+   * @param domain that the resolver must forward; empty for the agent's
+   * @param file that configures the forwarding
+   * @param sha256 of that file when it is correct
+   * @param unit of the resolver
+   */
+  record Resolver(String domain, String file, String sha256, String unit) implements CheckKind {
+    /** The name of this kind in the catalog. */
+    public static final String TYPE = "resolver";
+
+    @Override
+    public String type() {
+      return TYPE;
+    }
+  }
+
+  /**
    * Opens a connection; passes if it is accepted and, where requested, the TLS handshake succeeds.
    */
   record Tcp(String host, int port, boolean useTls, Tls tls) implements CheckKind {

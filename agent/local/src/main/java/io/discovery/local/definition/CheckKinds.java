@@ -13,6 +13,7 @@ final class CheckKinds {
           HttpKeys.KIND,
           OsServiceKeys.KIND,
           PuppetKeys.KIND,
+          ResolverKeys.KIND,
           TcpKeys.KIND,
           TtlKeys.KIND,
           UdpKeys.KIND);

@@ -4,13 +4,16 @@ import java.util.List;
 
 /** The key of a check that queries a systemd unit. */
 final class OsServiceKeys {
+  static final ValueForm.Shape UNIT_NAME =
+      ValueForm.Shape.of(
+          "[A-Za-z0-9:_.@\\\\][A-Za-z0-9:_.@\\\\-]{0,254}",
+          "is not the name of a systemd unit",
+          "write a name that systemctl list-units shows");
+
   private static final DefinitionKey UNIT =
       DefinitionKey.text(
           "os_service",
-          ValueForm.Shape.of(
-              "[A-Za-z0-9:_.@\\\\][A-Za-z0-9:_.@\\\\-]{0,254}",
-              "is not the name of a systemd unit",
-              "write a name that systemctl list-units shows"),
+          UNIT_NAME,
           "The systemd unit that must be active: `nginx`, `backup.timer`.");
 
   static final CheckKindSchema KIND =

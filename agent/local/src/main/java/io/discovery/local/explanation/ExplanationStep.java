@@ -28,7 +28,9 @@ public record ExplanationStep(Link link, Finding finding, String text, String re
     /** A check. */
     CHECK,
     /** The percentage of healthy instances below which all instances are answered. */
-    THRESHOLD
+    THRESHOLD,
+    /** Whether the resolver of the machine that explains forwards queries to its agent. */
+    RESOLVER
   }
 
   /** The effect on the answer. */

@@ -137,7 +137,8 @@ final class Schedule {
 
   private CheckRunQueue queueOf(CheckDefinition check) {
     return switch (check.kind()) {
-      case CheckKind.Script _, CheckKind.Docker _, CheckKind.OsService _ -> scripts;
+      case CheckKind.Script _, CheckKind.Docker _, CheckKind.OsService _, CheckKind.Resolver _ ->
+          scripts;
       case CheckKind.Alias _,
           CheckKind.Grpc _,
           CheckKind.Http _,

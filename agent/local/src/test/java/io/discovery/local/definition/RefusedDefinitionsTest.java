@@ -113,7 +113,8 @@ class RefusedDefinitionsTest {
           new Refused(
               check("\"notes\": \"\""),
               "check: the check has no key that selects its kind; write one of alias_service, args,"
-                  + " docker_container_id, grpc, http, os_service, puppet, tcp, ttl or udp"),
+                  + " docker_container_id, grpc, http, os_service, puppet, resolver, tcp, ttl or"
+                  + " udp"),
           new Refused(
               check("\"http\": \"http://x/\", \"tcp\": \"x:1\", \"interval\": 5"),
               "check.tcp: a check can have only one kind, but this one has http and tcp (\"x:1\");"
@@ -163,7 +164,7 @@ class RefusedDefinitionsTest {
               check("\"h2ping\": \"localhost:1\", \"interval\": 5"),
               "check.h2ping: this kind of check is not available in this version"
                   + " (\"localhost:1\"); use one of alias_service, args, docker_container_id, grpc,"
-                  + " http, os_service, puppet, tcp, ttl or udp"),
+                  + " http, os_service, puppet, resolver, tcp, ttl or udp"),
           new Refused(
               check("\"grpc\": \"localhost/x\", \"interval\": 5"),
               "check.grpc: is not host:port or host:port/service (\"localhost/x\"); write"

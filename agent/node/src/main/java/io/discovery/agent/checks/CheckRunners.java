@@ -35,12 +35,18 @@ public final class CheckRunners {
   private final UdpRunner udp;
   private final DockerRunner docker;
   private final OsServiceRunner services = new OsServiceRunner(processes);
+  private final String domain;
+  private final String address;
 
   /**
    * @param puppetState directory of Puppet's files for checks that do not set one
+   * @param domain of the agent's DNS names, without the last dot
+   * @param address IP address of the agent's node
    */
-  public CheckRunners(Vertx vertx, Path puppetState) {
+  public CheckRunners(Vertx vertx, Path puppetState, String domain, String address) {
     this.vertx = vertx;
+    this.domain = domain;
+    this.address = address;
     Dialer dialer = new Dialer(resolver::resolve);
     this.tcp = new TcpRunner(vertx, dialer);
     this.http = new HttpRunner(vertx, dialer);
@@ -78,6 +84,8 @@ public final class CheckRunners {
           case CheckKind.Docker kind ->
               probe(check.timeout(), once, probe -> docker.run(kind, maxOutput, probe));
           case CheckKind.OsService kind -> services.run(check, kind, once);
+          case CheckKind.Resolver kind ->
+              new ResolverRunner(processes, kind, check.timeout(), domain, address, once).start();
           case CheckKind.Ttl _, CheckKind.Alias _, CheckKind.Refused _ ->
               throw new IllegalArgumentException("this check has nothing to run: " + check.id());
         };

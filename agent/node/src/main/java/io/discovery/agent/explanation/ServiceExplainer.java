@@ -4,10 +4,13 @@ import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.PublishedState;
 import io.discovery.agent.config.AgentConfig;
 import io.discovery.agent.local.LocalAgent;
+import io.discovery.catalog.Check;
+import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Instance;
 import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.ServiceEntry;
 import io.discovery.catalog.Topic;
+import io.discovery.local.definition.CheckKind;
 import io.discovery.local.document.Problem;
 import io.discovery.local.explanation.Explainer;
 import io.discovery.local.explanation.Explanation;
@@ -107,9 +110,10 @@ public final class ServiceExplainer {
             report -> {
               List<ExplanationInput.File> files =
                   DefinitionFiles.relevantTo(request.service(), report, refused.get());
-              return withServerProblem(
-                  Explainer.explain(
-                      request, new ExplanationInput(here, known.join(), report, files)));
+              return withResolverProblem(
+                  withServerProblem(
+                      Explainer.explain(
+                          request, new ExplanationInput(here, known.join(), report, files))));
             },
             task -> Thread.ofVirtual().start(task))
         .toCompletableFuture();
@@ -132,6 +136,25 @@ public final class ServiceExplainer {
             ExplanationStep.Finding.NOTE,
             problem,
             "discovery operator snapshots shows it for each server"));
+    return new Explanation(found.question(), steps, found.chains());
+  }
+
+  /** A service that the agent answers is still unknown to programs if the resolver fails. */
+  private Explanation withResolverProblem(Explanation found) {
+    List<ExplanationStep> steps = new ArrayList<>(found.steps());
+    for (Check check : local.views().now().checks().values()) {
+      // A check without output has not run yet.
+      if (check.type().equals(CheckKind.Resolver.TYPE)
+          && check.status() == CheckStatus.CRITICAL
+          && !check.output().isEmpty()) {
+        steps.add(
+            new ExplanationStep(
+                ExplanationStep.Link.RESOLVER,
+                ExplanationStep.Finding.NOTE,
+                "programs on " + here.node() + " cannot resolve the names of any service",
+                check.output()));
+      }
+    }
     return new Explanation(found.question(), steps, found.chains());
   }
 

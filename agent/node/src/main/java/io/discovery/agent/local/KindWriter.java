@@ -35,6 +35,14 @@ final class KindWriter {
         json.writeStringField("state_dir", puppet.stateDirectory());
         json.writeEndObject();
       }
+      case CheckKind.Resolver resolver -> {
+        json.writeObjectFieldStart("resolver");
+        json.writeStringField("domain", resolver.domain());
+        json.writeStringField("file", resolver.file());
+        json.writeStringField("sha256", resolver.sha256());
+        json.writeStringField("unit", resolver.unit());
+        json.writeEndObject();
+      }
       case CheckKind.Refused refused ->
           throw new IllegalArgumentException("cannot be written in a definition: " + refused);
       case CheckKind.Script script -> DefinitionWriter.strings(json, "args", script.args());

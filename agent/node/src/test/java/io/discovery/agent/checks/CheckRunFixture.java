@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
 /** Runs checks of any kind, one at a time. */
 final class CheckRunFixture {
   final Vertx vertx = Vertx.vertx();
-  private final CheckRunners runners = new CheckRunners(vertx, Path.of("/nonexistent"));
+  private final CheckRunners runners =
+      new CheckRunners(vertx, Path.of("/nonexistent"), "discovery", "127.0.0.1");
 
   CompletableFuture<CheckResult> start(CheckKind kind, Duration timeout) {
     CheckDefinition check =

@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Test;
 
 class NetworkChecksTest {
   private final Vertx vertx = Vertx.vertx();
-  private final CheckRunners runners = new CheckRunners(vertx, Path.of("/nonexistent"));
+  private final CheckRunners runners =
+      new CheckRunners(vertx, Path.of("/nonexistent"), "discovery", "127.0.0.1");
   private HttpServer server = vertx.createHttpServer();
   private int port;
 

@@ -41,7 +41,7 @@ class PuppetChecksTest {
   }
 
   private CheckResult run(String directory) throws Exception {
-    CheckRunners runners = new CheckRunners(vertx, defaultDirectory);
+    CheckRunners runners = new CheckRunners(vertx, defaultDirectory, "discovery", "127.0.0.1");
     CheckDefinition check =
         new CheckDefinition(
             "p",

@@ -79,7 +79,7 @@ class LocalLoopTest {
     return new LocalLoop(
         vertx,
         catalog,
-        new CheckRunners(vertx, Path.of("/nonexistent")),
+        new CheckRunners(vertx, Path.of("/nonexistent"), "discovery", "127.0.0.1"),
         new PuppetRuns(data.resolve("puppet"), data.resolve("proc")),
         new RegistrationStore(data, true),
         new Settings(node, Declaration.NONE, Duration.ZERO, Duration.ofMillis(100), 5));
