@@ -13,12 +13,15 @@ require 'timeout'
 #   { running => true, denied => true }    the agent denies access
 #   { running => true, version, node, datacenter, role => server | client, quarantined => [files] }
 #
+# With the self-test of the class discovery::forwarder it also has resolver => { status, problem }.
+#
 # The request goes to the address in DISCOVERY_HTTP_ADDR, as that of the agent's command, or else to the
 # one in the agent's configuration. It takes half a second at most. It has the token in DISCOVERY_HTTP_TOKEN, or
 # else the pseudo token `local`, with which the agent judges the local user.
 Facter.add(:discovery) do
   programs = ['/usr/bin/discovery', '/usr/lib/discovery/bin/discovery']
   configuration = '/etc/discovery/agent.json'
+  self_test = '/etc/discovery/puppet.d/service_discovery-resolver.json'
   variable = 'DISCOVERY_HTTP_ADDR'
   # The limit for all requests together, in seconds.
   time_limit = 0.5
@@ -103,7 +106,9 @@ Facter.add(:discovery) do
   end
 
   setcode do
-    agent, definitions = ask.call(['/v1/agent/self', '/v1/agent/definitions'])
+    paths = ['/v1/agent/self', '/v1/agent/definitions']
+    paths << '/v1/agent/checks?filter=Type%3D%3Dresolver' if File.exist?(self_test)
+    agent, definitions, checks = ask.call(paths)
     next { 'running' => true, 'denied' => true } if agent == :denied
 
     own = agent.is_a?(Hash) ? agent['Config'] : nil
@@ -119,6 +124,12 @@ Facter.add(:discovery) do
     fact['denied'] = true if definitions == :denied
     if definitions.is_a?(Hash)
       fact['quarantined'] = Array(definitions['Quarantined']).map { |file| file['File'] }.sort
+    end
+    # A check without output has not run yet.
+    tested = checks.is_a?(Hash) && checks.values.find { |check| !check['Output'].to_s.empty? }
+    if tested
+      fact['resolver'] = { 'status' => tested['Status'] }
+      fact['resolver']['problem'] = tested['Output'] unless tested['Status'] == 'passing'
     end
     fact
   end

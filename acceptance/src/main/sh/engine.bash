@@ -123,7 +123,7 @@ recipe_image() { # image recipe build-argument...
 
 # Creates all images and then writes their names into $IMAGES.
 make_images() {
-    local suite=trixie mirror node server
+    local suite=trixie mirror node server resolver
     mirror=$(debian_mirror)
     if [ -z "$mirror" ]; then
         say "the apt sources of this host contain no Debian mirror; set DISCOVERY_DEBIAN_MIRROR"
@@ -131,10 +131,13 @@ make_images() {
     fi
     node=$(image_name node "$suite")
     server=$(image_name server "$node")
+    resolver=$(image_name resolver "$node")
     base_image "$suite" "$mirror" &&
         recipe_image "$node" node "BASE=discovery-base:$suite" &&
         recipe_image "$server" server "NODE=$node" "SOURCES=deb $mirror $suite main" &&
-        printf 'node=%s\nserver=%s\n' "$node" "$server" >"$IMAGES.new" && mv "$IMAGES.new" "$IMAGES"
+        recipe_image "$resolver" resolver "NODE=$node" "SOURCES=deb $mirror $suite main" &&
+        printf 'node=%s\nserver=%s\nresolver=%s\n' "$node" "$server" "$resolver" >"$IMAGES.new" &&
+        mv "$IMAGES.new" "$IMAGES"
 }
 
 # Runs make_images in the background with a log. A failure is also reported in $IMAGES.

@@ -1,5 +1,6 @@
 package io.discovery.acceptance.fleet;
 
+import com.github.dockerjava.api.model.Capability;
 import java.nio.file.Path;
 import org.testcontainers.containers.Network;
 
@@ -47,6 +48,12 @@ public final class Fleet {
    */
   public Node node(String name, Environment environment) {
     return Node.booted(Machine.of(network, images.node(), name), products, environment);
+  }
+
+  /** Boots such a machine with name servers installed, which may add interfaces to itself. */
+  public Node resolverNode(String name, Environment environment) {
+    Machine machine = Machine.of(network, images.resolver(), name, Capability.NET_ADMIN);
+    return Node.booted(machine, products, environment);
   }
 
   /** The package of the agent, on this machine. */

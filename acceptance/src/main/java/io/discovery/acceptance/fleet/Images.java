@@ -13,8 +13,9 @@ import java.util.Properties;
  *
  * @param node a bare machine
  * @param server the machine that compiles catalogs
+ * @param resolver a bare machine with name servers, none of which is enabled
  */
-record Images(String node, String server) {
+record Images(String node, String server, String resolver) {
   /** On a bare machine the images are still being built while the first tests run. */
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
@@ -31,7 +32,10 @@ record Images(String node, String server) {
     if (failed != null) {
       throw new IllegalStateException(failed);
     }
-    return new Images(properties.getProperty("node"), properties.getProperty("server"));
+    return new Images(
+        properties.getProperty("node"),
+        properties.getProperty("server"),
+        properties.getProperty("resolver"));
   }
 
   private static Properties read(Path names) throws IOException {

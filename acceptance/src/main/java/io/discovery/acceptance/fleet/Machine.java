@@ -1,5 +1,6 @@
 package io.discovery.acceptance.fleet;
 
+import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.HostConfig;
 import io.discovery.acceptance.Command.Finished;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,8 +49,14 @@ final class Machine implements AutoCloseable {
     this.name = name;
   }
 
-  /** Boots a machine from this image. */
-  static Machine of(Network network, String image, String name) {
+  /**
+   * Boots a machine from this image.
+   *
+   * @param more capabilities beyond those that systemd needs
+   */
+  static Machine of(Network network, String image, String name, Capability... more) {
+    Capability[] capabilities = Arrays.copyOf(more, more.length + 1);
+    capabilities[more.length] = Capability.SYS_ADMIN;
     String fqdn = name + "." + DOMAIN;
     GenericContainer<?> container =
         new GenericContainer<>(DockerImageName.parse(image))
@@ -64,7 +72,7 @@ final class Machine implements AutoCloseable {
                   command.withHostName(fqdn);
                   HostConfig host = Objects.requireNonNull(command.getHostConfig());
                   host.withSecurityOpts(List.of("seccomp=unconfined", "apparmor=unconfined"));
-                  host.withCapAdd(com.github.dockerjava.api.model.Capability.SYS_ADMIN);
+                  host.withCapAdd(capabilities);
                   host.withCgroupnsMode("host");
                 });
     if (!Files.exists(CGROUPS.resolve("cgroup.controllers"))) {

@@ -48,6 +48,11 @@ public final class Node implements AutoCloseable {
     return machine.fqdn();
   }
 
+  /** Returns the address of the node in the network of the fleet. */
+  public String address() {
+    return machine.address();
+  }
+
   /** Runs a program. */
   public Finished run(String... line) {
     return machine.run(line);

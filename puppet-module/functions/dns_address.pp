@@ -1,0 +1,22 @@
+# @summary Returns the address and the port at which the agent answers DNS on its own host.
+#
+# @param config
+#   The agent's configuration.
+#
+# @return [Tuple[String[1], Integer]]
+#   An IP address, and a port that is negative if DNS is off.
+#
+# @example
+#   discovery::dns_address({ 'client_addr' => '0.0.0.0' }) # => ['127.0.0.1', 8600]
+#   discovery::dns_address({ 'addresses' => { 'dns' => '::' }, 'ports' => { 'dns' => 8653 } }) # => ['::1', 8653]
+#   discovery::dns_address({ 'client_addr' => '10.0.0.1 127.0.0.1' }) # => ['127.0.0.1', 8600]
+function discovery::dns_address(Hash[String[1], Any] $config) >> Tuple[String[1], Integer] {
+  $bound = $config.get('addresses.dns', $config.get('client_addr', '127.0.0.1')).strip.split(/\s+/)
+  $host = ($bound.filter |$address| { $address in ['127.0.0.1', '0.0.0.0', '::1', '::'] } + $bound)[0]
+  $port = $config.get('ports.dns', 8600)
+  $host ? {
+    '0.0.0.0' => ['127.0.0.1', $port],
+    '::'      => ['::1', $port],
+    default   => [$host, $port],
+  }
+}

@@ -1,0 +1,93 @@
+# @summary Returns the files that make a resolver forward zones to the agent.
+#
+# The agent's zones are not signed, and the root zone proves that they do not exist. So every
+# resolver must except them from DNSSEC validation; dnsmasq does that by itself.
+#
+# @param kind
+#   The way in which the resolver forwards.
+#
+# @param zones
+#   The zones to forward.
+#
+# @param host
+#   The IP address of the agent.
+#
+# @param port
+#   Its port for DNS.
+#
+# @return [Hash[String[1], String[1]]]
+#   The texts by path. The first file is the one that names the agent.
+#
+# @example
+#   discovery::forwarding_files('dnsmasq', ['consul'], '127.0.0.1', 8600).keys # => ['/etc/dnsmasq.d/discovery.conf']
+function discovery::forwarding_files(
+  Discovery::Forwarding_kind $kind,
+  Array[Discovery::Zone]     $zones,
+  String[1]                  $host,
+  Integer                    $port,
+) >> Hash[String[1], String[1]] {
+  $server = $host ? {
+    /:/     => "[${host}]:${port}",
+    default => "${host}:${port}",
+  }
+  $routes = $zones.map |$zone| { "~${zone}" }.join(' ')
+  $files = case $kind {
+    'dnsmasq': {
+      $lines = $zones.map |$zone| { ["server=/${zone}/${host}#${port}", "rebind-domain-ok=/${zone}/"] }
+      Hash(['/etc/dnsmasq.d/discovery.conf', $lines])
+    }
+    'unbound': {
+      $exceptions = $zones.map |$zone| {
+        ["  domain-insecure: \"${zone}\"", "  private-domain: \"${zone}\"", "  local-zone: \"${zone}\" transparent"]
+      }
+      # With its cache, unbound would repeat a failure for five seconds after the agent is back.
+      $forwards = $zones.map |$zone| {
+        ['forward-zone:', "  name: \"${zone}\"", "  forward-addr: ${host}@${port}", '  forward-no-cache: yes']
+      }
+      Hash(['/etc/unbound/unbound.conf.d/discovery.conf', ['server:', '  do-not-query-localhost: no', $exceptions, $forwards]])
+    }
+    'bind': {
+      $forwards = $zones.map |$zone| { "zone \"${zone}\" { type forward; forward only; forwarders { ${host} port ${port}; }; };" }
+      $names = $zones.map |$zone| { "\"${zone}\";" }.join(' ')
+      Hash(['/etc/bind/discovery.zones', $forwards, '/etc/bind/discovery.options', ["validate-except { ${names} };"]])
+    }
+    'resolved-delegate': {
+      $delegate = ['[Delegate]', "DNS=${server}", "Domains=${routes}", 'DefaultRoute=no']
+      Hash(['/etc/systemd/dns-delegate.d/discovery.dns-delegate', $delegate, '/etc/dnssec-trust-anchors.d/discovery.negative', $zones])
+    }
+    default: {
+      $unit = @("UNIT")
+        # systemd-resolved takes any of its global servers for any name. Only an interface has its own.
+        [Unit]
+        Description=Forwarding from systemd-resolved to discovery
+        After=systemd-resolved.service
+        PartOf=systemd-resolved.service
+
+        [Service]
+        Type=oneshot
+        RemainAfterExit=yes
+        ExecStartPre=-/bin/sh -c 'ip link delete discovery0 2>/dev/null'
+        # A bridge without ports does the same on a kernel without dummy interfaces.
+        ExecStart=/bin/sh -c 'ip link add discovery0 type dummy || ip link add discovery0 type bridge'
+        # An interface without an address is ignored. RFC 7600 reserves this one as a dummy address.
+        ExecStart=ip address add 192.0.0.8/32 scope site dev discovery0
+        ExecStart=ip link set discovery0 up
+        ExecStart=resolvectl default-route discovery0 no
+        ExecStart=resolvectl llmnr discovery0 no
+        ExecStart=resolvectl mdns discovery0 no
+        ExecStart=resolvectl dnssec discovery0 no
+        ExecStart=resolvectl dnsovertls discovery0 no
+        ExecStart=resolvectl domain discovery0 ${routes}
+        ExecStart=resolvectl dns discovery0 ${server}
+        ExecStopPost=-ip link delete discovery0
+
+        [Install]
+        WantedBy=multi-user.target systemd-resolved.service
+        |-UNIT
+      Hash(['/etc/systemd/system/discovery-resolved.service', [$unit]])
+    }
+  }
+  Hash($files.map |$path, $content| {
+      [$path, ['# From Puppet, class discovery::forwarder.', $content, ''].flatten.join("\n")]
+  })
+}

@@ -1,0 +1,107 @@
+# @summary Makes the machine's resolver forward the agent's domains, so that all programs can use the names.
+#
+# The class adds files to the configuration of dnsmasq, unbound, BIND or systemd-resolved, and restarts
+# the resolver if they change. It installs no resolver and does not change `/etc/resolv.conf`. A check
+# of the service `discovery-resolver` tests the result.
+#
+# @example A resolver that the same run installs
+#   package { 'dnsmasq': }
+#   class { 'discovery::forwarder':
+#     resolver      => 'dnsmasq',
+#     reverse_zones => ['10.in-addr.arpa'],
+#     require       => Package['dnsmasq'],
+#   }
+#
+# @param ensure
+#   `absent` removes everything that the class has added.
+# @param resolver
+#   The resolver. Default: the one whose unit is enabled or running before the run.
+# @param domains
+#   The domains to forward. Default: `domain` and `alt_domain` of the agent.
+# @param reverse_zones
+#   The zones below `in-addr.arpa` or `ip6.arpa` to forward, too.
+# @param self_test
+#   Whether the agent tests the forwarding.
+# @param self_test_interval
+#   The time between two tests.
+# @param bind_options_file
+#   The file with BIND's `options`, to which two `include` statements are added, because BIND has no
+#   directory for drop-in files. `false`: you include `/etc/bind/discovery.zones` at the top level or
+#   in a view, and `/etc/bind/discovery.options` in `options`.
+#
+class discovery::forwarder (
+  Enum['present', 'absent']                                        $ensure             = 'present',
+  Optional[Enum['bind', 'dnsmasq', 'systemd-resolved', 'unbound']] $resolver           = undef,
+  Optional[Array[Discovery::Zone, 1]]                              $domains            = undef,
+  Array[Discovery::Zone]                                           $reverse_zones      = [],
+  Boolean                                                          $self_test          = true,
+  Discovery::Interval                                              $self_test_interval = '30s',
+  Variant[Boolean[false], Discovery::Quotable_path]                $bind_options_file  = '/etc/bind/named.conf.options',
+) {
+  include discovery
+
+  $fact = $facts.get('discovery_resolvers', {})
+  $chosen = if $ensure == 'present' { $resolver.lest || { discovery::detect_resolver($fact) } }
+  # A version that is not known yet gets the way that works on all of them.
+  $systemd = Integer($fact.get('systemd', 246))
+  $kind = $chosen ? {
+    'systemd-resolved' => if $systemd >= 258 { 'resolved-delegate' } else { 'resolved-link' },
+    default            => $chosen,
+  }
+
+  # Also after a change of the resolver, and after an upgrade of systemd.
+  $obsolete = $fact.get('forwarding', []) - [$kind]
+  discovery::forwarding { $obsolete:
+    ensure => absent,
+  }
+  $service = 'discovery-resolver'
+  # An older package refuses the check; it gets it in the run after its upgrade.
+  $tests = $kind and $self_test and 'resolver_check' in $facts.get('discovery_host.features', ['resolver_check'])
+
+  if $kind {
+    [$host, $port] = discovery::dns_address($discovery::config)
+    $own = [$discovery::config.get('domain', 'discovery'), $discovery::config.get('alt_domain', 'consul')]
+    $served = ($own.map |$domain| { $domain.regsubst(/\A\.+|\.+\z/, '', 'G') } - ['']).map |$domain| { $domain.downcase }
+    $forwarded = $domains.lest || { $served }.map |$domain| { $domain.downcase }
+    if $port < 0 {
+      fail('discovery: discovery::forwarder needs DNS, which ports.dns turns off: set a port, or remove the class')
+    }
+    ($forwarded - $served).each |$domain| {
+      fail("discovery: discovery::forwarder has the domain ${domain}, which the agent does not serve: use ${served.join(' or ')}")
+    }
+    $reverse_zones.filter |$zone| { $zone !~ /\.(in-addr|ip6)\.arpa\z/ }.each |$zone| {
+      fail("discovery: discovery::forwarder has the reverse zone ${zone}: write one such as 10.in-addr.arpa or d.f.ip6.arpa")
+    }
+    if $kind == 'resolved-link' and $systemd < 246 {
+      fail("discovery: systemd-resolved ${systemd} cannot forward to a port: upgrade to systemd 246, or use another resolver")
+    }
+
+    $files = discovery::forwarding_files($kind, ($forwarded + $reverse_zones).unique, $host, $port)
+    discovery::forwarding { $kind:
+      files   => $files,
+      require => Discovery::Forwarding[$obsolete],
+    }
+
+    if $tests {
+      $tested = {
+        'domain' => $forwarded[0],
+        'file'   => $files.keys[0],
+        'sha256' => sha256($files.values[0]),
+        'unit'   => $kind ? { 'bind' => 'named', /\Aresolved/ => 'systemd-resolved', default => $kind },
+      }
+      # The check has its own service, because one without a service applies to all services of the machine.
+      discovery::service { $service:
+        checks  => [{ 'id' => $service, 'resolver' => $tested, 'interval' => $self_test_interval }],
+        require => Discovery::Forwarding[$kind],
+      }
+    }
+  } elsif $ensure == 'present' {
+    warning('discovery: discovery::forwarder finds no resolver: install dnsmasq, unbound, BIND or systemd-resolved')
+  }
+
+  unless $tests {
+    discovery::service { $service:
+      ensure => absent,
+    }
+  }
+}

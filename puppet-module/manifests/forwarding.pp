@@ -1,0 +1,126 @@
+# @summary Adds or removes one kind of forwarding, which is the title.
+#
+# It declares no `service` and no directory of the resolver, because other modules declare them.
+#
+# @param ensure
+#   Whether the resolver forwards.
+# @param files
+#   The texts by path.
+#
+# @api private
+define discovery::forwarding (
+  Enum['present', 'absent']  $ensure = 'present',
+  Hash[String[1], String[1]] $files  = discovery::forwarding_files($title, [], '127.0.0.1', 53),
+) {
+  $present = $ensure == 'present'
+  $paths = $files.keys
+  $reload = "discovery: ${title} reads its forwarding"
+  $link = 'discovery-resolved.service'
+  $shell = { 'provider' => 'shell', 'path' => '/usr/sbin:/usr/bin:/sbin:/bin' }
+
+  $file_ensure = $present ? { true => 'file', false => 'absent' }
+  $files.each |$path, $content| {
+    file { $path:
+      ensure  => $file_ensure,
+      owner   => 'root',
+      group   => 'root',
+      mode    => '0644',
+      content => if $present { $content },
+      notify  => Exec[$reload],
+    }
+  }
+
+  # A restart also empties the cache, which may say for hours that the domain does not exist. A resolver
+  # whose configuration is invalid keeps running; one that is stopped stays stopped.
+  $restart = $title ? {
+    'bind'              => 'if systemctl -q is-active named; then named-checkconf && systemctl try-restart named; fi',
+    'dnsmasq'           => 'if systemctl -q is-active dnsmasq; then dnsmasq --test && systemctl try-restart dnsmasq; fi',
+    'unbound'           => 'if systemctl -q is-active unbound; then unbound-checkconf && systemctl try-restart unbound; fi',
+    'resolved-delegate' => 'systemctl try-restart systemd-resolved',
+    'resolved-link'     => "systemctl daemon-reload && if systemctl -q is-active ${link}; then systemctl restart ${link}; fi",
+  }
+  exec { $reload:
+    command     => $restart,
+    refreshonly => true,
+    *           => $shell,
+  }
+
+  case $title {
+    'bind': {
+      $options = $discovery::forwarder::bind_options_file
+      # Both statements go into the line that opens the options, so that their removal restores the file.
+      $zones = "include \"${paths[0]}\"; "
+      $exceptions = " include \"${paths[1]}\";"
+      $edited = "grep -qF '${exceptions}' '${options}'"
+      $sed = "sed -i --follow-symlinks '${options}' -e"
+      $add = "${sed} '0,/^[[:space:]]*options[[:space:]]*{/s||${zones}&${exceptions}|'"
+      $remove = "${sed} 's|${zones}||; s|${exceptions}||'"
+      $remedy = "include ${paths.join(' and ')} yourself, and set bind_options_file to false"
+      $undo = "{ ${remove}; echo 'BIND does not accept the forwarding in ${options}: correct it, or ${remedy}'; exit 1; }"
+      if $options and $present {
+        # A new zone may conflict with one of BIND's own, and would stop its next start.
+        exec { 'discovery: bind accepts the changed forwarding':
+          command     => "named-checkconf || ${undo}",
+          onlyif      => $edited,
+          refreshonly => true,
+          subscribe   => File[$paths],
+          *           => $shell,
+        }
+        exec { 'discovery: bind includes the forwarding':
+          command => "${add} && ${edited} && named-checkconf || ${undo}",
+          unless  => $edited,
+          require => Exec['discovery: bind accepts the changed forwarding'],
+          notify  => Exec[$reload],
+          *       => $shell,
+        }
+      } elsif $options {
+        exec { 'discovery: bind no longer includes the forwarding':
+          command => $remove,
+          onlyif  => $edited,
+          before  => File[$paths],
+          *       => $shell,
+        }
+      }
+    }
+    'resolved-link': {
+      if $present {
+        # The unit does not notice if its interface is removed or its settings are reverted.
+        exec { "discovery: ${link} runs":
+          command => "systemctl enable ${link} && systemctl restart ${link}",
+          onlyif  => 'systemctl -q is-active systemd-resolved',
+          unless  => "systemctl -q is-enabled ${link} && resolvectl dns discovery0 | grep -q '): .'",
+          require => Exec[$reload],
+          *       => $shell,
+        }
+      } else {
+        exec { "discovery: ${link} is stopped":
+          command => "systemctl disable --now ${link}",
+          onlyif  => "test -e ${paths[0]}",
+          before  => File[$paths],
+          *       => $shell,
+        }
+      }
+    }
+    'resolved-delegate': {
+      $directories = $paths.map |$path| { $path.regsubst(/\/[^\/]+\z/, '') }
+      $directories.each |$index, $directory| {
+        if $present {
+          exec { "discovery: ${directory} exists":
+            command => "mkdir -m 0755 ${directory}",
+            creates => $directory,
+            before  => File[$paths[$index]],
+            *       => $shell,
+          }
+        } else {
+          exec { "discovery: ${directory} is removed if it is empty":
+            command     => "rmdir --ignore-fail-on-non-empty ${directory}",
+            refreshonly => true,
+            subscribe   => File[$paths[$index]],
+            *           => $shell,
+          }
+        }
+      }
+    }
+    default: {}
+  }
+}
