@@ -44,7 +44,9 @@ function discovery::forwarding_files(
       $forwards = $zones.map |$zone| {
         ['forward-zone:', "  name: \"${zone}\"", "  forward-addr: ${host}@${port}", '  forward-no-cache: yes']
       }
-      Hash(['/etc/unbound/unbound.conf.d/discovery.conf', ['server:', '  do-not-query-localhost: no', $exceptions, $forwards]])
+      # Unbound doubles its wait for a server that is down, up to minutes, and has no limit for one server alone.
+      $settings = ['server:', '  do-not-query-localhost: no', '  infra-cache-max-rtt: 3000', '  infra-keep-probing: yes']
+      Hash(['/etc/unbound/unbound.conf.d/discovery.conf', [$settings, $exceptions, $forwards]])
     }
     'bind': {
       $forwards = $zones.map |$zone| { "zone \"${zone}\" { type forward; forward only; forwarders { ${host} port ${port}; }; };" }
