@@ -24,6 +24,7 @@
     <!-- libraries -->
     <bouncycastle.version>1.87</bouncycastle.version>
     <dnsjava.version>3.7.1</dnsjava.version>
+    <htm.version>3.1.1</htm.version>
     <jackson.version>2.22.4</jackson.version>
     <jackson-annotations.version>2.22</jackson-annotations.version>
     <jazzer.version>0.30.0</jazzer.version>
@@ -32,14 +33,17 @@
     <msgpack.version>0.9.12</msgpack.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
+    <preact.version>10.28.0</preact.version>
     <protobuf.version>4.36.2</protobuf.version>
     <re2j.version>1.8</re2j.version>
     <slf4j.version>2.0.18</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
+    <uplot.version>1.6.30</uplot.version>
     <vertx.version>5.0.7</vertx.version>
 
     <!-- tests -->
     <archunit.version>1.5.0</archunit.version>
+    <axe.version>4.10.1</axe.version>
     <error-prone.version>2.52.0</error-prone.version>
     <grpc.version>1.85.1</grpc.version>
     <google-java-format.version>1.37.0</google-java-format.version>
@@ -48,6 +52,7 @@
     <jmh.version>1.37</jmh.version>
     <junit.version>5.14.4</junit.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <selenium.version>4.53.0</selenium.version>
     <testcontainers.version>2.0.3</testcontainers.version>
 
     <!-- build -->
@@ -324,6 +329,31 @@
         <groupId>org.testcontainers</groupId>
         <artifactId>testcontainers</artifactId>
         <version>${testcontainers.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>preact</artifactId>
+        <version>${preact.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mvnpm</groupId>
+        <artifactId>htm</artifactId>
+        <version>${htm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>uplot</artifactId>
+        <version>${uplot.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-chrome-driver</artifactId>
+        <version>${selenium.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.deque.html.axe-core</groupId>
+        <artifactId>selenium</artifactId>
+        <version>${axe.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

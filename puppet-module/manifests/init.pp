@@ -208,10 +208,10 @@
 # @param audit_log
 #   The agent's key `audit`: `enabled`, `path`, `rotate_bytes` and `rotate_max_files`.
 # @param ui
-#   Accepted for compatibility with existing code, with a warning: the agent has no web interface
-#   yet.
+#   Whether the HTTP API serves the web page; by default it does. To reach the page from other
+#   machines, open its read-only port with `ports => { 'ui' => 8580 }`.
 # @param ui_dir
-#   Accepted for compatibility with existing code, like `ui`.
+#   Turns the built-in web page on, like `ui`. The directory is not read.
 # @param server_service
 #   The name of the service that lists the servers.
 # @param settle_new

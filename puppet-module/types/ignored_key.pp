@@ -60,9 +60,6 @@ type Discovery::Ignored_key = Enum[
   'telemetry',
   'tls_prefer_server_cipher_suites',
   'translate_wan_addrs',
-  'ui',
-  'ui_config',
   'ui_content_path',
-  'ui_dir',
   'unix_sockets',
 ]

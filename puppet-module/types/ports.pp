@@ -12,6 +12,7 @@ type Discovery::Ports = Hash[
     'server',
     'sidecar_max_port',
     'sidecar_min_port',
+    'ui',
   ],
   Discovery::Listen_port,
 ]

@@ -273,10 +273,10 @@ class AgentTest {
   void anIgnoredKeyCausesAWarning() {
     Outcome.Compiled compiled =
         agent(
-            "recursors => '192.0.2.53', ui => true, ui_dir => undef, config_hash => { 'cache' => {}"
-                + " }");
+            "recursors => '192.0.2.53', ui => true, ui_dir => undef, config_hash => { 'cache' =>"
+                + " {}, 'ui_content_path' => '/consul/' }");
     assertEquals(
-        List.of("discovery: the configuration has ui, which the agent ignores"),
+        List.of("discovery: the configuration has ui_content_path, which the agent ignores"),
         compiled.warnings());
   }
 

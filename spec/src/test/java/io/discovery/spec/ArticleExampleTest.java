@@ -102,8 +102,7 @@ class ArticleExampleTest {
     assertEquals(
         List.of(
             "discovery: the configuration has the unknown key 'recusors', which is written as"
-                + " 'recursors': correct it in the Puppet code",
-            "discovery: the configuration has ui_dir, which the agent ignores"),
+                + " 'recursors': correct it in the Puppet code"),
         compiled.warnings());
   }
 

@@ -320,7 +320,8 @@ final class AgentStartup implements AutoCloseable {
             config.puppetStateDirectory(),
             metrics,
             backend.access(),
-            ClientListeners.hostNames(config));
+            ClientListeners.hostNames(config),
+            ClientListeners.page(config));
     HttpApi api = new HttpApi(vertx, dependencies, config.limits().httpPerClient());
     parts.started(() -> ShutdownStack.await(api.close()));
     List.of(new ProcessMetrics(), self, local, members, api, backend.access())
@@ -347,6 +348,9 @@ final class AgentStartup implements AutoCloseable {
     if (dns != null) {
       parts.started(dns::close);
       metrics.add(dns);
+    }
+    if (config.server()) {
+      api.startRecording(dns);
     }
     backend.listen(api, members);
   }

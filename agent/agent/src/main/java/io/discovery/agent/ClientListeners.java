@@ -11,6 +11,7 @@ import io.discovery.agent.dns.ZoneTransfers;
 import io.discovery.agent.host.HostPort;
 import io.discovery.agent.host.PortHolder;
 import io.discovery.agent.http.HttpApi;
+import io.discovery.agent.http.PageSettings;
 import io.discovery.agent.info.SelfInfo;
 import io.discovery.agent.tls.Tls;
 import io.discovery.agent.tls.TlsSettings;
@@ -36,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,11 +55,16 @@ final class ClientListeners {
   private ClientListeners() {}
 
   static void http(HttpApi api, AgentConfig config, @Nullable Tls tls) throws IOException {
-    http("http", api, config.httpAddresses(), config.ports().http(), null);
-    http("https", api, config.httpsAddresses(), config.ports().https(), tls);
+    http("http", config.httpAddresses(), config.ports().http(), at -> api.start(at, null));
+    http("https", config.httpsAddresses(), config.ports().https(), at -> api.start(at, tls));
+    http("ui", config.ui().addresses(), config.ui().port(), api::startReadOnly);
   }
 
-  private static void http(String scheme, HttpApi api, List<String> on, int port, @Nullable Tls tls)
+  private static void http(
+      String scheme,
+      List<String> on,
+      int port,
+      Function<List<SocketAddress>, Future<List<SocketAddress>>> start)
       throws IOException {
     if (on.isEmpty()) {
       return;
@@ -69,7 +76,7 @@ final class ClientListeners {
               ? SocketAddress.domainSocketAddress(address.substring(UNIX.length()))
               : inet(address));
     }
-    Future<List<SocketAddress>> bound = api.start(addresses, tls);
+    Future<List<SocketAddress>> bound = start.apply(addresses);
     try {
       bound.await(BIND_TIMEOUT_S, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
@@ -85,6 +92,11 @@ final class ClientListeners {
       }
     }
     LOG.log(System.Logger.Level.INFO, scheme + " listening on=" + on);
+  }
+
+  static PageSettings page(AgentConfig config) {
+    return new PageSettings(
+        config.ui().enabled(), config.ui().showValues(), config.dns().onlyPassing());
   }
 
   /** The names under which clients may reach HTTP without {@code access.allowed_hosts}. */

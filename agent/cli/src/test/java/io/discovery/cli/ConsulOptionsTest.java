@@ -58,7 +58,8 @@ class ConsulOptionsTest {
     assertEquals(2, config.dns().recursors().size());
     assertEquals(Path.of("/run/consul.pid"), config.pidFile());
     String notices = config.notices().toString();
-    assertTrue(notices.contains("ui") && notices.contains("segment"), notices);
+    assertTrue(notices.contains("segment"), notices);
+    assertTrue(config.ui().enabled());
   }
 
   @Test

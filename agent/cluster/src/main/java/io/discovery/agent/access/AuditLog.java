@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.discovery.access.AuditedChange;
 import io.discovery.access.Caller;
 import io.discovery.agent.catalog.CatalogAccess;
+import io.discovery.agent.catalog.CommandFailure;
 import io.discovery.agent.host.FileFailure;
 import io.discovery.agent.metrics.Metric;
 import io.discovery.agent.metrics.MetricValues;
@@ -19,9 +20,11 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +45,10 @@ public final class AuditLog implements MetricValues.Source, AutoCloseable {
   /** Size of an event without its texts, in memory or in the file, bytes. */
   private static final int EVENT_BYTES = 200;
 
+  /** Searches at a time; each may read all files. */
+  private static final int MAX_SEARCHES = 2;
+
+  private final Semaphore searches = new Semaphore(MAX_SEARCHES);
   private final AccessConfig.@Nullable Audit config;
   private final Path data;
   private final Object writing = new Object();
@@ -113,6 +120,33 @@ public final class AuditLog implements MetricValues.Source, AutoCloseable {
               }
             });
     return outcome;
+  }
+
+  /**
+   * Finds the write of a key that has this index. Fails with {@link CommandFailure} if too many
+   * searches run or the log cannot be read.
+   */
+  public CompletionStage<Optional<AuditEvent>> find(String key, long index) {
+    if (!searches.tryAcquire()) {
+      return CompletableFuture.failedStage(
+          new CommandFailure(
+              CommandFailure.Kind.BUSY, "other clients are searching the audit log"));
+    }
+    return CompletableFuture.supplyAsync(() -> search(key, index), Thread::startVirtualThread);
+  }
+
+  private Optional<AuditEvent> search(String key, long index) {
+    try {
+      flush();
+      return config == null
+          ? Optional.empty()
+          : AuditSearch.find(data.resolve(config.path()), config.maxFiles(), key, index);
+    } catch (IOException e) {
+      throw new CommandFailure(
+          CommandFailure.Kind.REFUSED, "the audit log cannot be read: " + FileFailure.why(e));
+    } finally {
+      searches.release();
+    }
   }
 
   private synchronized List<AuditEvent> take() {

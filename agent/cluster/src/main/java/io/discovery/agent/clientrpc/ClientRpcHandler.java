@@ -123,6 +123,11 @@ public final class ClientRpcHandler {
       return api.ask(
           from.client() ? request.from(authorization.credential(from, call.token())) : request);
     }
+    // The other agent cannot check who asks, and trusts a write because it comes from a server.
+    if (from.client() && !request.method().equals("GET")) {
+      throw new IllegalArgumentException(
+          AccessControl.DENIED + ": only servers send changes to the agent of another node");
+    }
     if (!authorization.permissions(from, call).readsRegistry()) {
       throw new IllegalArgumentException(
           AccessControl.DENIED

@@ -35,6 +35,9 @@ public final class ConnectedAgents implements RequestForwarder {
    */
   private static final int TIMEOUT_MILLIS = 1_500;
 
+  /** The same for a change, which the agent first writes to its disk. */
+  private static final int WRITE_TIMEOUT_MILLIS = 11_000;
+
   /** The response if the agent is not connected. */
   private static final ForwardedResponse ABSENT =
       new ForwardedResponse(404, List.of(), ResponsePart.END, "");
@@ -121,7 +124,8 @@ public final class ConnectedAgents implements RequestForwarder {
   }
 
   private static Call call(ForwardedRequest request) {
-    return new Call(Call.Method.FORWARD_HTTP, "", TIMEOUT_MILLIS, ForwardingCodec.encode(request));
+    int millis = request.method().equals("GET") ? TIMEOUT_MILLIS : WRITE_TIMEOUT_MILLIS;
+    return new Call(Call.Method.FORWARD_HTTP, "", millis, ForwardingCodec.encode(request));
   }
 
   private CompletableFuture<ForwardedResponse> askThisServer(ForwardedRequest request, Call call) {

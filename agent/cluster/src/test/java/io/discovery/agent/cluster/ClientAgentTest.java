@@ -11,13 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.agent.catalog.CommandFailure;
 import io.discovery.agent.forwarding.ForwardedRequest;
 import io.discovery.agent.forwarding.ForwardedResponse;
-import io.discovery.agent.forwarding.LocalAgentHandler;
 import io.discovery.agent.forwarding.RequestForwarder;
 import io.discovery.agent.forwarding.ResponsePart;
 import io.discovery.agent.remote.RemoteCatalog;
-import io.discovery.agent.remote.ServerDirectory;
-import io.discovery.agent.rpc.PeerConnections;
-import io.discovery.agent.rpc.PeerIdentity;
 import io.discovery.agent.tls.TestAuthority;
 import io.discovery.agent.tls.Tls;
 import io.discovery.catalog.Command;
@@ -33,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -54,67 +49,6 @@ class ClientAgentTest {
   private static final Topic WEB = new Topic.OfService("web");
 
   @TempDir Path root;
-
-  /** A client agent without services, HTTP API and DNS. */
-  private static final class Client implements AutoCloseable {
-    final String node;
-    final RemoteCatalog catalog;
-    private final PeerConnections connections;
-
-    Client(Fleet fleet, String node) {
-      this(fleet, node, Duration.ofHours(1));
-    }
-
-    Client(Fleet fleet, String node, Duration maxStale) {
-      this(fleet, node, maxStale, null);
-    }
-
-    Client(Fleet fleet, String node, Duration maxStale, @Nullable Tls tls) {
-      this.node = node;
-      PeerIdentity self = new PeerIdentity(UUID.randomUUID(), null, "dc1", node, true);
-      connections = new PeerConnections(() -> fleet.vertx, "", () -> self, tls);
-      catalog =
-          new RemoteCatalog(
-              fleet.vertx,
-              connections,
-              ServerDirectory.of(fleet.addresses),
-              node,
-              maxStale,
-              fleet.clientAccess());
-    }
-
-    /** Answers forwarded requests with the name of its node. */
-    void answer() {
-      ResponsePart name = ResponsePart.of(node.getBytes(StandardCharsets.UTF_8));
-      RequestForwarder api =
-          asked ->
-              CompletableFuture.completedFuture(
-                  new ForwardedResponse(200, List.of(), name, asked.about()));
-      connections.answerBy(new LocalAgentHandler(node, api)::called);
-    }
-
-    /** Registers an instance of web on this agent's node. */
-    void register(int port) {
-      Node on = new Node(node, "", "10.0.0.1", new TreeMap<>(), new TreeMap<>());
-      Command command =
-          new Command.Register(on, false, List.of(Service.of("web", "web", port)), List.of());
-      Object _ = Fleet.retry(() -> catalog.submit(command));
-    }
-
-    /** Returns the ports of web as this agent knows them, or null. */
-    @Nullable List<Integer> web() {
-      Registry known = catalog.registry(WEB);
-      return known == null
-          ? null
-          : known.instances("web").stream().map(each -> each.service().value().port()).toList();
-    }
-
-    @Override
-    public void close() {
-      catalog.close();
-      connections.close();
-    }
-  }
 
   private static void startAll(Fleet fleet) throws Exception {
     for (int i = 0; i < 3; i++) {
@@ -229,6 +163,24 @@ class ClientAgentTest {
     ForwardedResponse answered =
         Fleet.get(through.ask(ForwardedRequest.about(about, "/", "asker")));
     return answered.about() + " " + new String(answered.body().content(), StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void onlyServersSendChangesToAnotherAgent() throws Exception {
+    try (Fleet fleet = new Fleet(root, 3, 3);
+        Client one = new Client(fleet, "one");
+        Client other = new Client(fleet, "other")) {
+      startAll(fleet);
+      one.answer();
+      one.register(80);
+      fleet.await("the agent is found", () -> answer(other.catalog, "one").equals("one one"));
+      ForwardedRequest change =
+          new ForwardedRequest("PUT", "/", List.of(), new byte[0], "asker", "one");
+      assertEquals("one", Fleet.get(fleet.server(0).cluster.agents().ask(change)).about());
+      CompletionException refusal =
+          assertThrows(CompletionException.class, () -> other.catalog.ask(change).join());
+      assertTrue(refusal.toString().contains("only servers send changes"), refusal::toString);
+    }
   }
 
   @Test

@@ -151,8 +151,9 @@ final class Authentication {
     AccessSettings settings = access.settings();
     if (request.isFromRemoteAgent()) {
       // The agent that received the request has checked its client, and a server has checked that
-      // agent.
-      exchange.setGrant(new Grant(BuiltIn.READ_ONLY, BuiltIn.READ_ONLY, "", false));
+      // agent. Servers pass on no write of a client agent.
+      BuiltIn checked = request.method().equals("GET") ? BuiltIn.READ_ONLY : BuiltIn.ALL;
+      exchange.setGrant(new Grant(checked, checked, "", false));
       return null;
     }
     Credential.Agent via = request.via();

@@ -57,7 +57,8 @@ final class BrowserGuard {
     }
   }
 
-  private boolean isOwnName(String authority) {
+  /** Whether the value of a header {@code Host} names this agent. */
+  boolean isOwnName(String authority) {
     int colon = authority.indexOf(':');
     String name = (colon < 0 ? authority : authority.substring(0, colon)).toLowerCase(Locale.ROOT);
     name = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;

@@ -15,15 +15,36 @@ final class ClientConnection {
   private final Channel channel;
   private final AccessControl access;
   private final boolean tls;
+  private final boolean readOnly;
   private Caller caller;
   private @Nullable Identity lastLogin;
 
   /** Called with the first request, when a TLS handshake is complete. */
   ClientConnection(Channel channel, boolean tls, AccessControl access) {
+    this(
+        channel,
+        tls,
+        access,
+        identify(channel, tls ? PeerCertificate.of(channel) : null, access),
+        false);
+  }
+
+  private ClientConnection(
+      Channel channel, boolean tls, AccessControl access, Caller caller, boolean readOnly) {
     this.channel = channel;
     this.access = access;
     this.tls = tls;
-    caller = identify(channel, tls ? PeerCertificate.of(channel) : null, access);
+    this.caller = caller;
+    this.readOnly = readOnly;
+  }
+
+  /** A connection to the port {@code ui}, where the client's address and user prove nothing. */
+  static ClientConnection readOnly(Channel channel, Caller caller, AccessControl access) {
+    return new ClientConnection(channel, false, access, caller, true);
+  }
+
+  boolean isReadOnly() {
+    return readOnly;
   }
 
   private static Caller identify(

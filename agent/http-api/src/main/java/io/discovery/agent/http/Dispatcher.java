@@ -80,6 +80,9 @@ final class Dispatcher {
   void handle(Request request, Runnable arrived) {
     HttpExchange bare =
         new HttpExchange(request, loop, bodies, Query.NONE, "", arrived, authentication);
+    if (request.method().equals(GET)) {
+      counters.read();
+    }
     boolean repeatable = !request.hasBody() && isRepeatable(request);
     bare.guarded(
         () -> {
@@ -101,7 +104,7 @@ final class Dispatcher {
   }
 
   /** Reports to the connection's guard how far the request and its answer are. */
-  private static Runnable trackProgress(
+  static Runnable trackProgress(
       HttpServerRequest request, ConnectionGuard guard, boolean bodyless) {
     request.response().endHandler(ignored -> guard.answered());
     Runnable arrived = guard::requestArrived;

@@ -9,6 +9,7 @@ import io.discovery.agent.forwarding.RequestForwarder;
 import io.discovery.agent.git.GitSync;
 import io.discovery.agent.gossip.Gossip;
 import io.discovery.agent.local.LocalAgent;
+import io.discovery.agent.metrics.Metric;
 import io.discovery.agent.metrics.MetricValues;
 import io.discovery.agent.metrics.MetricsCollector;
 import io.discovery.agent.notifications.Notifications;
@@ -17,10 +18,12 @@ import io.discovery.agent.snapshots.AutomaticSnapshots;
 import io.discovery.agent.tls.Tls;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.SocketAddress;
@@ -44,11 +47,32 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
   /** Connections that the kernel queues until the agent accepts them. */
   private static final int BACKLOG = 1024;
 
+  /** Delay of the first recording, ms, so that it does not slow down the start. */
+  private static final long RECORD_AFTER_MILLIS = 10_000;
+
+  /** Most connections of one address to the read-only port: forty browsers behind one proxy. */
+  private static final int READ_ONLY_CONNECTIONS = 240;
+
   private final Context loop;
+  private final Dependencies dependencies;
+  private final RouteTable table;
   private final Dispatcher dispatcher;
   private final Connections connections;
   private final HttpCounters counters = new HttpCounters();
   private final List<HttpServer> servers = new ArrayList<>();
+  private @Nullable Recorder recorder;
+  private volatile MetricValues.@Nullable Source dns;
+
+  /**
+   * What answers on a port.
+   *
+   * @param scheme its key below {@code ports} and {@code addresses}
+   */
+  private record Port(
+      String scheme,
+      @Nullable Tls tls,
+      Connections connections,
+      Handler<HttpServerRequest> handler) {}
 
   /**
    * The components that the API shows and controls.
@@ -83,7 +107,8 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
       Path puppetState,
       MetricsCollector metrics,
       AccessControl access,
-      Set<String> hostNames) {}
+      Set<String> hostNames,
+      PageSettings page) {}
 
   /**
    * Creates the server; it does not listen yet.
@@ -110,7 +135,8 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
     this.loop = context;
     this.connections = new Connections(context, clock, sweep, connectionsPerClient, counters);
     CatalogReads reads = new CatalogReads(dependencies.catalog(), context, new Random());
-    RouteTable table = new RouteTable(Routes.table(dependencies));
+    this.dependencies = dependencies;
+    this.table = new RouteTable(Routes.table(dependencies, this::recorder));
     RequestForwarder forwarder = dependencies.forwarder();
     String node = dependencies.info().identity().nodeName();
     RequestForwarding forwarding =
@@ -141,14 +167,61 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
    * @param tls TLS for HTTPS; null for plain HTTP
    */
   public Future<List<SocketAddress>> start(List<SocketAddress> addresses, @Nullable Tls tls) {
+    return listen(
+        addresses, new Port(tls == null ? "http" : "https", tls, connections, dispatcher::handle));
+  }
+
+  /** Like {@link #start}, for the read-only port of the web page. */
+  public Future<List<SocketAddress>> startReadOnly(List<SocketAddress> addresses) {
+    Connections own =
+        new Connections(loop, System::nanoTime, HttpLimits.SWEEP, READ_ONLY_CONNECTIONS, counters);
+    ReadOnlyListener listener =
+        new ReadOnlyListener(table, dispatcher, own, counters, dependencies);
+    return listen(addresses, new Port("ui", null, own, listener::handle));
+  }
+
+  private Future<List<SocketAddress>> listen(List<SocketAddress> addresses, Port port) {
     Promise<List<SocketAddress>> started = Promise.promise();
-    loop.runOnContext(ignored -> bindNext(addresses, tls, new ArrayList<>(), started));
+    loop.runOnContext(ignored -> bindNext(addresses, port, new ArrayList<>(), started));
     return started.future();
+  }
+
+  /**
+   * Records the activity of this server and the changes of health, beginning a few seconds from
+   * now. Any thread.
+   *
+   * @param dnsMetrics null if DNS is off
+   */
+  public void startRecording(MetricValues.@Nullable Source dnsMetrics) {
+    dns = dnsMetrics;
+    loop.runOnContext(_ -> loop.owner().setTimer(RECORD_AFTER_MILLIS, _ -> recorder().start(loop)));
+  }
+
+  private Recorder recorder() {
+    if (recorder == null) {
+      recorder =
+          new Recorder(
+              dependencies.catalog(), System::currentTimeMillis, counters::reads, this::dnsAnswers);
+    }
+    return recorder;
+  }
+
+  private long dnsAnswers() {
+    MetricValues values = new MetricValues();
+    MetricValues.Source source = dns;
+    if (source != null) {
+      source.collect(values);
+    }
+    long sum = 0;
+    for (MetricValues.Value each : values.of(Metric.DNS_ANSWERS)) {
+      sum += (long) each.value();
+    }
+    return sum;
   }
 
   private void bindNext(
       List<SocketAddress> addresses,
-      @Nullable Tls tls,
+      Port port,
       List<SocketAddress> bound,
       Promise<List<SocketAddress>> started) {
     if (bound.size() == addresses.size()) {
@@ -159,15 +232,14 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
     HttpServer server =
         loop.owner()
             .createHttpServer(options())
-            .connectionHandler(connection -> connections.opened(connection, tls))
-            .requestHandler(dispatcher::handle);
+            .connectionHandler(connection -> port.connections().opened(connection, port.tls()))
+            .requestHandler(port.handler());
     server
         .listen(address)
         .onComplete(
             listening -> {
               if (listening.failed()) {
-                IOException failure =
-                    bindFailure(address, tls == null ? "http" : "https", listening.cause());
+                IOException failure = bindFailure(address, port.scheme(), listening.cause());
                 close().onComplete(ignored -> started.fail(failure));
                 return;
               }
@@ -176,16 +248,17 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
                   address.isInetSocket()
                       ? SocketAddress.inetSocketAddress(server.actualPort(), address.host())
                       : address);
-              bindNext(addresses, tls, bound, started);
+              bindNext(addresses, port, bound, started);
             });
   }
 
   private static IOException bindFailure(SocketAddress address, String scheme, Throwable cause) {
     String where =
         address.isInetSocket() ? address.host() + ":" + address.port() : "unix://" + address.path();
+    String option = scheme.equals("ui") ? "" : "-" + scheme + "-port, ";
     return new IOException(
-        "%1$s cannot listen on %2$s: %3$s; choose another with -%4$s-port, ports.%4$s or addresses.%4$s"
-            .formatted(scheme.toUpperCase(Locale.ROOT), where, cause.getMessage(), scheme),
+        "%1$s cannot listen on %2$s: %3$s; choose another with %5$sports.%4$s or addresses.%4$s"
+            .formatted(scheme.toUpperCase(Locale.ROOT), where, cause.getMessage(), scheme, option),
         cause);
   }
 

@@ -15,11 +15,21 @@ final class HttpCounters implements MetricValues.Source {
 
   private final List<LongAdder> answers =
       Stream.generate(LongAdder::new).limit(CLASSES.size()).toList();
+  private long reads;
   private final LongAdder open = new LongAdder();
   private final LongAdder refused = new LongAdder();
 
   void answered(int status) {
     answers.get(status / CLASS - 1).increment();
+  }
+
+  /** Counts a GET request, also a forwarded one. On the API's event loop, as is {@link #reads}. */
+  void read() {
+    reads++;
+  }
+
+  long reads() {
+    return reads;
   }
 
   void opened() {

@@ -261,11 +261,16 @@ final class HttpExchange {
 
   /** Runs the step with the permissions that the client has now, after it has waited. */
   void reauthenticated(Step step) {
+    authenticated(/* forWrite= */ false, step);
+  }
+
+  /** Runs the step with the permissions that a read or a write of the client would have. */
+  void authenticated(boolean forWrite, Step step) {
     guarded(
         () ->
             authentication.authenticate(
                 this,
-                false,
+                forWrite,
                 () -> {
                   requireKnownToken();
                   step.run();

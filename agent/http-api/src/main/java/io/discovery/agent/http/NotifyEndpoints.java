@@ -96,6 +96,8 @@ final class NotifyEndpoints {
         .text("Since", Words.time(incident.sinceMillis()))
         .text("Notified", Words.time(incident.last().timeMillis()))
         .texts("Services", incident.services())
+        .texts(
+            "Machines", incident.kind() == Incident.Kind.SERVICE ? List.of() : incident.members())
         .texts("Contacts", incident.contacts())
         .name("Acknowledged");
     Incident.Acknowledgement given = incident.acknowledgement();

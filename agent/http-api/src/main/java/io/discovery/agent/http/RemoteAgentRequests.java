@@ -4,6 +4,7 @@ import io.discovery.agent.forwarding.ForwardedRequest;
 import io.discovery.agent.forwarding.ForwardedResponse;
 import io.discovery.agent.forwarding.RequestForwarder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +21,9 @@ final class RemoteAgentRequests {
    * may be the faulty one.
    */
   private static final long TIMEOUT_SECONDS = 1;
+
+  /** Timeout of a change, which the agent first writes to its disk, s. */
+  private static final long WRITE_TIMEOUT_SECONDS = 10;
 
   private static final int OK = 200;
   private static final int GATEWAY_TIMEOUT = 504;
@@ -58,18 +62,28 @@ final class RemoteAgentRequests {
    * @param target path and query
    */
   CompletableFuture<byte[]> ask(String node, String target) {
-    CompletableFuture<ForwardedResponse> pending =
-        forwarder.ask(ForwardedRequest.about(node, target, localNode));
+    return send(node, ForwardedRequest.about(node, target, localNode), TIMEOUT_SECONDS);
+  }
+
+  /** Like {@link #ask}, for a change. Only on a server, which has checked the client. */
+  CompletableFuture<byte[]> put(String node, String target) {
+    ForwardedRequest change =
+        new ForwardedRequest("PUT", target, List.of(), new byte[0], localNode, node);
+    return send(node, change, WRITE_TIMEOUT_SECONDS);
+  }
+
+  private CompletableFuture<byte[]> send(String node, ForwardedRequest request, long seconds) {
+    CompletableFuture<ForwardedResponse> pending = forwarder.ask(request);
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
     var _ =
         pending
             .copy()
-            .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+            .orTimeout(seconds, TimeUnit.SECONDS)
             .whenComplete(
                 (response, failure) -> {
                   pending.cancel(false);
                   if (response == null) {
-                    answer.completeExceptionally(noAnswer(node, reason(failure)));
+                    answer.completeExceptionally(noAnswer(node, reason(failure, seconds)));
                   } else {
                     complete(node, response, answer);
                   }
@@ -97,13 +111,13 @@ final class RemoteAgentRequests {
         GATEWAY_TIMEOUT, "the agent of " + node + " did not answer (" + why + ")");
   }
 
-  private static String reason(@Nullable Throwable failure) {
+  private static String reason(@Nullable Throwable failure, long seconds) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
             : failure;
     return cause instanceof TimeoutException
-        ? "timeout after " + TIMEOUT_SECONDS + "s"
+        ? "timeout after " + seconds + "s"
         : String.valueOf(cause == null ? "" : cause.getMessage());
   }
 }

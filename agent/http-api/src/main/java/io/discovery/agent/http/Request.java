@@ -68,6 +68,12 @@ interface Request {
     return null;
   }
 
+  /** Whether the request has arrived at the port {@code ui}, see {@link ReadOnlyListener}. */
+  default boolean isReadOnly() {
+    ClientConnection connection = connection();
+    return connection != null && connection.isReadOnly();
+  }
+
   /** The client agent that has forwarded the request, or null. */
   default Credential.@Nullable Agent via() {
     return null;

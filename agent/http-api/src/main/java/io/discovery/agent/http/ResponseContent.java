@@ -16,6 +16,10 @@ record ResponseContent(int status, Kind kind, byte[] bytes) {
     RAW("text/plain"),
     /** Metrics for Prometheus. */
     METRICS(Exposition.TYPE),
+    HTML("text/html; charset=utf-8"),
+    SCRIPT("text/javascript; charset=utf-8"),
+    STYLE("text/css; charset=utf-8"),
+    SVG("image/svg+xml"),
     NONE("");
 
     private final String type;

@@ -32,8 +32,9 @@ record Route(
     /** Services and checks of this agent, which belong to a namespace in Consul Enterprise. */
     AGENT_OBJECTS(false, true),
     /**
-     * Like {@link #AGENT_OBJECTS}, but agents of other nodes may request the data as well: it is
-     * only read, and costs little. The parameter {@code node} names the node whose agent answers.
+     * Like {@link #AGENT_OBJECTS}, but the request may come from another agent as well, and costs
+     * little. Any agent may send a read, whose parameter {@code node} names the node whose agent
+     * answers. Only servers may send a write.
      */
     ANY_AGENT(false, true),
     /** The datacenter. */

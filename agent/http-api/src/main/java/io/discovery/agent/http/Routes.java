@@ -2,6 +2,7 @@ package io.discovery.agent.http;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The table of all endpoints of the API: a new endpoint needs a new row. The header {@code Allow}
@@ -16,9 +17,9 @@ final class Routes {
 
   private Routes() {}
 
-  static List<Route> table(HttpApi.Dependencies of) {
+  static List<Route> table(HttpApi.Dependencies of, Supplier<Recorder> recorder) {
     Routes routes = new Routes();
-    routes.status(new Status(of.catalog(), of.info()));
+    routes.status(new Status(of.catalog(), of.info(), of.page().enabled()));
     routes.agent(new AgentSelf(of.info(), of.members(), of.lifecycle()));
     routes.metrics(new AgentMetrics(of.metrics()));
     routes.agentServices(
@@ -52,19 +53,16 @@ final class Routes {
     routes.snapshot(
         snapshots, new StoredSnapshotEndpoints(of.snapshots(), of.servers(), of.info(), snapshots));
     routes.rows.addAll(AclRoutes.table(of.catalog()));
+    routes.rows.addAll(PageRoutes.table(of, remoteAgents, recorder));
     routes.absent();
     return List.copyOf(routes.rows);
   }
 
   private void status(Status status) {
     Route.Scope scope = Route.Scope.CLUSTER;
-    call("", "/", Permission.NONE, Route.Scope.AGENT, Routes::index, "The product's name.");
+    call("", "/", Permission.NONE, Route.Scope.AGENT, status::index, "The product's name.");
     call("GET", "/v1/status/leader", Permission.NONE, scope, status::leader, "The leader.");
     call("GET", "/v1/status/peers", Permission.NONE, scope, status::peers, "The voters.");
-  }
-
-  private static void index(HttpExchange exchange) {
-    exchange.answer(ResponseContent.text(200, "Discovery Agent"));
   }
 
   private void agent(AgentSelf agent) {
@@ -151,6 +149,7 @@ final class Routes {
         scope,
         interventions::list,
         "Maintenance modes and drains.");
+    scope = Route.Scope.ANY_AGENT;
     call("PUT", at + "maintenance", node, scope, interventions::ofNode, "Node maintenance.");
     at += "service/";
     call("PUT", at + "maintenance/", service, scope, interventions::ofService, "Maintenance.");

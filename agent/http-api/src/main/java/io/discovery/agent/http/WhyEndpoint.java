@@ -41,12 +41,17 @@ final class WhyEndpoint {
 
   /**
    * Accepts the parameters {@code node}, {@code tag} and {@code dc}; a complete DNS name can
-   * replace all of them.
+   * replace all of them. With {@code relay} the agent of that node answers, which otherwise is
+   * asked only about instances that fail.
    */
   void explain(HttpExchange exchange) {
     // An explanation names similar services and the nodes of all instances.
     exchange.requireWholeRegistry();
     Query query = exchange.query();
+    if (query.has("relay") && remoteAgents.isForRemoteNode(exchange)) {
+      remoteAgents.answer(exchange);
+      return;
+    }
     ExplanationRequest question =
         explainer
             .question(exchange.tail("Missing service name"), query.text("node"))
@@ -59,7 +64,13 @@ final class WhyEndpoint {
                 ResponseContent.json(
                     ExplanationJson.write(
                         exchange.json(),
-                        withAccessNote(withGitNotes(explanation), exchange.access())))));
+                        withAccessNote(
+                            // The problem of a Git source may quote a value.
+                            exchange.request().isReadOnly()
+                                    || exchange.request().isFromRemoteAgent()
+                                ? explanation
+                                : withGitNotes(explanation),
+                            exchange.access())))));
   }
 
   /** The findings of all Git sources belong to the servers' service; those of one to its name. */

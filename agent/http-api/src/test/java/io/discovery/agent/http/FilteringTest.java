@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.access.LoginLimit;
 import io.discovery.agent.access.AccessConfig;
+import io.discovery.agent.forwarding.ForwardedResponse;
+import io.discovery.agent.forwarding.ResponsePart;
 import io.discovery.catalog.AclGrants;
 import io.discovery.catalog.AclPolicy;
 import io.discovery.catalog.AclToken;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -155,6 +158,52 @@ class FilteringTest {
     assertTrue(get("web", "/v1/health/service/web").body().contains("\"Node\":\"web\""));
     assertEquals("[\"web/shown\"]", get("web", "/v1/kv/?keys").body());
     assertEquals(403, get("web", "/v1/snapshot").statusCode());
+  }
+
+  @Test
+  void anInterventionOnAnotherNodeNeedsThePermissionForItsObject() {
+    List<String> relayed = new CopyOnWriteArrayList<>();
+    api.remoteAgents =
+        request -> {
+          relayed.add(request.about() + " " + request.method() + " " + request.target());
+          return CompletableFuture.completedFuture(
+              new ForwardedResponse(200, List.of(), ResponsePart.END, request.about()));
+        };
+    asRoot(
+        "/v1/catalog/register",
+        "{'Node': 'web', 'Address': '192.0.2.1', 'Check': {'Name': 'serfHealth'}}");
+    for (String denied :
+        List.of(
+            "maintenance/web?",
+            "maintenance/web?service=hidden-service",
+            "weight/web?service=none")) {
+      assertEquals(
+          403,
+          send("web", "PUT", "/v1/operator/" + denied + "&enable=true", "").statusCode(),
+          denied);
+    }
+    String drain =
+        "/v1/operator/weight/web?service=web&enable=true&weight=0&reason=a%26b&token=web";
+    assertEquals(200, send("web", "PUT", drain, "").statusCode());
+    assertEquals(
+        List.of(
+            "web PUT /v1/agent/service/weight/web?enable=true&reason=a%26b&author=&for=&weight=0&"),
+        relayed);
+    assertEquals(404, send("root", "PUT", "/v1/operator/maintenance/none", "").statusCode());
+    assertEquals(400, send("root", "PUT", "/v1/operator/maintenance/hidden-node", "").statusCode());
+  }
+
+  @Test
+  void aClientLearnsWhatItMayWrite() {
+    assertTrue(
+        get("web", "/v1/agent/caller?key=web/a&service=web")
+            .body()
+            .contains("{\"Key\":true,\"Node\":false,\"Service\":true,\"Operator\":false}"));
+    assertTrue(
+        get("web", "/v1/agent/caller?key=other&service=other")
+            .body()
+            .contains("{\"Key\":false,\"Node\":false,\"Service\":false"));
+    assertEquals(403, get("web", "/v1/audit/key/web/hidden").statusCode());
   }
 
   @Test

@@ -30,7 +30,9 @@ class RemoteAgentRequestsTest {
     "GET, /v1/agent/self, 403",
     "GET, /v1/agent/services, 403",
     "GET, /v1/kv/secret?stale, 403",
-    "PUT, /v1/agent/maintenance?enable=true, 403",
+    "PUT, /v1/agent/maintenance?enable=true, 200",
+    "PUT, /v1/agent/leave, 403",
+    "PUT, /v1/kv/a, 403",
     "PUT, /v1/agent/check/deregister/a, 403",
   })
   void remoteAgentsMayUseOnlySomeEndpoints(String method, String target, int status)

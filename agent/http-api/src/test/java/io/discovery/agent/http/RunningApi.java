@@ -204,7 +204,8 @@ final class RunningApi implements AutoCloseable {
   }
 
   List<Route> rows() {
-    return Routes.table(dependencies(null));
+    return Routes.table(
+        dependencies(null), () -> new Recorder(catalog, date::get, () -> 0, () -> 0));
   }
 
   private HttpApi.Dependencies dependencies(@Nullable RequestForwarder forwarder) {
@@ -235,7 +236,8 @@ final class RunningApi implements AutoCloseable {
         Path.of("/nonexistent"),
         new MetricsCollector(),
         access,
-        Set.of(NODE, "*.consul"));
+        Set.of(NODE, "*.consul"),
+        new PageSettings(true, false, false));
   }
 
   @Override

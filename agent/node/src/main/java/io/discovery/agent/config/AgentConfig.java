@@ -58,6 +58,7 @@ public record AgentConfig(
     Protection protection,
     AccessConfig access,
     Limits limits,
+    Ui ui,
     Dns dns,
     String serverService,
     Duration settleNew,
@@ -192,6 +193,16 @@ public record AgentConfig(
       Duration maxStale,
       List<InetSocketAddress> recursors,
       @Nullable TransferSettings transfers) {}
+
+  /**
+   * The web page.
+   *
+   * @param enabled whether the HTTP and HTTPS ports serve it
+   * @param showValues whether the read-only port answers with the values of keys
+   * @param addresses of the read-only port, {@code ip:port} or {@code unix:///path}; empty: it is
+   *     off
+   */
+  public record Ui(boolean enabled, boolean showValues, List<String> addresses, int port) {}
 
   /** Files and directories from which definitions are read. */
   public record Sources(List<Path> files, List<Path> directories) {}

@@ -61,6 +61,7 @@ final class ConfigDraft {
   int bootstrapExpect;
   final GossipDraft gossip = new GossipDraft();
   final LimitsDraft limits = new LimitsDraft();
+  final UiDraft ui = new UiDraft();
   int raftMultiplier = 1;
   String serverService = "consul";
   Duration settleNew = Duration.ZERO;
@@ -94,6 +95,7 @@ final class ConfigDraft {
     tls.read(fields);
     access.read(fields);
     limits.read(fields);
+    ui.read(fields);
     fields.finish();
     object.members().forEach((name, member) -> validate(name, member.value(), fields));
   }
@@ -146,6 +148,7 @@ final class ConfigDraft {
       httpAddress = addresses.text("http", httpAddress);
       dnsAddress = addresses.text("dns", dnsAddress);
       httpsAddress = addresses.text("https", httpsAddress);
+      ui.readAddress(addresses);
       addresses.known(List.of("grpc"));
     }
     Fields given = fields.child("ports");
@@ -158,6 +161,7 @@ final class ConfigDraft {
               port(given, "server", ports.server()),
               port(given, "serf_lan", ports.serfLan()),
               port(given, "serf_wan", ports.serfWan()));
+      ui.readPort(given);
       given.known(
           List.of(
               "grpc",

@@ -48,7 +48,9 @@ public final class ConfigKeys {
     act("acl_master_token", "Older form of acl.tokens.initial_management.");
     act("acl_token", "Older form of acl.tokens.default.");
     act("acl_ttl", "Older form of acl.token_ttl.");
-    act("addresses", "Listen addresses of http, https and dns. Default: client_addr.");
+    act(
+        "addresses",
+        "Listen addresses of http, https and dns (client_addr), and of ui (bind_addr).");
     act(
         "advertise_addr",
         "Address of this node for other agents. Default: bind_addr, or the host's private one.");
@@ -107,7 +109,7 @@ public final class ConfigKeys {
     live("policies", "Permissions by certificate, read by servers: docs/policies.md.");
     act(
         "ports",
-        "Ports: dns, http, https, server, serf_lan, serf_wan; -1: off. Default of https: -1.");
+        "Ports: dns, http, https, server, serf_lan, serf_wan, ui; -1: off, as are https and ui.");
     act("puppet_state_dir", "Directory of Puppet's state. Default: /run/discovery/puppet.");
     act("reconnect_timeout", "Time after which a failed member is removed. Default: 72h.");
     act(
@@ -142,6 +144,9 @@ public final class ConfigKeys {
     act("tls", "TLS settings by port: defaults, internal_rpc, https.");
     act("tls_cipher_suites", "Cipher suites of TLS 1.2, separated by commas.");
     act("tls_min_version", "TLSv1_2 or TLSv1_3. Default: TLSv1_2.");
+    act("ui", "Whether the HTTP API serves the web page at /ui/. Default: true.");
+    act("ui_config", "enabled: like ui; show_values (false) of keys on the port ui: docs/web.md.");
+    act("ui_dir", "Turns the built-in web page on, like ui; the directory is not read.");
     act("verify_incoming", "Whether clients of every TLS port must present a certificate.");
     act("verify_incoming_https", "The same for HTTPS only.");
     act("verify_incoming_rpc", "The same for the server port only.");
@@ -165,8 +170,8 @@ public final class ConfigKeys {
             + " retry_interval_wan retry_join_wan retry_max_wan segment segments"
             + " serf_lan_allowed_cidrs serf_lan_bind serf_wan serf_wan_allowed_cidrs"
             + " serf_wan_bind server_name start_join_wan statsd_addr statsite_addr"
-            + " syslog_facility telemetry tls_prefer_server_cipher_suites translate_wan_addrs ui"
-            + " ui_config ui_content_path ui_dir unix_sockets",
+            + " syslog_facility telemetry tls_prefer_server_cipher_suites translate_wan_addrs"
+            + " ui_content_path unix_sockets",
         Use.NOT_ACTED_ON);
     also("auto_encrypt enable_acl_replication enable_agent_tls_for_checks", Use.PROTECTION);
   }

@@ -213,8 +213,6 @@ public final class ConfigReader {
     List<String> https = ConfigDraft.words(draft.httpsAddress);
     List<String> dns = ConfigDraft.words(draft.dnsAddress);
     String bind = draft.bindAddress;
-    String advertise =
-        draft.advertiseAddress.isEmpty() ? Addresses.advertised(bind) : draft.advertiseAddress;
     return new AgentConfig(
         draft.nodeName.isEmpty() ? Addresses.hostName() : draft.nodeName,
         draft.nodeId.toLowerCase(Locale.ROOT),
@@ -226,7 +224,7 @@ public final class ConfigReader {
         draft.pidFile.isEmpty() ? null : Path.of(draft.pidFile),
         draft.server,
         bind,
-        advertise,
+        draft.advertiseAddress.isEmpty() ? Addresses.advertised(bind) : draft.advertiseAddress,
         Addresses.http("addresses.http", http.isEmpty() ? client : http, draft.ports.http()),
         Addresses.http("addresses.https", https.isEmpty() ? client : https, draft.ports.https()),
         dns.isEmpty() ? client : dns,
@@ -241,6 +239,7 @@ public final class ConfigReader {
         protection(),
         draft.access.finish(),
         draft.limits.finish(),
+        draft.ui.finish(bind),
         dns(),
         draft.serverService,
         draft.settleNew,

@@ -74,7 +74,25 @@ class ConfigReaderTest {
     assertEquals("home", config.datacenter());
     assertEquals("puppetmaster.example.lan", config.nodeName());
     assertEquals(List.of("0.0.0.0:8500"), config.httpAddresses());
-    assertEquals(1, config.notices().size());
+    assertEquals(List.of(), config.notices());
+    assertEquals(new AgentConfig.Ui(true, false, List.of(), -1), config.ui());
+  }
+
+  @Test
+  void theReadOnlyPortListensOnTheBindAddress() throws IOException, ConfigException {
+    AgentConfig config = read(", \"ports\": {\"ui\": 8580}, \"ui\": false");
+    assertEquals(
+        new AgentConfig.Ui(false, false, List.of(config.bindAddress() + ":8580"), 8580),
+        config.ui());
+  }
+
+  @Test
+  void theReadOnlyPortHasSettingsOfItsOwn() throws IOException, ConfigException {
+    AgentConfig config =
+        read(
+            ", \"ports\": {\"ui\": 80}, \"addresses\": {\"ui\": \"::1\"}, \"ui_config\":"
+                + " {\"show_values\": true, \"metrics_provider\": \"prometheus\"}");
+    assertEquals(new AgentConfig.Ui(true, true, List.of("[::1]:80"), 80), config.ui());
   }
 
   @Test

@@ -1,0 +1,71 @@
+// Requests to the agent's HTTP API, the page's only source. Paths are relative to /v1/.
+
+// Relative, so that a reverse proxy may serve page and API below any prefix.
+const BASE = new URL('../v1/', document.baseURI);
+const TOKEN = 'discovery.token';
+
+/** Longer than any long poll of the page, ms. An agent that is silent so long counts as unreachable. */
+const TIMEOUT = 20_000;
+
+/** A refusal by the agent; status 0: it did not answer. */
+export class ApiError extends Error {
+  constructor(status, message) {
+    super(message);
+    this.status = status;
+  }
+}
+
+/** The token stays in this tab, and is gone when the tab is closed. */
+export const token = {
+  get: () => sessionStorage.getItem(TOKEN) ?? '',
+  set: (secret) => sessionStorage.setItem(TOKEN, secret),
+};
+
+/** Tagged template that percent-encodes each value. */
+export function path(parts, ...values) {
+  return parts.reduce((all, part, i) => all + encodeURIComponent(values[i - 1]) + part);
+}
+
+/**
+ * Resolves to {data, text, index, hasLeader}; data is null if the object does not exist.
+ * `accept` lists further statuses whose body is JSON.
+ */
+export async function request(target, { method = 'GET', body, signal, accept = [] } = {}) {
+  const headers = token.get() ? { 'X-Consul-Token': token.get() } : {};
+  const abort = new AbortController();
+  const cancel = () => abort.abort();
+  const timer = setTimeout(cancel, TIMEOUT);
+  signal?.addEventListener('abort', cancel);
+  let response;
+  let text;
+  try {
+    // A redirect means that the agent has cleaned the path, which then names another object.
+    const options = { method, body, headers, signal: abort.signal, cache: 'no-store', redirect: 'error' };
+    response = await fetch(new URL(target, BASE), options);
+    text = await response.text();
+  } catch {
+    throw new ApiError(0, 'The agent does not answer.');
+  } finally {
+    clearTimeout(timer);
+    signal?.removeEventListener('abort', cancel);
+  }
+  const absent = response.status === 404 && text === '';
+  if (!response.ok && !absent && !accept.includes(response.status)) {
+    throw new ApiError(response.status, text || `The agent answered with status ${response.status}.`);
+  }
+  return {
+    data: text === '' ? null : parse(text),
+    text,
+    index: Number(response.headers.get('X-Consul-Index')),
+    hasLeader: response.headers.get('X-Consul-Knownleader') !== 'false',
+  };
+}
+
+function parse(text) {
+  try {
+    return JSON.parse(text);
+  } catch {
+    // Such as the login page of a proxy.
+    throw new ApiError(502, `The answer is not JSON: ${text.slice(0, 200)}`);
+  }
+}

@@ -1,0 +1,110 @@
+// One service: its instances, and for each why it is answered or not.
+
+import { html, useState } from '../preact.js';
+import { Incident, Interventions, incidentOf } from '../actions.js';
+import { path } from '../api.js';
+import { Cause, Chain, Checks, causeOf, hasLiveAgent, isPlanned, worstStatus } from '../checks.js';
+import { count, hostPort, number } from '../format.js';
+import { useApi, useLive, useSlowTick, useWatch } from '../live.js';
+import { Badge, Facts, MachineLink, Notice, Pending, Tags, Title, rank, usePages } from '../widgets.js';
+import { Since } from './problems.js';
+
+/** Instances whose details are open at first; each asks its agent for the history of its checks. */
+const MAX_OPEN = 4;
+
+function Details({ instance: { Node: node, Service: service, Checks: checks }, explained: known }) {
+  // Only its own agent knows the file of an instance, and `why` asks it only about failures.
+  const asks = known?.Answered && !known.Whole && hasLiveAgent(checks);
+  const own = useApi(asks && path`agent/why/${service.Service}?node=${node.Node}&relay`, { version: useSlowTick() }).data;
+  const explained = own?.Instances.find((each) => each.ID === service.ID && each.Answered) ?? known;
+  const cause = causeOf(explained);
+  return html`
+    ${cause && html`<${Cause} step=${cause} />`}
+    <div class="columns">
+      <section>
+        ${explained && html`<h3>Why</h3><${Chain} explained=${explained} />`}
+        <h3>Instance</h3>
+        <${Facts} rows=${[
+          ['Machine', html`<${MachineLink} name=${node.Node} />`],
+          ['ID', service.ID],
+          ['Weights', `${service.Weights.Passing} passing, ${service.Weights.Warning} warning`],
+          ...Object.entries(service.Meta ?? {}),
+        ]} />
+        <${Interventions} node=${node.Node} service=${service} checks=${checks} />
+      </section>
+      <section>
+        <h3>Checks</h3>
+        ${checks.length ? html`<${Checks} checks=${checks} hasAgent=${hasLiveAgent(checks)} />` : html`<p class="muted">None.</p>`}
+      </section>
+    </div>`;
+}
+
+function Instance({ instance, status, explained, openAtFirst }) {
+  const { Node: node, Service: service, Checks: checks } = instance;
+  const [chosen, choose] = useState();
+  // Details that have opened stay open when the instance recovers.
+  if (openAtFirst && chosen === undefined) choose(true);
+  const open = chosen ?? openAtFirst;
+  const drained = status === 'maintenance' && checks.filter(isPlanned).every((each) => each.Type === 'weight');
+  return html`
+    <li class="card instance ${status}">
+      <h2>
+        <button class="line" aria-expanded=${String(open)} onClick=${() => choose(!open)}>
+          <${Badge} status=${status}>${drained ? (service.Weights.Passing ? 'Weight set' : 'Drained') : undefined}<//>
+          <b>${node.Node}</b>
+          <span class="muted">${hostPort(service.Address || node.Address, service.Port)}</span>
+          <span><${Tags} tags=${service.Tags} /></span>
+          <span class="since muted">${explained && (explained.Answered ? 'in DNS' : 'not in DNS')}</span>
+        </button>
+      </h2>
+      ${open && html`<${Details} instance=${instance} explained=${explained} />`}
+    </li>`;
+}
+
+/** A definition that `why` knows, but the catalog does not: a refused file, or one that was removed. */
+const Unregistered = ({ explained }) => html`
+  <li class="card critical">
+    <div class="line"><${Badge} status="critical">Not registered<//><h2>${explained.ID} on <${MachineLink} name=${explained.Node} /></h2></div>
+    ${causeOf(explained) && html`<${Cause} step=${causeOf(explained)} />`}
+  </li>`;
+
+const idOf = (node, id) => `${node.toLowerCase()}\t${id}`;
+
+export function Service({ name }) {
+  const health = useWatch(path`health/service/${name}?stale`);
+  const version = `${health.index} ${useSlowTick()}`;
+  const why = useApi(!health.loading && path`agent/why/${name}`, { version });
+  const incident = incidentOf(useApi(path`notify/status?name=${name}`, { every: 1000 }).data, 'service', name);
+  const problem = useLive().overview?.Problems.find((each) => each.Kind === 'service' && each.Name.toLowerCase() === name.toLowerCase());
+  const [limit, more] = usePages(25);
+
+  const explanations = new Map(why.data?.Instances.map((each) => [idOf(each.Node, each.ID), each]));
+  const instances = (health.data ?? [])
+    .map((instance) => ({ instance, status: worstStatus(instance.Checks), id: idOf(instance.Node.Node, instance.Service.ID) }))
+    .sort((a, b) => rank(a.status) - rank(b.status));
+  const registered = new Set(instances.map((each) => each.id));
+  const answered = why.data?.Instances.filter((each) => each.Answered).length;
+  return html`
+    <p class="kind muted">Service</p>
+    <div class="line title">
+      <${Title}>${name}<//>
+      ${problem && html`<${Badge} status=${problem.Status} /><${Since} problem=${problem} incident=${incident} />`}
+    </div>
+    ${!health.data && html`<${Pending} of=${health} />`}
+    ${instances.length > 0 && html`<p class="lead">
+      ${why.data ? `DNS answers with ${number(answered)} of ` : ''}${count(instances.length, 'instance')}.
+    </p>`}
+    ${health.data?.length === 0 && !why.data && html`<p class="lead">No instance is registered, or you may not read any.</p>`}
+    ${why.error && html`<p class="muted">No explanations: ${why.error.message}</p>`}
+    ${why.data?.Steps.map((step) => html`
+      <${Notice} status=${step.Finding === 'stops' ? 'critical' : 'warning'}><b>${step.Text}</b>${step.Mend && `; ${step.Mend}`}<//>`)}
+    ${incident && html`<${Incident} incident=${incident} name=${name} />`}
+    <ul class="cards">
+      ${[...explanations].filter(([id, each]) => !registered.has(id) && !each.Answered).slice(0, limit)
+        .map(([id, each]) => html`<${Unregistered} key=${id} explained=${each} />`)}
+      ${instances.slice(0, limit).map(({ instance, status, id }, i) => html`
+        <${Instance} key=${id} instance=${instance} status=${status} explained=${explanations.get(id)}
+          openAtFirst=${i < MAX_OPEN && (status !== 'passing' || instances.length <= 2)} />`)}
+    </ul>
+    ${more(instances.length)}`;
+}
