@@ -1,0 +1,86 @@
+package io.discovery.acceptance.web;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.discovery.acceptance.Agent;
+import io.discovery.acceptance.Distribution;
+import io.discovery.acceptance.Eventually;
+import io.discovery.acceptance.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** The web page of an agent that a test configures for itself. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class SingleAgentPageTest {
+  private final Browser browser = new Browser();
+
+  @AfterAll
+  void close() {
+    browser.close();
+  }
+
+  @Test
+  void theReadOnlyPortFollowsTokensOffersNoActionAndReportsALostAgent() throws IOException {
+    int readOnly = Ports.free();
+    Path directory = Distribution.directory("web-read-only");
+    Path config =
+        Files.writeString(
+            directory.resolve("agent.json"),
+            """
+            {"ports": {"ui": %d}, "acl": {"enabled": true, "default_policy": "deny", "tokens": {"initial_management": "root"}}}
+            """
+                .formatted(readOnly));
+    try (Agent agent =
+        Agent.server(Distribution.BUILT, directory, List.of("-config-file=" + config)).ready()) {
+      Eventually.await(
+          "a write",
+          () -> agent.http().put("/v1/kv/db?token=root", "s3cr3t").body(),
+          "true"::equals);
+      browser.open(readOnly, "");
+      browser.await("h1", "you may not read any");
+      browser.click("Use a token");
+      browser.fill("[name=secret]", "root");
+      browser.click("Use");
+      browser.await("h1", "The only service is healthy");
+      String _ = browser.run("location.hash = '#/kv/db'");
+      assertFalse(browser.await("main", "This port hides values", "By local").contains("s3cr3t"));
+      String _ = browser.run("location.hash = '#/services/consul'");
+      browser.await("main", "the node nodea is alive");
+      assertEquals("", browser.text("main .buttons"));
+    }
+    browser.await("[role=alert]", "The agent does not answer", "This page shows the state of");
+  }
+
+  @Test
+  void problemsThatHaveEndedLeaveTheMemoryOfTheTab() throws IOException {
+    try (Agent agent = Agent.server("web-memory")) {
+      browser.open(agent.httpPort(), "");
+      failOneAfterAnother(agent, "early", 3);
+      long before = browser.nodesInMemory();
+      failOneAfterAnother(agent, "late", 12);
+      // Each problem has about thirty nodes.
+      Eventually.await(
+          "about " + before + " nodes", browser::nodesInMemory, now -> now < before + 100);
+    }
+  }
+
+  /** Each service replaces the one before it. */
+  private void failOneAfterAnother(Agent agent, String prefix, int services) throws IOException {
+    for (int i = 0; i < services; i++) {
+      String body =
+          """
+          {"Node": "n", "Address": "192.0.2.1", "Service": {"ID": "s", "Service": "%s"},
+           "Check": {"Name": "c", "ServiceID": "s", "Status": "critical"}}
+          """
+              .formatted(prefix + i);
+      agent.http().put("/v1/catalog/register", body).requireSuccess();
+      browser.await(".problem", prefix + i + " is down");
+    }
+  }
+}
