@@ -26,7 +26,7 @@ final class AgentCommand implements Callable<Integer> {
   @Option(
       names = "-config-file",
       paramLabel = "<file>",
-      description = "Configuration file, JSON or YAML; may be repeated.")
+      description = "Configuration file in JSON, YAML or HCL; may be repeated.")
   private List<Path> configFiles = new ArrayList<>();
 
   @Option(
@@ -36,6 +36,12 @@ final class AgentCommand implements Callable<Integer> {
           "Directory with definitions and configuration files; may be repeated. Changed definitions"
               + " take effect without a restart.")
   private List<Path> configDirectories = new ArrayList<>();
+
+  @Option(
+      names = "-hcl",
+      paramLabel = "<text>",
+      description = "Configuration keys in HCL, which override the files; may be repeated.")
+  private List<String> hcl = new ArrayList<>();
 
   @Option(
       names = "-dev",
@@ -167,6 +173,7 @@ final class AgentCommand implements Callable<Integer> {
     }
     options.servers.addAll(servers);
     options.keys.putAll(consulOptions.members());
+    options.hcl.addAll(hcl);
     options.dev = dev;
     options.dataDirectory = dataDirectory;
     options.nodeName = nodeName;

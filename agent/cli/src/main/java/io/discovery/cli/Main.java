@@ -33,6 +33,7 @@ public final class Main implements Runnable {
     COMMANDS.put("acl", AclCommand::new);
     COMMANDS.put("agent", AgentCommand::new);
     COMMANDS.put("catalog", CatalogCommand::new);
+    COMMANDS.put("convert", ConvertCommand::new);
     COMMANDS.put("drain", DrainCommand::new);
     COMMANDS.put("event", EventCommand::new);
     COMMANDS.put("force-leave", ForceLeaveCommand::new);

@@ -1,12 +1,6 @@
 package io.discovery.cli;
 
-import io.discovery.agent.host.FileFailure;
-import io.discovery.local.document.DocumentException;
-import io.discovery.local.document.Documents;
 import io.discovery.local.document.Value;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +29,7 @@ final class ServicesCommand implements Runnable {
   static List<Value> in(List<Path> files) {
     List<Value> found = new ArrayList<>();
     for (Path file : files) {
-      Value content = read(file);
+      Value content = DocumentFile.read(file);
       int before = found.size();
       Value single = Json.member(content, "service");
       if (single != null) {
@@ -47,17 +41,5 @@ final class ServicesCommand implements Runnable {
       }
     }
     return found;
-  }
-
-  private static Value read(Path file) {
-    try {
-      return Documents.readObject(file.toString(), Files.readAllBytes(file));
-    } catch (NoSuchFileException e) {
-      throw new ApiException("Error: " + file + ": no such file or directory");
-    } catch (IOException e) {
-      throw new ApiException("Error: " + file + " cannot be read: " + FileFailure.why(e));
-    } catch (DocumentException e) {
-      throw new ApiException("Error: " + e.getMessage());
-    }
   }
 }

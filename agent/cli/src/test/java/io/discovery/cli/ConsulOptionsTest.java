@@ -9,6 +9,7 @@ import io.discovery.agent.config.AgentOptions;
 import io.discovery.agent.config.ConfigException;
 import io.discovery.agent.config.ConfigReader;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -28,6 +29,21 @@ class ConsulOptionsTest {
     options.dev = true;
     options.keys.putAll(consulOptions.members());
     return ConfigReader.read(options);
+  }
+
+  @Test
+  void hclSetsKeysButDeclaresNoService() throws ConfigException {
+    AgentOptions options = new AgentOptions();
+    options.dev = true;
+    options.hcl.addAll(List.of("datacenter = \"one\"", "datacenter = \"two\" ports { dns = 53 }"));
+    assertEquals("two", ConfigReader.read(options).datacenter());
+    assertEquals(53, ConfigReader.read(options).ports().dns());
+
+    options.hcl.addAll(List.of("service { name = \"web\" }", "ports {"));
+    String refusal =
+        assertThrows(ConfigException.class, () -> ConfigReader.read(options)).toString();
+    assertTrue(refusal.contains("-hcl:1:1: service: is read from files only"), refusal);
+    assertTrue(refusal.contains("-hcl:1:7: the bracket is never closed"), refusal);
   }
 
   @Test

@@ -217,7 +217,7 @@ class ValidateTest {
   void ignoredFilesOfADirectoryAreReportedAsNotices() throws Exception {
     Path _ = file("web.JSON", DEFINITION);
     Path _ = file("db.Yml", "service:\n  name: db\n  port: 5432.0\n");
-    for (String name : List.of("web.jsn", "web.json~", ".web.json", "notes.hcl")) {
+    for (String name : List.of("web.jsn", "web.json~", ".web.json", "notes.txt")) {
       Path _ = file(name, "no definition");
     }
     Files.createDirectory(directory.resolve("old"));
@@ -226,11 +226,11 @@ class ValidateTest {
     String reasons =
         """
         .web.json:1:1: is hidden, so no definitions are read from it; rename it if it has any
-        notes.hcl:1:1: is not read because of its extension; rename it to end in .json, .yaml or\
-         .yml if it holds definitions
+        notes.txt:1:1: is not read because of its extension; rename it to end in .json, .yaml,\
+         .yml or .hcl if it holds definitions
         old:1:1: is a directory, and subdirectories are not read; name it with -config-dir
-        web.jsn:1:1: is not read because of its extension; rename it to end in .json, .yaml or .yml\
-         if it holds definitions
+        web.jsn:1:1: is not read because of its extension; rename it to end in .json, .yaml, .yml\
+         or .hcl if it holds definitions
         web.json~:1:1: has the name of a backup file, so it is not read; remove it, or rename it
         Valid: 2 services, 0 checks
         """;

@@ -21,7 +21,7 @@ public final class DefinitionParser {
   /**
    * Reads a definition file.
    *
-   * @param source name of the file for messages; its extension selects JSON or YAML
+   * @param source name of the file for messages; its extension selects the format
    * @param configKeys keys of the agent's configuration, which the same file may contain; they are
    *     not validated here
    */

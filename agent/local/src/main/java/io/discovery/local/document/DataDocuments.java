@@ -8,19 +8,16 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
 /**
- * Reads documents that contain users' data instead of settings. They may be empty, may begin with a
- * byte order mark, and may have any value at the top. Thread-safe.
+ * Reads documents that contain users' data instead of settings. They may be empty, and may have any
+ * value at the top. Thread-safe.
  */
 public final class DataDocuments {
-  private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
-
   /** The key that copies the members of other mappings (YAML 1.1, merge key). */
   private static final String MERGE = "<<";
 
@@ -42,20 +39,13 @@ public final class DataDocuments {
 
   private static Value read(Parser parser, String source, byte[] bytes) throws DocumentException {
     try {
-      return parser.read(source, withoutMark(bytes));
+      return parser.read(source, bytes);
     } catch (DocumentException e) {
       if (e.problem().equals(SyntaxProblems.nothing(source).problem())) {
         return new Value.Null(Position.START);
       }
       throw e;
     }
-  }
-
-  private static byte[] withoutMark(byte[] bytes) {
-    int mark = BYTE_ORDER_MARK.length;
-    return Arrays.equals(bytes, 0, Math.min(mark, bytes.length), BYTE_ORDER_MARK, 0, mark)
-        ? Arrays.copyOfRange(bytes, mark, bytes.length)
-        : bytes;
   }
 
   private static Value merged(String source, Value value, int depth) throws DocumentException {
@@ -92,7 +82,7 @@ public final class DataDocuments {
    * counts.
    */
   public static Value properties(String source, byte[] bytes) throws DocumentException {
-    List<String> lines = decode(withoutMark(bytes)).lines().toList();
+    List<String> lines = decode(Utf8.withoutMark(bytes)).lines().toList();
     LinkedHashMap<String, Value.Member> members = new LinkedHashMap<>();
     // Properties reports no positions, so it gets one entry at a time.
     int first = 0;

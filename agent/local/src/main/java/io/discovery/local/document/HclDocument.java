@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
  * key is refused. Size and depth are limited as in {@link JsonDocument}.
  */
 public final class HclDocument {
-  private static final Pattern DECIMAL = Pattern.compile("-?[0-9]+(\\.[0-9]*)?([eE][-+]?[0-9]+)?");
+  private static final Pattern DECIMAL =
+      Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]*)?([eE][-+]?[0-9]+)?");
 
   /** These digits always fit into a long. */
   private static final Pattern OCTAL_OR_HEX =
@@ -53,12 +54,14 @@ public final class HclDocument {
     }
     SequencedMap<String, Value.Member> members = new LinkedHashMap<>();
     for (var each : items.entrySet()) {
-      members.put(each.getKey(), merged(each.getKey(), each.getValue()));
+      members.put(each.getKey(), merged(source, each.getKey(), each.getValue()));
     }
     return new Value.Obj(at, members);
   }
 
-  private Value.Member merged(String key, List<Value.Member> occurrences) throws DocumentException {
+  /** The value of a key that an object has once or several times. */
+  static Value.Member merged(String source, String key, List<Value.Member> occurrences)
+      throws DocumentException {
     Value.Member first = occurrences.getFirst();
     if (occurrences.size() == 1) {
       return first;
@@ -123,7 +126,8 @@ public final class HclDocument {
       return new Value.Num(at, Long.decode(word).toString());
     }
     if (DECIMAL.matcher(word).matches()) {
-      return new Value.Num(at, word);
+      // Unlike JSON, HCL allows a point without digits after it.
+      return new Value.Num(at, word.replaceFirst("\\.(?![0-9])", ""));
     }
     throw scanner.refuse(at, "a value is expected", "write strings in double quotes");
   }

@@ -120,7 +120,7 @@ final class SyntaxProblems {
     if (context.inRoot()) {
       return new MessageParts(
           "this is not JSON",
-          "begin with {; name a YAML file *.yaml; HCL is not supported",
+          "begin with {; name a YAML file *.yaml, and an HCL file *.hcl",
           word(text, offset));
     }
     return noValue(text, offset);

@@ -6,13 +6,17 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * Decodes bytes and refuses everything that is not UTF-8 text of at most {@link
  * JsonDocument#MAX_BYTES}.
  */
 final class Utf8 {
-  private static final String SAVE_AS = "save it as UTF-8 without a byte order mark";
+  private static final String SAVE_AS = "save it as UTF-8";
+
+  /** Some editors write it at the beginning of a file; it is not part of the text. */
+  private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
   private Utf8() {}
 
@@ -29,18 +33,18 @@ final class Utf8 {
           "larger than " + maxBytes + " bytes",
           "split the file, or move data that is not a definition out of it");
     }
-    refuseMarks(source, bytes);
+    refuseOtherEncodings(source, bytes);
     CharsetDecoder decoder =
         StandardCharsets.UTF_8
             .newDecoder()
             .onMalformedInput(CodingErrorAction.REPORT)
             .onUnmappableCharacter(CodingErrorAction.REPORT);
     CharBuffer chars = CharBuffer.allocate(bytes.length);
-    ByteBuffer in = ByteBuffer.wrap(bytes);
+    ByteBuffer in = ByteBuffer.wrap(withoutMark(bytes));
     CoderResult result = decoder.decode(in, chars, true);
     chars.flip();
     if (result.isError()) {
-      int bad = bytes[in.position()] & 0xff;
+      int bad = in.get() & 0xff;
       throw JsonDocument.refuse(
           source,
           positionAfter(chars),
@@ -63,13 +67,16 @@ final class Utf8 {
     return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
   }
 
-  private static void refuseMarks(String source, byte[] bytes) throws DocumentException {
+  static byte[] withoutMark(byte[] bytes) {
+    int mark = BYTE_ORDER_MARK.length;
+    return Arrays.equals(bytes, 0, Math.min(mark, bytes.length), BYTE_ORDER_MARK, 0, mark)
+        ? Arrays.copyOfRange(bytes, mark, bytes.length)
+        : bytes;
+  }
+
+  private static void refuseOtherEncodings(String source, byte[] bytes) throws DocumentException {
     int first = bytes.length > 0 ? bytes[0] & 0xff : -1;
     int second = bytes.length > 1 ? bytes[1] & 0xff : -1;
-    if (first == 0xef && second == 0xbb && bytes.length > 2 && (bytes[2] & 0xff) == 0xbf) {
-      throw JsonDocument.refuse(
-          source, Position.START, "", "begins with a byte order mark (BOM)", SAVE_AS);
-    }
     boolean marked = (first == 0xff && second == 0xfe) || (first == 0xfe && second == 0xff);
     boolean halved = (first == 0 && second > 0) || (first > 0 && second == 0);
     if (marked || halved) {

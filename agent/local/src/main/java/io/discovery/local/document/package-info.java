@@ -1,6 +1,6 @@
 /**
- * Documents in JSON, YAML or, for ACL rules only, HCL, with the position of every value, so that an
- * error message can name it.
+ * Documents in JSON, YAML or HCL, with the position of every value, so that an error message can
+ * name it.
  *
  * <p>Begin reading with {@link io.discovery.local.document.Fields}, the API for all readers of
  * definitions, configuration and request bodies.
@@ -15,14 +15,14 @@
  * collects every {@link io.discovery.local.document.Problem} instead of stopping at the first one,
  * and finally reports the keys that were not read. The syntax is RFC 8259; Jackson's streaming
  * parser produces the tokens. Files with a YAML extension become the same values, from the events
- * of SnakeYAML's parser.
+ * of SnakeYAML's parser. HCL 1 has a parser of its own ({@link
+ * io.discovery.local.document.HclDocument}).
  *
  * <p><b>Invariants.</b> An object contains a key only once, in whatever spelling. {@code null}
  * counts as absent. A message never contains a refused value in full, and never the value of a
  * secret key.
  *
- * <p><b>Not included:</b> definitions in HCL, comments in JSON, data binding by reflection, writing
- * of JSON.
+ * <p><b>Not included:</b> HCL 2, comments in JSON, data binding by reflection, writing of JSON.
  */
 @NullMarked
 package io.discovery.local.document;

@@ -16,7 +16,7 @@ class HclDocumentTest {
     return show(HclDocument.readObject("f", text.getBytes(StandardCharsets.UTF_8)));
   }
 
-  private static String show(Value value) {
+  static String show(Value value) {
     return switch (value) {
       case Value.Obj o ->
           o.members().entrySet().stream()

@@ -40,12 +40,12 @@ class JsonDocumentTest {
               "f:2:1: JSON has no comments ('#'); remove it; write remarks under `notes`"),
           new Refused(
               "service {\n name = \"web\"\n}",
-              "f:1:1: this is not JSON (service); begin with {; name a YAML file *.yaml; HCL is not"
-                  + " supported"),
+              "f:1:1: this is not JSON (service); begin with {; name a YAML file *.yaml, and an HCL"
+                  + " file *.hcl"),
           new Refused(
               "---\nservice: web\n",
-              "f:1:2: this is not JSON (---); begin with {; name a YAML file *.yaml; HCL is not"
-                  + " supported"),
+              "f:1:2: this is not JSON (---); begin with {; name a YAML file *.yaml, and an HCL"
+                  + " file *.hcl"),
           new Refused("{\"a\": yes}", "f:1:7: not a JSON value (yes); put text in double quotes"),
           new Refused("{\"a\": NaN}", "f:1:10: not a JSON value (NaN); put text in double quotes"),
           new Refused(
@@ -148,7 +148,6 @@ class JsonDocumentTest {
 
   @Test
   void otherEncodingsAreRefused() {
-    assertReason("begins with a byte order mark (BOM)", bytes(StandardCharsets.UTF_8, "\ufeff{}"));
     String utf16 = "the text is in UTF-16 or UTF-32, not in UTF-8";
     assertReason(utf16, bytes(StandardCharsets.UTF_16, "{}"));
     assertReason(utf16, bytes(StandardCharsets.UTF_16LE, "{}"));

@@ -21,6 +21,9 @@ public final class AgentOptions {
   /** Addresses of other servers. */
   public final List<String> servers = new ArrayList<>();
 
+  /** Texts of {@code -hcl}, which are read after the files. */
+  public final List<String> hcl = new ArrayList<>();
+
   /** Configuration keys, as if a file had set them that is read last. */
   public final SequencedMap<String, Value.Member> keys = new LinkedHashMap<>();
 

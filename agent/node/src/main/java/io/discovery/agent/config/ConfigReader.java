@@ -145,6 +145,7 @@ public final class ConfigReader {
   }
 
   private AgentConfig finish(String refused) throws ConfigException {
+    options.hcl.forEach(text -> read(HclOption.NAME, HclOption.parse(text, problems)));
     read("command line", new Value.Obj(Position.START, options.keys));
     draft.override(options);
     if (!problems.isEmpty()) {

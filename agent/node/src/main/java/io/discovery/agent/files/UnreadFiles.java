@@ -89,7 +89,7 @@ final class UnreadFiles {
       put(
           path,
           "is not read because of its extension",
-          "rename it to end in .json, .yaml or .yml if it holds definitions",
+          "rename it to end in .json, .yaml, .yml or .hcl if it holds definitions",
           found);
     }
   }

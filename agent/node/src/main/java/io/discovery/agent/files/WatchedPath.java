@@ -32,7 +32,8 @@ record WatchedPath(Path path, boolean single) {
   }
 
   /**
-   * Whether the name ends like a JSON or YAML file and is not hidden, as a shell would match it.
+   * Whether the name ends like a JSON, YAML or HCL file and is not hidden, as a shell would match
+   * it.
    */
   static boolean isDefinition(Path path) {
     Path name = path.getFileName();

@@ -14,9 +14,9 @@
  * one listener and to the log.
  *
  * <p><b>Invariants.</b> Only regular files of limited size are opened. Only names that the shell's
- * {@code *.json}, {@code *.yaml} or {@code *.yml} would match count. A rename is one change. A
- * directory that disappears counts as empty only after a moment, because a tool may be replacing
- * it.
+ * {@code *.json}, {@code *.yaml}, {@code *.yml} or {@code *.hcl} would match count. A rename is one
+ * change. A directory that disappears counts as empty only after a moment, because a tool may be
+ * replacing it.
  *
  * <p><b>Watches</b> are declared in the same files and follow the same path: {@link
  * io.discovery.agent.config.WatchFiles}.
