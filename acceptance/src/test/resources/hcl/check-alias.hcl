@@ -1,0 +1,5 @@
+check {
+  id            = "follows-minimal"
+  name          = "Follows minimal"
+  alias_service = "minimal"
+}

@@ -1,0 +1,5 @@
+service = {
+  "name"    = "assigned"
+  "port"    = 8081
+  "address" = "192.0.2.10"
+}

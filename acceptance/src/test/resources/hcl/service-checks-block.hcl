@@ -1,0 +1,4 @@
+service {
+  name = "checks-block"
+  checks { ttl = "1h" }
+}

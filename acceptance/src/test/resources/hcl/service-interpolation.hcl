@@ -1,0 +1,4 @@
+service {
+  name = "interpolation"
+  tags = ["${attr.hostname}", "rule=Host(`${lower("WEB")}`)", "$${x}"]
+}

@@ -1,0 +1,8 @@
+service {
+  name = "weighted"
+  port = 8083
+  weights {
+    passing = 10
+    warning = 1
+  }
+}

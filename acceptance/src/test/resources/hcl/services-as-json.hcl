@@ -1,0 +1,1 @@
+{"services": [{"name": "json-in-hcl", "port": 8084, "tags": ["json"]}]}

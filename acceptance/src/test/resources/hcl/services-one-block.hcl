@@ -1,0 +1,4 @@
+services {
+  name = "one-block"
+  port = 8085
+}
