@@ -6,6 +6,8 @@ import io.discovery.dns.DnsSettings;
 import io.discovery.dns.TransferSettings;
 import io.discovery.local.document.Fields;
 import io.discovery.local.document.Keys;
+import io.discovery.local.document.Position;
+import io.discovery.local.document.Problem;
 import io.discovery.local.document.Problems;
 import io.discovery.local.document.Value;
 import io.discovery.local.state.Settings;
@@ -306,6 +308,26 @@ final class ConfigDraft {
             or(options.serverPort, ports.server()),
             or(options.serfLanPort, ports.serfLan()),
             ports.serfWan());
+  }
+
+  /** Turns HTTPS off if it has no certificate, and returns the notice; Consul starts then, too. */
+  List<Problem> closeHttpsWithoutCertificate() throws ConfigException {
+    if (ports.https() < 0 || tls.https() != null) {
+      return List.of();
+    }
+    Problem notice =
+        new Problem(
+            "configuration",
+            Position.START,
+            "ports.https",
+            String.valueOf(ports.https()),
+            "the port stays closed, because there is no certificate",
+            "write cert_file and key_file, or \"https\": -1");
+    ports =
+        new AgentConfig.Ports(
+            ports.http(), -1, ports.dns(), ports.server(), ports.serfLan(), ports.serfWan());
+    httpsAddress = "";
+    return List.of(notice);
   }
 
   /** Addresses of other servers, from {@code retry_join} and {@code start_join}. */

@@ -153,6 +153,7 @@ public final class ConfigReader {
     }
     checkCompleteness();
     checkValues();
+    notices.addAll(draft.closeHttpsWithoutCertificate());
     return complete(refused);
   }
 

@@ -174,19 +174,16 @@ final class TlsDraft {
     return settings(servers, files, incoming, incoming, outgoing, names);
   }
 
-  /** Settings of HTTPS; called only if HTTPS is on. */
-  TlsSettings https() throws ConfigException {
+  /** Settings of HTTPS, or null if there is no certificate; called only if HTTPS has a port. */
+  @Nullable TlsSettings https() throws ConfigException {
     TlsFiles files = files(https);
     boolean incoming = first(https.verifyIncoming, defaults.verifyIncoming, false);
     if (incoming) {
       check("verify_incoming", files);
     }
-    if (files.certificate().isEmpty()) {
-      throw new ConfigException(
-          "ports.https is set, but there is no certificate; write cert_file and key_file, or"
-              + " \"https\": -1");
-    }
-    return settings(https, files, true, incoming, false, Set.of());
+    return files.certificate().isEmpty()
+        ? null
+        : settings(https, files, true, incoming, false, Set.of());
   }
 
   private TlsFiles files(Section place) throws ConfigException {

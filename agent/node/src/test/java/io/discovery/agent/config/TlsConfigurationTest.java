@@ -109,7 +109,6 @@ class TlsConfigurationTest {
         "\"cert_file\": \"/cert\" | key_file is not set; write both",
         "\"key_file\": \"/key\" | cert_file is not set; write both",
         "\"crl_file\": \"/crl\" | ca_file is not set; write the file of the authority",
-        "\"ports\": {\"https\": 8501} | ports.https is set, but there is no certificate",
         "\"tls_min_version\": \"tls10\" | write TLSv1_2 or TLSv1_3",
         "\"tls\": {\"defualts\": {}} | tls.defualts: unknown key; did you mean defaults?",
       })
@@ -117,6 +116,14 @@ class TlsConfigurationTest {
     String message =
         String.valueOf(assertThrows(ConfigException.class, () -> read(", " + keys)).getMessage());
     assertTrue(message.contains(expected), message);
+  }
+
+  @Test
+  void httpsWithoutACertificateStaysClosed() throws Exception {
+    AgentConfig config = read(", \"ports\": {\"https\": 8501}");
+    assertEquals(List.of(), config.httpsAddresses());
+    assertNull(config.protection().https());
+    assertTrue(config.notices().toString().contains("ports.https: the port stays closed"));
   }
 
   @Test
