@@ -42,8 +42,7 @@ public record AclToken(
 
   /** SHA-256 of a secret, hexadecimal. Secrets are random UUIDs, so they need no salt. */
   public static String hash(String secret) {
-    return HexFormat.of()
-        .formatHex(PendingRestore.sha256().digest(secret.getBytes(StandardCharsets.UTF_8)));
+    return HexFormat.of().formatHex(Sha256.of(secret.getBytes(StandardCharsets.UTF_8)));
   }
 
   /** A token that allows everything and never expires. */

@@ -2,7 +2,6 @@ package io.discovery.catalog;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 
@@ -45,7 +44,7 @@ public record PendingRestore(
 
   /** The digest before the first part. */
   public static String initialDigest(String id) {
-    return hex(sha256().digest(id.getBytes(StandardCharsets.UTF_8)));
+    return hex(Sha256.of(id.getBytes(StandardCharsets.UTF_8)));
   }
 
   /**
@@ -54,21 +53,13 @@ public record PendingRestore(
    * calculation.
    */
   public static String digest(String before, byte[] part) {
-    MessageDigest sha256 = sha256();
+    MessageDigest sha256 = Sha256.newDigest();
     sha256.update(HexFormat.of().parseHex(before));
     return hex(sha256.digest(part));
   }
 
   private static String hex(byte[] bytes) {
     return HexFormat.of().formatHex(bytes);
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
   }
 
   /** Whether the header of the state has arrived. */

@@ -1,8 +1,8 @@
 package io.discovery.agent.archive;
 
+import io.discovery.catalog.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HexFormat;
@@ -19,11 +19,7 @@ final class Checksums {
   private final Map<ArchiveEntry, String> sums = new EnumMap<>(ArchiveEntry.class);
 
   static MessageDigest digest() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
-    }
+    return Sha256.newDigest();
   }
 
   void put(ArchiveEntry entry, byte[] sum) {

@@ -5,9 +5,9 @@ import io.discovery.agent.local.LocalAgent;
 import io.discovery.agent.local.LocalViews;
 import io.discovery.catalog.AclRule.Resource;
 import io.discovery.catalog.Service;
+import io.discovery.catalog.Sha256;
 import java.io.IOException;
-import java.util.Locale;
-import java.util.zip.CRC32C;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,8 +59,7 @@ final class AgentServiceEndpoint {
   private static String hash(Service service) throws IOException {
     JsonText plain = new JsonText(false);
     CatalogShapes.openLocalService(plain, service).end();
-    CRC32C sum = new CRC32C();
-    sum.update(plain.finish());
-    return String.format(Locale.ROOT, "%016x", sum.getValue());
+    // Consul's hash has 64 bits, too.
+    return HexFormat.of().formatHex(Sha256.of(plain.finish()), 0, Long.BYTES);
   }
 }

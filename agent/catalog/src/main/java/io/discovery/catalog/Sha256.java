@@ -1,0 +1,23 @@
+package io.discovery.catalog;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/** SHA-256, without the checked exception of the JDK. */
+public final class Sha256 {
+  private Sha256() {}
+
+  /** Returns a new digest. */
+  public static MessageDigest newDigest() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has SHA-256", e);
+    }
+  }
+
+  /** Returns the 32 bytes of the hash. */
+  public static byte[] of(byte[] bytes) {
+    return newDigest().digest(bytes);
+  }
+}
