@@ -20,6 +20,12 @@ final class Locking {
     if (at.lockDelays().holds(c.key())) {
       return conflict(at);
     }
+    if (c.session().isEmpty()) {
+      return new ApplyResult(
+          at,
+          new Command.Result.Refused("missing session: create a session and acquire with its id"),
+          Set.of());
+    }
     if (at.sessions().find(c.session()) == null) {
       return new ApplyResult(
           at,

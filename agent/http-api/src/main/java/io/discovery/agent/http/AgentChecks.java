@@ -73,7 +73,7 @@ final class AgentChecks {
     String id = tail.substring(0, tail.length() - HISTORY.length());
     if (!local.view().checks().containsKey(id)) {
       throw HttpProblem.notFound(
-          "unknown check ID \"" + id + "\": /v1/agent/checks lists the checks of this agent");
+          "Unknown check \"" + id + "\": /v1/agent/checks lists the checks of this agent");
     }
     JsonText out = exchange.json().list();
     for (LocalAgent.Finding each : local.history(id)) {

@@ -145,7 +145,7 @@ final class SessionBody {
     if (given.isEmpty()) {
       fields.refuse(
           "LockDelay",
-          "is not a duration",
+          "invalid duration",
           "write \"15s\", or a number: seconds if it is below 1000, otherwise nanoseconds");
       return LOCK_DELAY;
     }

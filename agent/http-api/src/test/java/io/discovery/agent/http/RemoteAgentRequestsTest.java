@@ -63,7 +63,7 @@ class RemoteAgentRequestsTest {
       agent.remoteAgents = new LocalAgentHandler("far", far.answering);
       assertAnswer(
           404,
-          "unknown check ID \"none\": /v1/agent/checks lists the checks of this agent",
+          "Unknown check \"none\": /v1/agent/checks lists the checks of this agent",
           agent.get(history));
       agent.remoteAgents = new LocalAgentHandler("another", far.answering);
       assertAnswer(

@@ -126,9 +126,9 @@ class SessionEndpointsTest {
           {                                    | 400 | Request decode failed: request body:1:
           []                                   | 400 | Request decode failed:
           {"TTL":15}                           | 400 | Request decode failed:
-          {"LockDelay":"soon"}                 | 400 | is not a duration
-          {"LockDelay":-1}                     | 400 | is not a duration
-          {"LockDelay":true}                   | 400 | is not a duration
+          {"LockDelay":"soon"}                 | 400 | invalid duration
+          {"LockDelay":-1}                     | 400 | invalid duration
+          {"LockDelay":true}                   | 400 | invalid duration
           {"Checks":"x"}                       | 400 | not a list
           {"ServiceChecks":["x"]}              | 400 | not an object
           {"ServiceChecks":[{"ID":"x","Namespace":"y"}]} | 400 | namespaces are not supported

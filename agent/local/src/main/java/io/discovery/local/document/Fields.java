@@ -189,7 +189,7 @@ public final class Fields {
     Optional<Duration> duration = Durations.parse(text);
     if (duration.isEmpty()) {
       boolean negative = text.startsWith("-");
-      refuse(key, negative ? "is negative" : "is not a duration", DURATION_REMEDY);
+      refuse(key, negative ? "is negative" : "invalid duration", DURATION_REMEDY);
     }
     return duration;
   }

@@ -278,7 +278,7 @@ final class Ownership {
     } else if (ownChecks.containsKey(id) || id.equals(Check.SERF_HEALTH)) {
       step.refuse(false, "check \"" + id + "\" is this agent's own and cannot be deregistered");
     } else if (check(id) == null) {
-      step.refuse(true, "unknown check id \"" + id + "\"; /v1/agent/checks lists the known ids");
+      step.refuse(true, "Unknown check \"" + id + "\"; /v1/agent/checks lists the known ids");
     } else if (file != null) {
       hiddenChecks.add(id);
       step.touchedChecks.add(id);
@@ -289,7 +289,7 @@ final class Ownership {
   }
 
   static String unknownService(String id) {
-    return "unknown service id \"" + id + "\"; /v1/agent/services lists the known ids";
+    return "Unknown service \"" + id + "\"; /v1/agent/services lists the known ids";
   }
 
   private static String hidden(String what, String id, String path) {

@@ -108,7 +108,7 @@ class FieldsTest {
     fields.duration("e", Duration.ZERO);
     String remedy = "; write 10s, 1m30s, 500ms or a bare number of seconds, at most ten years";
     assertMessages(
-        "f:1:41: d: is not a duration (\"10 s\")" + remedy, "f:1:54: e: is negative (-5)" + remedy);
+        "f:1:41: d: invalid duration (\"10 s\")" + remedy, "f:1:54: e: is negative (-5)" + remedy);
   }
 
   @Test

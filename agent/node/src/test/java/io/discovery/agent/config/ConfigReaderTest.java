@@ -247,7 +247,7 @@ class ConfigReaderTest {
         "\"recursors\": [\"10.0.0.1:99999\"] | has no port from 1 to 65535",
         "\"log_level\": \"loud\" | log_level \"loud\"",
         "\"node_id\": \"1\" | node_id \"1\" is not a UUID",
-        "\"settle_new\": \"soon\" | settle_new: is not a duration",
+        "\"settle_new\": \"soon\" | settle_new: invalid duration",
         "\"retry_interval\": \"0s\" | retry_interval: must be greater than zero",
         "\"gossip_lan\": {\"probe_timeout\": \"2s\"} | probe_timeout: is not shorter than",
         "\"settle_run\": \"6m\" | write at most 5m",
