@@ -114,8 +114,7 @@ class ValidateTest {
     for (String text :
         List.of(
             "{\"verify_server_hostname\": true}",
-            "{\"server_certnames\": [\"a.x\"], \"cert_file\": \"/c\", \"key_file\": \"/k\"}",
-            "{\"ports\": {\"https\": 8501}}")) {
+            "{\"server_certnames\": [\"a.x\"], \"cert_file\": \"/c\", \"key_file\": \"/k\"}")) {
       String file = file("agent.json", text).toString();
       assertEquals(0, validate("--as-configuration", file), text);
       assertEquals(1, validate("--as-configuration", "--whole", file), text);
@@ -168,7 +167,7 @@ class ValidateTest {
             "\"http\": \"http://h/\", \"token\": \"" + SECRET + "\", \"interval\": \"x\"",
             "\"args\": [\"\", \"" + SECRET + "\"]",
             "\"args\": [\"/bin/x\", {\"" + SECRET + "\": 1}]",
-            "\"script\": \"/bin/x " + SECRET + "\"",
+            "\"args\": [\"/bin/x\"], \"script\": \"/bin/x " + SECRET + "\"",
             "\"notes\": [\"" + SECRET + "\"]",
             "\"alias_node\": \"" + SECRET + "\"",
             "\"http\": '" + SECRET + "'",

@@ -11,9 +11,6 @@ final class CheckKindReader {
   private static final List<DefinitionKey> UNAVAILABLE =
       List.of(DefinitionKey.text("h2ping", ""), DefinitionKey.bool("h2ping_use_tls", ""));
 
-  /** Consul's old key for a command line. */
-  private static final DefinitionKey SCRIPT = DefinitionKey.text("script", "");
-
   private CheckKindReader() {}
 
   /** The kind that was read, and its schema. */
@@ -95,11 +92,6 @@ final class CheckKindReader {
 
   private static boolean refuseUnavailable(Fields fields) {
     boolean any = false;
-    if (SCRIPT.given(fields)) {
-      any = true;
-      SCRIPT.refuse(
-          fields, "command lines are not parsed", "write \"args\": [\"/bin/sh\", \"-c\", \"…\"]");
-    }
     for (DefinitionKey key : UNAVAILABLE) {
       if (key.given(fields)) {
         any = true;

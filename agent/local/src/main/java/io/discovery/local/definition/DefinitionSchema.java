@@ -164,7 +164,7 @@ public final class DefinitionSchema {
         () -> {
           object(() -> anyOf(kind.selectorKeys()));
           if (kind.equals(DockerKeys.KIND)) {
-            object(() -> anyOf(List.of(ScriptKeys.ARGS)));
+            object(() -> anyOf(ScriptKeys.COMMAND));
           }
           if (kind.equals(ScriptKeys.KIND)) {
             object(() -> object("not", () -> anyOf(DockerKeys.KIND.selectorKeys())));

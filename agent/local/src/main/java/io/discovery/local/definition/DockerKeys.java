@@ -15,25 +15,31 @@ final class DockerKeys {
           "The id or the name of the container in which `args` runs.");
 
   private static final DefinitionKey SHELL =
-      DefinitionKey.text(
-          "shell", "Accepted for compatibility with existing definitions; `args` needs no shell.");
+      DefinitionKey.text("shell", "The shell that runs `script`; `/bin/sh` if it is not set.");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema(
-          "docker", List.of(CONTAINER), List.of(ScriptKeys.ARGS, SHELL), true, DockerKeys::read);
+          "docker",
+          List.of(CONTAINER),
+          List.of(ScriptKeys.ARGS, ScriptKeys.SCRIPT, SHELL),
+          true,
+          DockerKeys::read);
 
   private DockerKeys() {}
 
   private static CheckKind read(Fields fields, DefinitionPermissions trust) {
-    if (!ScriptKeys.ARGS.given(fields)) {
+    if (!ScriptKeys.KIND.given(fields)) {
       CONTAINER.refuse(
           fields,
           "a docker check needs a command",
           "write \"args\": [\"/bin/check\"], a program in the container");
     }
-    if (!SHELL.text(fields).isEmpty()) {
+    String shell = SHELL.text(fields);
+    if (!shell.isEmpty() && !ScriptKeys.SCRIPT.given(fields)) {
       fields.notice(SHELL.name(), "has no effect together with args", "no change is needed");
     }
-    return new CheckKind.Docker(CONTAINER.text(fields), ScriptKeys.command(fields, trust));
+    return new CheckKind.Docker(
+        CONTAINER.text(fields),
+        ScriptKeys.command(fields, shell.isEmpty() ? ScriptKeys.SHELL : shell, trust));
   }
 }

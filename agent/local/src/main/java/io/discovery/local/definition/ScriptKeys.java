@@ -15,28 +15,49 @@ final class ScriptKeys {
               + " shell.",
           "script_args");
 
+  static final DefinitionKey SCRIPT =
+      DefinitionKey.text(
+          "script",
+          "A command line for the shell, as Consul before 1.1 accepts it; instead of `args`.");
+
+  /** The keys of which a check with a command has one. */
+  static final List<DefinitionKey> COMMAND = List.of(ARGS, SCRIPT);
+
+  static final String SHELL = "/bin/sh";
+
   static final CheckKindSchema KIND =
       new CheckKindSchema(
           "script",
-          List.of(ARGS),
+          COMMAND,
           List.of(),
           true,
-          (fields, trust) -> new CheckKind.Script(command(fields, trust)));
+          (fields, trust) -> new CheckKind.Script(command(fields, SHELL, trust)));
 
   private ScriptKeys() {}
 
-  static List<String> command(Fields fields, DefinitionPermissions trust) {
+  /**
+   * Returns the program and its arguments.
+   *
+   * @param shell runs a command line
+   */
+  static List<String> command(Fields fields, String shell, DefinitionPermissions trust) {
+    boolean isLine = SCRIPT.given(fields);
+    DefinitionKey key = isLine ? SCRIPT : ARGS;
     if (!trust.commands()) {
-      ARGS.refuse(fields, trust.reason(), trust.remedy());
+      key.refuse(fields, trust.reason(), trust.remedy());
     }
-    List<String> args = fields.textList(ARGS.name());
+    if (isLine && ARGS.given(fields)) {
+      SCRIPT.refuse(fields, "the check also has args", "keep one of the two");
+    }
+    List<String> args =
+        isLine ? List.of(shell, "-c", SCRIPT.text(fields)) : fields.textList(ARGS.name());
     for (String arg : args) {
       if (arg.indexOf('\0') >= 0) {
-        ARGS.refuse(fields, "contains a NUL character", "remove it");
+        key.refuse(fields, "contains a NUL character", "remove it");
       }
     }
-    if (!args.isEmpty() && args.getFirst().isBlank()) {
-      ARGS.refuse(fields, "does not name a program", "write the path of the program first");
+    if (!args.isEmpty() && (isLine ? args.getLast() : args.getFirst()).isBlank()) {
+      key.refuse(fields, "does not name a program", "write the path of the program first");
     }
     return args;
   }

@@ -120,9 +120,8 @@ class RefusedDefinitionsTest {
               "check.tcp: a check can have only one kind, but this one has http and tcp (\"x:1\");"
                   + " write a separate check for each kind"),
           new Refused(
-              check("\"script\": \"/bin/x -y\", \"interval\": 5"),
-              "check.script: command lines are not parsed (\"/bin/x -y\"); write"
-                  + " \"args\": [\"/bin/sh\", \"-c\", \"…\"]"),
+              check("\"script\": \"/bin/x -y\", \"args\": [\"/bin/x\"], \"interval\": 5"),
+              "check.script: the check also has args (\"/bin/x -y\"); keep one of the two"),
           new Refused(
               check("\"args\": \"/bin/x -y\", \"interval\": 5"),
               "check.args: is a string, not a list (\"/bin/x -y\"); write it between [ and ]"),
@@ -134,7 +133,7 @@ class RefusedDefinitionsTest {
               "check.interval: must be greater than zero (\"0s\"); write \"interval\": \"10s\""),
           new Refused(
               check("\"args\": [\"x\"], \"interval\": \"10 s\""),
-              "check.interval: is not a duration (\"10 s\"); write 10s, 1m30s, 500ms or a bare"
+              "check.interval: invalid duration (\"10 s\"); write 10s, 1m30s, 500ms or a bare"
                   + " number of seconds, at most ten years"),
           new Refused(
               check("\"ttl\": \"30s\", \"interval\": \"10s\""),

@@ -218,6 +218,7 @@ final class FileStates {
    */
   private static boolean mayNeedTrust(byte[] bytes) {
     return contains(bytes, "args")
+        || contains(bytes, "script")
         || contains(bytes, "handler")
         || contains(bytes, "policies")
         || contains(bytes, "sync")

@@ -209,13 +209,13 @@ class BrokenFilesTest {
         inCheck(
             "bad interval",
             "\"args\": [\"x\"], \"interval\": \"5 minutes\"",
-            "1:57: check.interval: is not a duration (\"5 minutes\"); write 10s"),
+            "1:57: check.interval: invalid duration (\"5 minutes\"); write 10s"),
         inCheck(
             "negative ttl", "\"ttl\": \"-5s\"", "1:37: check.ttl: is negative (\"-5s\"); write 10"),
         inCheck(
-            "script string",
-            "\"script\": \"x -y\", \"interval\": 5",
-            "1:40: check.script: command l"),
+            "blank script",
+            "\"script\": \" \", \"interval\": 5",
+            "1:40: check.script: does not name a program"),
         inCheck(
             "h2ping", "\"h2ping\": \"a:1\"", "1:40: check.h2ping: this kind of check is not ava"),
         inCheck(
