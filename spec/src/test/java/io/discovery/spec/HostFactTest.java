@@ -79,7 +79,7 @@ class HostFactTest {
         SpecPaths.read(SpecPaths.MODULE.resolveSibling("agent/dist/src/main/deb/features")));
     write("etc/discovery/conf.d/tls.yaml", "cert_file: /cert.pem");
     Map<?, ?> present = fact(PuppetVersion.PUPPET_8, "missing", "");
-    assertEquals(List.of("crl_url", "negotiate"), present.get("features"));
+    assertEquals(List.of("crl_url", "negotiate", "resolver_check"), present.get("features"));
     assertEquals(true, present.get("own_tls"));
   }
 }

@@ -123,7 +123,7 @@ class ErrorsTest {
           agent/service/register     | {"Name":"x","Port":99999}           | port: is not between
           agent/service/register     | {"Name":"x","Check":{"Args":["true"],"Interval":"9s"}} | rgs
           agent/check/register       | {"Name":"q"}                        | request body:1:1
-          agent/check/register       | {"Name":"q","TTL":"soon"}           | not a duration
+          agent/check/register       | {"Name":"q","TTL":"soon"}           | invalid duration
           agent/check/register       | {"Name":"q","TTL":"9s","Status":"bad"} | is not a status
           agent/check/update/tcp     | {"Status":"bad"}                    | Invalid check status
           agent/check/update/tcp     | {                                   | request body:1:

@@ -285,8 +285,11 @@ class ResponseWriterTest {
           table.find(row.isPrefix() ? row.pattern() + "x" : row.pattern());
       boolean open = row.pattern().equals("/") || row.pattern().startsWith("/v1/status/");
       boolean absent = row.action() instanceof Route.Action.Absent;
+      // The files of the page contain no data, and a client may always ask who it is.
+      boolean ofPage = Set.of("/ui/", "/v1/agent/caller").contains(row.pattern());
       boolean free =
           open
+              || ofPage
               || absent
               || Set.of("/v1/catalog/datacenters", "/v1/acl/token/self", "/v1/git/webhook/")
                   .contains(row.pattern());
