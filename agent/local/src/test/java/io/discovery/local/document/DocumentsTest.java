@@ -66,7 +66,7 @@ class DocumentsTest {
   void aKeyInTwoBlocksOfOneObjectIsRefused() {
     DocumentException refusal =
         assertThrows(DocumentException.class, () -> read("a.hcl", "ports {dns=1}\nports {dns=2}"));
-    assertTrue(refusal.getMessage().startsWith("a.hcl:2:8: dns: the key is repeated"));
+    assertTrue(refusal.problem().toString().startsWith("a.hcl:2:8: dns: the key is repeated"));
   }
 
   @Test
