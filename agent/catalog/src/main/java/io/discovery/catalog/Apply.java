@@ -105,7 +105,7 @@ public final class Apply {
   }
 
   private static ApplyResult registry(Snapshot before, long index, long time, Step step) {
-    RegistryChange change = new RegistryChange(before.registry(), index);
+    RegistryChange change = new RegistryChange(before.registry(), index, before.featureLevel());
     Command.Result result = step.on(change);
     if (result instanceof Command.Result.Refused) {
       return new ApplyResult(before.at(index, time), result, Set.of());

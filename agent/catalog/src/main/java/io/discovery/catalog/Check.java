@@ -15,6 +15,8 @@ import java.util.List;
  * @param definitionDigest digest of the definition that created the check, or {@link
  *     #NO_DEFINITION}. An agent that finds its own digest here after a restart continues with the
  *     stored status instead of starting over. Not part of any API answer.
+ * @param externalDefinition how a monitor outside the agents runs the check: the JSON object {@code
+ *     Definition} of the catalog API, or empty. The catalog stores it and does not interpret it.
  */
 public record Check(
     String id,
@@ -26,7 +28,8 @@ public record Check(
     String serviceName,
     List<String> serviceTags,
     String type,
-    long definitionDigest) {
+    long definitionDigest,
+    String externalDefinition) {
 
   /** Id of the check for the health of a node's agent; Consul uses the same name. */
   public static final String SERF_HEALTH = "serfHealth";
@@ -47,5 +50,47 @@ public record Check(
 
   public Check {
     serviceTags = List.copyOf(serviceTags);
+  }
+
+  /** A check without a definition for an external monitor. */
+  public Check(
+      String id,
+      String name,
+      CheckStatus status,
+      String notes,
+      String output,
+      String serviceId,
+      String serviceName,
+      List<String> serviceTags,
+      String type,
+      long definitionDigest) {
+    this(
+        id,
+        name,
+        status,
+        notes,
+        output,
+        serviceId,
+        serviceName,
+        serviceTags,
+        type,
+        definitionDigest,
+        "");
+  }
+
+  /** The same check with this {@link #externalDefinition}. */
+  public Check withExternalDefinition(String json) {
+    return new Check(
+        id,
+        name,
+        status,
+        notes,
+        output,
+        serviceId,
+        serviceName,
+        serviceTags,
+        type,
+        definitionDigest,
+        json);
   }
 }

@@ -16,9 +16,10 @@ public final class FeatureLevel {
    * settings ({@link Command.AutopilotSet}); 2: coordinates of nodes without an agent ({@link
    * Command.UpdateCoordinate}); 3: transactions ({@link Command.Transaction}); 4: a restore may end
    * the restored sessions ({@link Command.RestoreEnd#endSessions}); 5: access control ({@link
-   * Command.Acl}); 6: Git sources ({@link Command.Git}); 7: notifications ({@link Command.Alert}).
+   * Command.Acl}); 6: Git sources ({@link Command.Git}); 7: notifications ({@link Command.Alert});
+   * 8: checks keep their {@link Check#externalDefinition}.
    */
-  public static final int SUPPORTED = 7;
+  public static final int SUPPORTED = 8;
 
   /** The first level with access control. */
   public static final int ACCESS_CONTROL = 5;
@@ -28,6 +29,9 @@ public final class FeatureLevel {
 
   /** The first level with notifications. */
   public static final int ALERTS = 7;
+
+  /** The first level at which checks keep their {@link Check#externalDefinition}. */
+  public static final int EXTERNAL_DEFINITIONS = 8;
 
   private FeatureLevel() {}
 

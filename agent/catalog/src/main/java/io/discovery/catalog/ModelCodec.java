@@ -119,6 +119,7 @@ final class ModelCodec {
         .addAllServiceTags(c.serviceTags())
         .setType(c.type())
         .setDefinitionDigest(c.definitionDigest())
+        .setExternalDefinition(c.externalDefinition())
         .build();
   }
 
@@ -133,7 +134,8 @@ final class ModelCodec {
         m.getServiceName(),
         m.getServiceTagsList(),
         m.getType(),
-        m.getDefinitionDigest());
+        m.getDefinitionDigest(),
+        m.getExternalDefinition());
   }
 
   private static io.discovery.catalog.wire.CheckStatus encode(CheckStatus status) {

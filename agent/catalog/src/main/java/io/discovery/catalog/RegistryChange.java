@@ -15,10 +15,12 @@ final class RegistryChange {
   private PSortedMap<String, ServiceEntry> services;
   private AddressIndex addresses;
   private final Registry before;
+  private final boolean storesDefinitions;
   private long nodeFloor;
   private long serviceFloor;
 
-  RegistryChange(Registry before, long index) {
+  RegistryChange(Registry before, long index, int featureLevel) {
+    this.storesDefinitions = featureLevel >= FeatureLevel.EXTERNAL_DEFINITIONS;
     this.before = before;
     this.index = index;
     this.nodes = before.nodes();
@@ -59,7 +61,8 @@ final class RegistryChange {
       entry = putService(entry, service);
     }
     for (Check check : c.checks()) {
-      entry = putCheck(entry, check);
+      // Older servers drop the field when they decode the command, so until then all do.
+      entry = putCheck(entry, storesDefinitions ? check : check.withExternalDefinition(""));
     }
     nodes = nodes.plus(FoldedNames.fold(c.node().name()), entry);
     return new Command.Result.Done();
@@ -172,7 +175,8 @@ final class RegistryChange {
         s.name(),
         s.tags(),
         c.type(),
-        c.definitionDigest());
+        c.definitionDigest(),
+        c.externalDefinition());
   }
 
   Command.Result removeNode(String name) {

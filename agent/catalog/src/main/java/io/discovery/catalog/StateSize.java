@@ -93,7 +93,12 @@ public record StateSize(long keys, long registry, long sessions, long acls) {
       case Node n -> text(n.name()) + texts(n.meta()) + texts(n.taggedAddresses());
       case Service s -> text(s.id()) + text(s.name()) + texts(s.tags()) + texts(s.meta());
       case Check c ->
-          text(c.id()) + text(c.name()) + text(c.notes()) + text(c.output()) + text(c.type());
+          text(c.id())
+              + text(c.name())
+              + text(c.notes())
+              + text(c.output())
+              + text(c.type())
+              + c.externalDefinition().length();
       case Session s -> text(s.id()) + text(s.name()) + texts(s.boundTo());
       default -> throw new IllegalArgumentException("not in the catalog: " + value.getClass());
     };

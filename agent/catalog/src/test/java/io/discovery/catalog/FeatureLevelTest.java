@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Iterator;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Applies a command of a future level, as if this program supported it. */
@@ -43,6 +45,23 @@ class FeatureLevelTest {
   @Test
   void aCommandThatThisProgramProposesIsSupported() {
     assertTrue(FeatureLevel.since(PUT) <= FeatureLevel.SUPPORTED);
+  }
+
+  @Test
+  void theDefinitionOfACheckIsStoredOnceAllServersStoreIt() {
+    String json = "{\"TCP\":\"a:1\"}";
+    Check check = new Check("c", "c", CheckStatus.PASSING, "", "", "", "", List.of(), "", 0, json);
+    Node node = new Node("n", "", "192.0.2.1", new TreeMap<>(), new TreeMap<>());
+    Command register = new Command.Register(node, false, List.of(), List.of(check));
+    for (int level : new int[] {FeatureLevel.ALERTS, FeatureLevel.EXTERNAL_DEFINITIONS}) {
+      Snapshot next =
+          read(Apply.apply(Apply.configured(Snapshot.EMPTY, 1, level), 2, 1, register).next());
+      assertEquals(
+          List.of(level == FeatureLevel.ALERTS ? "" : json),
+          next.registry().node("n").orElseThrow().checks().values().stream()
+              .map(each -> each.value().externalDefinition())
+              .toList());
+    }
   }
 
   private static Snapshot read(Snapshot written) {

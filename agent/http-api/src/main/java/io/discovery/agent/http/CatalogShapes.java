@@ -8,6 +8,7 @@ import io.discovery.catalog.ServiceAddress;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.Weights;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.SortedMap;
 
@@ -96,9 +97,12 @@ final class CatalogShapes {
         .text("ServiceName", check.serviceName())
         .texts("ServiceTags", check.serviceTags())
         .text("Type", check.type())
-        .name("Definition")
-        .object()
-        .end();
+        .name("Definition");
+    if (check.externalDefinition().isEmpty()) {
+      out.object().end();
+    } else {
+      out.raw(check.externalDefinition().getBytes(StandardCharsets.UTF_8));
+    }
   }
 
   /**

@@ -170,7 +170,8 @@ final class RegistrationBody {
         "",
         List.of(),
         fields.text("Type", ""),
-        0);
+        Check.NO_DEFINITION,
+        ExternalDefinition.read(fields));
   }
 
   private static CheckStatus status(Fields fields) {
