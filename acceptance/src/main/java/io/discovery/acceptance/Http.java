@@ -74,7 +74,8 @@ public final class Http {
     return send("DELETE", path, "");
   }
 
-  private Reply send(String method, String path, String body) throws IOException {
+  /** Sends a request with any method. */
+  public Reply send(String method, String path, String body) throws IOException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(address + path))
             .timeout(timeout)

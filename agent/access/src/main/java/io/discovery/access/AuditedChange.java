@@ -6,6 +6,8 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Operation;
+import io.discovery.catalog.PreparedQuery;
+import io.discovery.catalog.QueryCommands;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
@@ -64,11 +66,22 @@ public record AuditedChange(String action, String object, long oldIndex) {
               .toList();
       case AlertCommands.Acknowledge c -> one("incident.acknowledge", c.name(), Optional.empty());
       case Command.Alert _ -> List.of();
+      case QueryCommands.Create c -> query("query.write", c.query().name(), c.query().id(), before);
+      case QueryCommands.Update c -> query("query.write", c.query().name(), c.query().id(), before);
+      case QueryCommands.Delete c -> query("query.delete", "", c.id(), before);
+      case QueryCommands.Declare c -> one("query.declare", c.server(), Optional.empty());
       case GitCommands.Reset c -> one("git.reset", c.source(), Optional.empty());
       case GitCommands.Forget c -> one("git.forget", c.source(), Optional.empty());
       case Command.RestoreBegin _, Command.RestorePart _, Command.SessionExpire _, Command.Git _ ->
           List.of();
     };
+  }
+
+  /** Names the query, because its id is a secret if it has no name. */
+  private static List<AuditedChange> query(String action, String name, String id, Snapshot before) {
+    Optional<Versioned<PreparedQuery>> old = Optional.ofNullable(before.queries().withId(id));
+    return one(
+        action, name.isEmpty() ? old.map(each -> each.value().name()).orElse("") : name, old);
   }
 
   private static List<AuditedChange> one(

@@ -6,6 +6,8 @@ import io.discovery.catalog.Check;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Operation;
+import io.discovery.catalog.PreparedQuery;
+import io.discovery.catalog.QueryCommands;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
@@ -18,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The permissions that each command requires, as in Consul. */
 public final class CommandRequirements {
+  /** To write prepared queries with any name. */
+  public static final Requirement WRITE_ALL_QUERIES =
+      new Requirement.Prefix(Resource.QUERY, "", Level.WRITE);
+
   private final Snapshot state;
   private final boolean byAgent;
   private final List<Requirement> required = new ArrayList<>(2);
@@ -46,6 +52,7 @@ public final class CommandRequirements {
         || command instanceof Command.DeclarePolicies
         || command instanceof Command.Git
         || command instanceof Command.Alert
+        || command instanceof Command.Query
         || command instanceof Command.GossipKeysSet;
   }
 
@@ -73,6 +80,7 @@ public final class CommandRequirements {
           required.add(
               new Requirement.Prefix(
                   Resource.KEY, state.git().source(c.source()).revision().prefix(), Level.WRITE));
+      case Command.Query c -> query(c);
       case Command.GossipKeysSet _ -> write(Resource.KEYRING, "");
       case Command.AutopilotSet _, Command.Alert _ -> write(Resource.OPERATOR, "");
       case Command.Transaction c -> c.operations().forEach(this::operation);
@@ -89,6 +97,36 @@ public final class CommandRequirements {
         .get(id)
         .map(found -> Requirement.write(Resource.SESSION, found.value().node()))
         .orElse(new Requirement.Prefix(Resource.SESSION, "", Level.WRITE));
+  }
+
+  private void query(Command.Query command) {
+    switch (command) {
+      case QueryCommands.Create c -> writeQuery(c.query());
+      case QueryCommands.Update c -> {
+        writeQuery(c.query());
+        writeQuery(c.query().id());
+      }
+      case QueryCommands.Delete c -> writeQuery(c.id());
+      case QueryCommands.Declare _ -> required.add(WRITE_ALL_QUERIES);
+    }
+  }
+
+  /** A query that this state does not have yet may have any name. */
+  private void writeQuery(String id) {
+    Versioned<PreparedQuery> stored = state.queries().withId(id);
+    if (stored == null) {
+      required.add(WRITE_ALL_QUERIES);
+    } else {
+      writeQuery(stored.value());
+    }
+  }
+
+  /** A query without a name belongs to its session. */
+  private void writeQuery(PreparedQuery query) {
+    required.add(
+        query.isNamed()
+            ? Requirement.write(Resource.QUERY, query.name())
+            : ofSession(query.session(), state));
   }
 
   /** A registration also requires the permissions for the entries that it replaces. */

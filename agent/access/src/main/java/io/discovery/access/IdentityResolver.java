@@ -51,7 +51,12 @@ public final class IdentityResolver {
   }
 
   private Identity token(String secret, AclState state, long now) {
-    AclToken token = settings.acls() ? state.tokenByHash(AclToken.hash(secret)) : null;
+    return settings.acls() ? tokenByHash(AclToken.hash(secret), state, now) : Identity.UNKNOWN;
+  }
+
+  /** The identity of the token of a prepared query, which may be {@link Identity#UNKNOWN}. */
+  public Identity tokenByHash(String hash, AclState state, long now) {
+    AclToken token = state.tokenByHash(hash);
     if (token == null) {
       return Identity.UNKNOWN;
     }

@@ -78,6 +78,7 @@ public final class Apply {
       case Command.GossipKeysSet c -> gossipKeys(before.at(index, time), c);
       case Command.Acl c -> AclChange.apply(before.at(index, time), c);
       case Command.Alert c -> AlertState.apply(before.at(index, time), c);
+      case Command.Query c -> QueryChange.apply(before.at(index, time), c);
       case Command.Git c -> GitChange.apply(before.at(index, time), c);
       case Command.Transaction c -> TransactionApplier.apply(before.at(index, time), c);
       case Command.RestoreBegin c -> Restore.begin(before, index, time, c);

@@ -208,6 +208,13 @@ public sealed interface Command {
   sealed interface Alert extends Command
       permits AlertCommands.Decide, AlertCommands.Acknowledge, AlertCommands.Delivery {}
 
+  /** A change of {@link QueryState}. Only servers may submit it. */
+  sealed interface Query extends Command
+      permits QueryCommands.Create,
+          QueryCommands.Update,
+          QueryCommands.Delete,
+          QueryCommands.Declare {}
+
   /** A change of {@link AclState}. No such command contains a secret. */
   sealed interface Acl extends Command {
     /** What is changed, such as "token ACCESSOR", for the audit log. */

@@ -65,6 +65,7 @@ public final class CommandCodec {
       case Command.GossipKeysSet c -> entry.setGossipKeysSet(gossipKeys(c));
       case Command.Acl c -> entry.setAcl(AclCodec.encode(c));
       case Command.Alert c -> entry.setAlert(AlertCodec.encode(c));
+      case Command.Query c -> entry.setQuery(QueryCodec.encode(c));
       case Command.Git c -> entry.setGit(GitCodec.encode(c));
       case Command.Transaction c -> entry.setTransaction(TransactionCodec.encode(c));
       case Command.RestoreBegin c -> entry.setRestoreBegin(RestoreCodec.encode(c));
@@ -177,6 +178,7 @@ public final class CommandCodec {
       case GOSSIP_KEYS_SET -> gossipKeys(entry.getGossipKeysSet());
       case ACL -> AclCodec.decode(entry.getAcl());
       case ALERT -> AlertCodec.decode(entry.getAlert());
+      case QUERY -> QueryCodec.decode(entry.getQuery());
       case GIT -> GitCodec.decode(entry.getGit());
       case TRANSACTION -> TransactionCodec.decode(entry.getTransaction());
       case RESTORE_BEGIN -> RestoreCodec.decode(entry.getRestoreBegin());

@@ -17,7 +17,8 @@ public final class FeatureLevel {
    * Command.UpdateCoordinate}); 3: transactions ({@link Command.Transaction}); 4: a restore may end
    * the restored sessions ({@link Command.RestoreEnd#endSessions}); 5: access control ({@link
    * Command.Acl}); 6: Git sources ({@link Command.Git}); 7: notifications ({@link Command.Alert});
-   * 8: checks keep their {@link Check#externalDefinition}.
+   * 8: checks keep their {@link Check#externalDefinition}, prepared queries ({@link
+   * Command.Query}).
    */
   public static final int SUPPORTED = 8;
 
@@ -32,6 +33,9 @@ public final class FeatureLevel {
 
   /** The first level at which checks keep their {@link Check#externalDefinition}. */
   public static final int EXTERNAL_DEFINITIONS = 8;
+
+  /** The first level with prepared queries. */
+  public static final int QUERIES = 8;
 
   private FeatureLevel() {}
 
@@ -60,6 +64,7 @@ public final class FeatureLevel {
       case Command.Acl _, Command.GossipKeysSet _ -> ACCESS_CONTROL;
       case Command.Git _ -> GIT;
       case Command.Alert _ -> ALERTS;
+      case Command.Query _ -> QUERIES;
     };
   }
 

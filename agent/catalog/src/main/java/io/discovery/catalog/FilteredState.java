@@ -27,6 +27,10 @@ public record FilteredState(Snapshot snapshot, boolean filtered) {
       Snapshot state, Topic topic, BiPredicate<Resource, String> visible) {
     Snapshot empty = Snapshot.EMPTY.at(state.index(), state.clusterTime());
     return switch (topic) {
+      case Topic.OfQuery _ -> {
+        Snapshot view = TopicView.of(state, topic);
+        yield registry(empty.with(view.queries()), view.registry(), visible);
+      }
       case Topic.Subscribable _ -> registry(empty, TopicView.of(state, topic).registry(), visible);
       case Topic.Checks _, Topic.Everything _ -> registry(empty, state.registry(), visible);
       case Topic.Key t -> keys(empty, state.kv().get(t.key()).stream().toList(), visible);
@@ -35,7 +39,7 @@ public record FilteredState(Snapshot snapshot, boolean filtered) {
       case Topic.SessionsOf t -> sessions(empty, state.sessions().onNode(t.node()), visible);
       case Topic.OfSession t ->
           sessions(empty, state.sessions().get(t.id()).stream().toList(), visible);
-      case Topic.Leader _, Topic.Acls _ -> new FilteredState(empty, true);
+      case Topic.Leader _, Topic.Acls _, Topic.Queries _ -> new FilteredState(empty, true);
     };
   }
 

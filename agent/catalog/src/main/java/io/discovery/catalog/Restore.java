@@ -99,6 +99,7 @@ final class Restore {
                 .at(index, now)
                 .with((PendingRestore) null)
                 .with(ReindexedState.at(index, restored.registry()))
+                .with(restored.queries().restored(index, restored.sessions()))
                 .with(RestoredAcls.at(index, before.acl(), restored.acl()))
                 .with(
                     ReindexedState.at(index, locks.keys()),

@@ -15,6 +15,7 @@ final class SessionChange {
   private Sessions sessions;
   private KvStore kv;
   private LockDelays delays;
+  private QueryState queries;
 
   /**
    * @param at the state at the index and time of the command, with the registry after it
@@ -24,10 +25,11 @@ final class SessionChange {
     this.sessions = at.sessions();
     this.kv = at.kv();
     this.delays = at.lockDelays();
+    this.queries = at.queries();
   }
 
   Snapshot finish() {
-    return topics.isEmpty() ? at : at.with(kv, sessions, delays);
+    return topics.isEmpty() ? at : at.with(kv, sessions, delays).with(queries);
   }
 
   Set<Topic> topics() {
@@ -149,6 +151,10 @@ final class SessionChange {
       if (delay > 0) {
         delays = delays.plus(key, at.clusterTime() + delay);
       }
+    }
+    for (String query : queries.boundTo(session.id())) {
+      queries = queries.minus(query).at(at.index());
+      topics.add(new Topic.Queries());
     }
     sessions = sessions.minus(session, at.index());
     touch(session);

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param acl policies, roles and tokens; the same object until one of them changes
  * @param git which keys come from Git, and from which commit
  * @param alerts open incidents and undelivered notifications
+ * @param queries prepared queries; the same object until one of them changes
  * @param upgraded whether the cluster reached {@link FeatureLevel#ACCESS_CONTROL} from an older
  *     level; see {@link #isUpgraded}
  * @param restoring a restore in progress; readers do not see it
@@ -37,6 +38,7 @@ public record Snapshot(
     AclState acl,
     GitState git,
     AlertState alerts,
+    QueryState queries,
     boolean upgraded,
     @Nullable PendingRestore restoring) {
   /** The state before the first entry. */
@@ -55,6 +57,7 @@ public record Snapshot(
           AclState.EMPTY,
           GitState.EMPTY,
           AlertState.EMPTY,
+          QueryState.EMPTY,
           false,
           null);
 
@@ -116,6 +119,12 @@ public record Snapshot(
     return next.finish();
   }
 
+  Snapshot with(QueryState another) {
+    Copy next = new Copy(this);
+    next.queries = another;
+    return next.finish();
+  }
+
   Snapshot with(GossipKeys keys) {
     Copy next = new Copy(this);
     next.gossipKeys = keys;
@@ -167,6 +176,8 @@ public record Snapshot(
           case Topic.AllSessions _, Topic.SessionsOf _ -> sessions.index();
           case Topic.OfSession t -> sessions.indexOf(t.id());
           case Topic.Acls _ -> acl.index();
+          case Topic.Queries _ -> queries.index();
+          case Topic.OfQuery t -> QueryView.index(this, t);
           case Topic.Leader _ -> termStart;
         };
     return Math.max(1, changed);
@@ -187,6 +198,7 @@ public record Snapshot(
     AclState acl;
     GitState git;
     AlertState alerts;
+    QueryState queries;
     boolean upgraded;
     @Nullable PendingRestore restoring;
 
@@ -204,6 +216,7 @@ public record Snapshot(
       acl = of.acl;
       git = of.git;
       alerts = of.alerts;
+      queries = of.queries;
       upgraded = of.upgraded;
       restoring = of.restoring;
     }
@@ -223,6 +236,7 @@ public record Snapshot(
           acl,
           git,
           alerts,
+          queries,
           upgraded,
           restoring);
     }

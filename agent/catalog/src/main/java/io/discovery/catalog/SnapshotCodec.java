@@ -54,6 +54,7 @@ public final class SnapshotCodec {
             List.of(Stream.of(header(snapshot)), nodes, services, keys, sessions, delays));
     parts.add(AclCodec.records(snapshot.acl()));
     parts.add(AlertCodec.records(snapshot.alerts()));
+    parts.add(QueryCodec.records(snapshot.queries()));
     GitCodec.records(snapshot.git()).forEach(parts::add);
     parts.add(RestoreCodec.records(snapshot));
     return new RecordIterator(parts);
@@ -89,6 +90,7 @@ public final class SnapshotCodec {
         .setTermStart(s.termStart())
         .setAclIndex(s.acl().index())
         .setAclBootstrapIndex(s.acl().bootstrapIndex())
+        .setQueriesIndex(s.queries().index())
         .setUpgraded(s.upgraded())
         .setGossipKeys(
             s.gossipKeys().version() == 0
@@ -102,7 +104,7 @@ public final class SnapshotCodec {
     long records = (long) s.registry().services().size() + s.kv().entries().size();
     records += (long) s.sessions().all().size() + s.lockDelays().until().size();
     records += AclCodec.recordCount(s.acl()) + GitCodec.recordCount(s.git());
-    records += AlertCodec.recordCount(s.alerts());
+    records += AlertCodec.recordCount(s.alerts()) + s.queries().byId().size();
     for (NodeEntry entry : s.registry().nodes().values()) {
       records += 1L + entry.services().size() + entry.checks().size();
     }
@@ -164,6 +166,7 @@ public final class SnapshotCodec {
     private AclState acl = AclState.EMPTY;
     private GitState git = GitState.EMPTY;
     private AlertState alerts = AlertState.EMPTY;
+    private QueryState queries = QueryState.EMPTY;
     private final boolean mayRestore;
     private RestoreCodec.@Nullable Decoder restoring;
 
@@ -197,6 +200,7 @@ public final class SnapshotCodec {
       acl = stopped.partial().acl();
       git = stopped.partial().git();
       alerts = stopped.partial().alerts();
+      queries = stopped.partial().queries();
     }
 
     /**
@@ -223,6 +227,7 @@ public final class SnapshotCodec {
         case ACL -> acl = AclCodec.plus(acl, record);
         case ALERT -> alerts = AlertCodec.plus(alerts, record.getAlert());
         case GIT -> git = GitCodec.plus(git, record.getGit(), keys);
+        case QUERY -> queries = QueryCodec.plus(queries, record);
         case NODE -> node(record);
         case SERVICE -> service(record);
         case CHECK -> check(record);
@@ -374,6 +379,7 @@ public final class SnapshotCodec {
           acl,
           git,
           alerts,
+          queries.at(h.getQueriesIndex()),
           h.getUpgraded(),
           restoring == null ? null : restoring.finish());
     }

@@ -69,6 +69,8 @@ public record StateSizeLimit(long bytes) {
       case Command.Git _ -> false;
       // A full state must not prevent notifications. They have limits of their own.
       case Command.Alert _ -> false;
+      // Prepared queries have limits of their own.
+      case Command.Query _ -> false;
       case Command.Transaction c ->
           c.operations().stream()
               .map(Operation::change)

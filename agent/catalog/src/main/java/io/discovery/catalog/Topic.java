@@ -41,6 +41,20 @@ public sealed interface Topic {
     }
   }
 
+  /** All prepared queries. */
+  record Queries() implements Topic {}
+
+  /**
+   * The prepared query that a DNS name resolves to, see {@link QueryView}.
+   *
+   * @param name the labels before {@code .query}
+   */
+  record OfQuery(String name) implements Subscribable {
+    public OfQuery {
+      name = FoldedNames.fold(name);
+    }
+  }
+
   /** One key. */
   record Key(String key) implements Topic {}
 

@@ -1,5 +1,6 @@
 package io.discovery.catalog;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.pcollections.PSortedMap;
@@ -27,6 +28,13 @@ public final class TopicView {
         : topic;
   }
 
+  /** All topics that a server must watch to notice a change of the view. */
+  public static List<Topic> sources(Snapshot snapshot, Topic topic) {
+    return topic instanceof Topic.OfQuery query
+        ? QueryView.sources(snapshot, query)
+        : List.of(changesWith(snapshot, topic));
+  }
+
   /** Rises whenever the view changes, and only if the topic of {@link #changesWith} changes. */
   public static long mark(Snapshot snapshot, Topic topic) {
     return Math.max(snapshot.indexOf(topic), snapshot.indexOf(changesWith(snapshot, topic)));
@@ -45,6 +53,9 @@ public final class TopicView {
         ServiceEntry entry = whole.services().get(t.name());
         nodes = entry == null ? TreePMap.empty() : nodesOf(whole, entry);
         services = entry == null ? services : services.plus(t.name(), entry);
+      }
+      case Topic.OfQuery t -> {
+        return QueryView.of(snapshot, t);
       }
       case Topic.OfNode t -> nodes = node(whole, t.name());
       case Topic.OfAddress t -> nodes = at(whole, t.address());
@@ -102,7 +113,7 @@ public final class TopicView {
             r.checksIndex() + by,
             r.nodeFloor() + by,
             r.serviceFloor() + by);
-    return at(with(view, withIndexOffset), view.index() + by);
+    return at(with(view, withIndexOffset).with(view.queries()), view.index() + by);
   }
 
   private static Snapshot with(Snapshot of, Registry registry) {
@@ -120,6 +131,7 @@ public final class TopicView {
         AclState.EMPTY,
         GitState.EMPTY,
         AlertState.EMPTY,
+        QueryState.EMPTY,
         of.upgraded(),
         null);
   }

@@ -134,6 +134,7 @@ class IndexesNeverDecreaseTest {
       case Topic.AllSessions _ -> s.sessions().all();
       case Topic.SessionsOf t -> s.sessions().onNode(t.node());
       case Topic.OfSession t -> s.sessions().get(t.id());
+      case Topic.Queries _, Topic.OfQuery _ -> s.queries();
       case Topic.Acls _ -> s.acl();
       case Topic.Leader _ -> s.termStart();
     };

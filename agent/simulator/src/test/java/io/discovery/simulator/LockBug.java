@@ -199,6 +199,7 @@ enum LockBug implements BugSeams {
             now.acl(),
             now.git(),
             now.alerts(),
+            now.queries(),
             now.upgraded(),
             now.restoring());
     return new ApplyResult(next, applied.result(), applied.changed());
@@ -219,6 +220,7 @@ enum LockBug implements BugSeams {
         state.acl(),
         state.git(),
         state.alerts(),
+        state.queries(),
         state.upgraded(),
         state.restoring());
   }

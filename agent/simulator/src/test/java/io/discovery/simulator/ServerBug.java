@@ -123,6 +123,7 @@ enum ServerBug implements BugSeams {
           beforeLastEntry.acl(),
           beforeLastEntry.git(),
           beforeLastEntry.alerts(),
+          beforeLastEntry.queries(),
           beforeLastEntry.upgraded(),
           beforeLastEntry.restoring());
     }
@@ -159,6 +160,7 @@ enum ServerBug implements BugSeams {
               applied.next().acl(),
               applied.next().git(),
               applied.next().alerts(),
+              applied.next().queries(),
               applied.next().upgraded(),
               null);
       return new ApplyResult(next, applied.result(), applied.changed());
@@ -190,6 +192,7 @@ enum ServerBug implements BugSeams {
               applied.next().acl(),
               applied.next().git(),
               applied.next().alerts(),
+              applied.next().queries(),
               applied.next().upgraded(),
               pending);
       return new ApplyResult(next, applied.result(), applied.changed());

@@ -3,6 +3,8 @@ package io.discovery.agent.access;
 import io.discovery.access.AccessSettings;
 import io.discovery.access.Credential;
 import io.discovery.access.Identity;
+import io.discovery.access.Permissions;
+import io.discovery.catalog.PreparedQuery;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,14 @@ public interface IdentitySource {
 
   /** The token of DNS; null until a server has answered. */
   @Nullable Identity dns();
+
+  /**
+   * What the token of a prepared query may read of the instances that this agent has for the query.
+   * That is everything on a client agent, because its server has filtered them.
+   */
+  default Permissions ofQuery(PreparedQuery query) {
+    return Permissions.BuiltIn.ALL;
+  }
 
   /** Returns an identity, or null if it must be fetched. */
   @Nullable Identity find(Credential credential);

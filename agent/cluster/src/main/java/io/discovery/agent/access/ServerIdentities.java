@@ -4,6 +4,7 @@ import io.discovery.access.AccessSettings;
 import io.discovery.access.Credential;
 import io.discovery.access.Identity;
 import io.discovery.access.IdentityResolver;
+import io.discovery.access.Permissions;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.CommandFailure;
 import io.discovery.agent.forwarding.AccessCodec;
@@ -11,6 +12,7 @@ import io.discovery.agent.rpc.Call;
 import io.discovery.agent.rpc.Reply;
 import io.discovery.catalog.AclState;
 import io.discovery.catalog.AclToken;
+import io.discovery.catalog.PreparedQuery;
 import io.discovery.catalog.Snapshot;
 import io.discovery.raft.ReadConsistency;
 import java.util.Map;
@@ -29,7 +31,7 @@ public final class ServerIdentities implements IdentitySource {
   /** Timeout of the question for the mode, ms: that of the request to join. */
   private static final int MODE_MILLIS = 5_000;
 
-  private record Cache(AclState state, Map<Credential, Identity> identities) {}
+  private record Cache(AclState state, Map<Object, Identity> identities) {}
 
   private final CatalogAccess catalog;
   private final AccessMode mode;
@@ -95,8 +97,27 @@ public final class ServerIdentities implements IdentitySource {
   }
 
   /** Returns the identity by the published state. */
-  @SuppressWarnings("ReferenceEquality") // the state is the same object until it changes
   public Identity resolve(Credential credential) {
+    return cached(credential, (state, now) -> resolver.resolve(credential, state, now));
+  }
+
+  @Override
+  public Permissions ofQuery(PreparedQuery query) {
+    String hash = query.tokenHash();
+    return configured.acls()
+        ? cached(hash, (state, now) -> resolver.tokenByHash(hash, state, now)).withAcls()
+        : Permissions.BuiltIn.ALL;
+  }
+
+  private interface Resolution {
+    Identity in(AclState state, long now);
+  }
+
+  /**
+   * @param credential a {@link Credential}, or the hash of a token
+   */
+  @SuppressWarnings("ReferenceEquality") // the state is the same object until it changes
+  private Identity cached(Object credential, Resolution resolution) {
     AclState state = catalog.published().snapshot().acl();
     Cache current = cache;
     if (current.state() != state || current.identities().size() >= MAX_CACHED) {
@@ -106,7 +127,7 @@ public final class ServerIdentities implements IdentitySource {
     long now = System.currentTimeMillis();
     Identity identity = current.identities().get(credential);
     if (identity == null || identity.expiresAt() <= now) {
-      identity = resolver.resolve(credential, state, now);
+      identity = resolution.in(state, now);
       // Invented credentials must not displace real ones.
       if (identity.isKnown()) {
         current.identities().put(credential, identity);

@@ -19,8 +19,10 @@ import io.discovery.agent.rpc.Call;
 import io.discovery.agent.rpc.PeerIdentity;
 import io.discovery.catalog.AclRule.Resource;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.PreparedQuery;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.Versioned;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -103,6 +105,15 @@ public final class ClientAuthorization {
   public boolean mayAnswerFor(PeerIdentity peer, String node) {
     return !access.isEnforcing()
         || identity(peer, "").withoutAcls().allows(Requirement.write(Resource.AGENT, node));
+  }
+
+  /** What the agent may read of a topic. The instances of a query depend on the query's token. */
+  Permissions permissions(PeerIdentity peer, Call call, Topic topic) {
+    if (!(topic instanceof Topic.OfQuery(String name))) {
+      return permissions(peer, call);
+    }
+    Versioned<PreparedQuery> query = catalog.published().snapshot().queries().ofLabels(name);
+    return query == null ? BuiltIn.NONE : identities.ofQuery(query.value());
   }
 
   /** What the agent may read of the catalog at this moment. */

@@ -105,7 +105,7 @@ public final class ClientRpcHandler {
                     subscribers.follow(
                         ForwardingCodec.decodeTopicRequest(call.body()),
                         call.timeoutMillis(),
-                        () -> authorization.permissions(from, call),
+                        topic -> authorization.permissions(from, call, topic),
                         nextPart -> pendingResponses.keep(from.server(), nextPart)),
                     Function.identity(),
                     _ -> {});

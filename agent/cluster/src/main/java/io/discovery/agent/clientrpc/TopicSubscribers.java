@@ -7,6 +7,7 @@ import io.discovery.agent.forwarding.ResponsePart;
 import io.discovery.agent.forwarding.TopicRequest;
 import io.discovery.agent.forwarding.TopicUpdate;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +66,7 @@ final class TopicSubscribers {
   CompletableFuture<byte[]> follow(
       TopicRequest request,
       int timeoutMillis,
-      Supplier<Permissions> permissions,
+      Function<Topic, Permissions> permissions,
       ToLongFunction<ResponsePart.Continuation> tickets) {
     UUID here = cluster.get();
     long seen = here != null && here.equals(request.cluster()) ? request.seen() : 0;
@@ -82,7 +84,7 @@ final class TopicSubscribers {
   private void check(
       TopicRequest request,
       long seen,
-      Supplier<Permissions> permissions,
+      Function<Topic, Permissions> permissions,
       ToLongFunction<ResponsePart.Continuation> tickets,
       CompletableFuture<byte[]> answer) {
     if (answer.isDone()) {
@@ -93,7 +95,12 @@ final class TopicSubscribers {
       long mark = TopicView.mark(snapshot, request.topic());
       if (mark > seen) {
         byte[] content =
-            views.answer(snapshot, request.topic(), permissions.get(), cluster.get(), tickets);
+            views.answer(
+                snapshot,
+                request.topic(),
+                permissions.apply(request.topic()),
+                cluster.get(),
+                tickets);
         answer.complete(content);
         LockSupport.parkNanos(content.length * NANOS_PER_BYTE);
       } else if (request.atOnce()) {
@@ -113,14 +120,16 @@ final class TopicSubscribers {
       TopicRequest request,
       long seen,
       Snapshot snapshot,
-      Supplier<Permissions> permissions,
+      Function<Topic, Permissions> permissions,
       ToLongFunction<ResponsePart.Continuation> tickets,
       CompletableFuture<byte[]> answer) {
-    CatalogAccess.Watch watch =
-        catalog.watch(
-            TopicView.changesWith(snapshot, request.topic()),
-            seen,
-            () -> thread.execute(() -> check(request, seen, permissions, tickets, answer)));
-    var _ = answer.whenComplete((_, _) -> watch.cancel());
+    for (Topic source : TopicView.sources(snapshot, request.topic())) {
+      CatalogAccess.Watch watch =
+          catalog.watch(
+              source,
+              seen,
+              () -> thread.execute(() -> check(request, seen, permissions, tickets, answer)));
+      var _ = answer.whenComplete((_, _) -> watch.cancel());
+    }
   }
 }

@@ -184,6 +184,7 @@ public final class ForwardingCodec {
       case Topic.OfService t -> b.setService(t.name());
       case Topic.OfNode t -> b.setNode(t.name());
       case Topic.OfAddress t -> b.setAddress(t.address());
+      case Topic.OfQuery t -> b.setQuery(t.name());
       case Topic.Nodes _ -> b.setNodes(true);
       case Topic.Services _ -> b.setServices(true);
     }
@@ -198,6 +199,7 @@ public final class ForwardingCodec {
           case SERVICE -> new Topic.OfService(m.getService());
           case NODE -> new Topic.OfNode(m.getNode());
           case ADDRESS -> new Topic.OfAddress(m.getAddress());
+          case QUERY -> new Topic.OfQuery(m.getQuery());
           case NODES -> new Topic.Nodes();
           case SERVICES -> new Topic.Services();
           case TOPIC_NOT_SET ->

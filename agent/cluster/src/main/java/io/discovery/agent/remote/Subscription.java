@@ -75,6 +75,7 @@ final class Subscription {
       case Topic.OfService t -> now.registry().services().containsKey(t.name());
       case Topic.OfNode t -> now.registry().nodes().containsKey(t.name());
       case Topic.OfAddress _ -> !now.registry().nodes().isEmpty();
+      case Topic.OfQuery _ -> !now.queries().byId().isEmpty();
       default -> true;
     };
   }

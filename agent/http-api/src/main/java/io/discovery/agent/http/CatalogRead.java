@@ -80,6 +80,8 @@ record CatalogRead(List<Topic> topics, Part part, Body body) {
           topic instanceof Topic.OfService service
               ? Requirement.read(Resource.SERVICE, service.name())
               : Requirement.readAll(Resource.SERVICE));
+    } else if (part == Part.QUERIES) {
+      all.add(QueryReads.MANAGEMENT);
     } else if (part == Part.SESSIONS) {
       all.add(Requirement.readAll(Resource.SESSION));
     } else if (topic instanceof Topic.KeyPrefix tree) {
@@ -90,6 +92,10 @@ record CatalogRead(List<Topic> topics, Part part, Body body) {
 
   /** The data of the read that a client may see. */
   FilteredState visible(Snapshot snapshot, Permissions permissions) {
+    if (part == Part.QUERIES) {
+      // Whether a query is shown depends on how it is asked for, so the body decides.
+      return new FilteredState(snapshot, false);
+    }
     Topic topic = topics.size() == 1 ? topics.getFirst() : new Topic.Everything();
     return topic instanceof Topic.Services
         ? Visibility.ofServiceNames(snapshot, permissions)
@@ -106,12 +112,14 @@ record CatalogRead(List<Topic> topics, Part part, Body body) {
     REGISTRY,
     KEYS,
     SESSIONS,
+    QUERIES,
     ACLS;
 
     Object in(Snapshot snapshot) {
       return switch (this) {
         case REGISTRY -> snapshot.registry();
         case KEYS -> snapshot.kv();
+        case QUERIES -> snapshot.queries();
         case ACLS -> snapshot.acl();
         case SESSIONS -> snapshot.sessions();
       };

@@ -43,6 +43,13 @@ final class ClientConnection {
     return new ClientConnection(channel, false, access, caller, true);
   }
 
+  /** The IP address of the client; empty on a Unix socket. */
+  String address() {
+    return channel.remoteAddress() instanceof InetSocketAddress client
+        ? client.getAddress().getHostAddress()
+        : "";
+  }
+
   boolean isReadOnly() {
     return readOnly;
   }

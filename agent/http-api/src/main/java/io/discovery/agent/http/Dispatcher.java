@@ -139,7 +139,7 @@ final class Dispatcher {
       methodNotAllowed(request, endpoint, bare);
       return;
     }
-    String tail = row.isPrefix() ? path.substring(row.pattern().length()) : "";
+    String tail = row.tail(path);
     HttpExchange exchange = bare.with(Query.parse(request.query()), tail);
     exchange.guarded(() -> routeGuard.admit(row, exchange, () -> perform(row, exchange)));
   }

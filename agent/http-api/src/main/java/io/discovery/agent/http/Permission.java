@@ -35,6 +35,9 @@ enum Permission {
   NODE_WRITE,
   OPERATOR_READ,
   OPERATOR_WRITE,
+  QUERY_READ,
+  /** To write a prepared query; one without a name needs the permission for its session. */
+  QUERY_WRITE,
   SERVICE_READ,
   SERVICE_WRITE,
   SESSION_READ,
@@ -67,11 +70,13 @@ enum Permission {
       case EVENT_WRITE -> List.of(writeAny(Resource.EVENT));
       case KEY_WRITE -> List.of(writeAny(Resource.KEY));
       case NODE_WRITE -> List.of(writeAny(Resource.NODE));
+      case QUERY_WRITE -> List.of(writeAny(Resource.QUERY), writeAny(Resource.SESSION));
       case SERVICE_WRITE -> List.of(writeAny(Resource.SERVICE));
       case SESSION_WRITE -> List.of(writeAny(Resource.SESSION));
       case EVENT_READ -> acls ? List.of() : List.of(readAny(Resource.EVENT));
       case KEY_READ -> acls ? List.of() : List.of(readAny(Resource.KEY));
       case NODE_READ -> acls ? List.of() : List.of(readAny(Resource.NODE));
+      case QUERY_READ -> acls ? List.of() : List.of(readAny(Resource.QUERY));
       case SERVICE_READ -> acls ? List.of() : List.of(readAny(Resource.SERVICE));
       case SESSION_READ -> acls ? List.of() : List.of(readAny(Resource.SESSION));
       case TRANSACTION ->

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * to one event loop.
  */
 interface Request {
+  /** The header in which proxies and client agents name the client. */
+  String FORWARDED_FOR = "X-Forwarded-For";
+
   /** The method, such as {@code GET}. */
   String method();
 
@@ -62,6 +65,19 @@ interface Request {
 
   /** What the client's connection proves. */
   Caller caller();
+
+  /**
+   * The IP address that the client claims or has, only for sorting by distance; empty if it is
+   * unknown.
+   */
+  default String sourceAddress() {
+    String claimed = getHeader(FORWARDED_FOR);
+    ClientConnection connection = connection();
+    if (claimed != null) {
+      return claimed.split(",", 2)[0].strip();
+    }
+    return connection == null ? "" : connection.address();
+  }
 
   /** The client's connection; null if the request was forwarded. */
   default @Nullable ClientConnection connection() {

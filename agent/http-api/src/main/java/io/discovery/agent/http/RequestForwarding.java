@@ -96,6 +96,7 @@ final class RequestForwarding {
         headers.add(new ForwardedRequest.Header(name, value));
       }
     }
+    headers.add(new ForwardedRequest.Header(Request.FORWARDED_FOR, request.sourceAddress()));
     headers.add(new ForwardedRequest.Header(Authentication.TOKEN.toString(), exchange.secret()));
     if (exchange.access().settings().acls() && !Authentication.isSentByClient(exchange)) {
       headers.add(new ForwardedRequest.Header(Authentication.AGENT_TOKEN, "true"));

@@ -79,6 +79,14 @@ final class ResponseWriter {
     describe(response, published, lastContactMillis);
   }
 
+  /** Sets the headers of an answer that cannot be waited for. */
+  static void describeUnindexed(
+      Response response, PublishedState published, long lastContactMillis, String consistency) {
+    response.putHeader(INDEX, "1");
+    response.putHeader(CONSISTENCY, consistency);
+    describe(response, published, lastContactMillis);
+  }
+
   /**
    * Sets the headers of an answer from this agent's cache: whether the data was cached, and when it
    * was last known to be current.

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * A route: one row of the table of endpoints.
  *
  * @param method empty for any method
- * @param pattern a path; if it ends in a slash, it matches everything below
+ * @param pattern a path; if it ends in a slash, it matches everything below. A star before its last
+ *     segment stands for anything
  * @param permission permission that the caller needs
  * @param scope what the request refers to
  * @param elements element type of the answered list, if {@code ?filter=} can be applied to it
@@ -97,6 +98,15 @@ record Route(
       Handler handler,
       String docs) {
     return new Route(method, pattern, permission, scope, new Action.Call(handler), null, docs);
+  }
+
+  /** The part of a matching path that the pattern leaves open. */
+  String tail(String path) {
+    int star = pattern.indexOf('*');
+    if (star >= 0) {
+      return path.substring(star, path.length() - (pattern.length() - star - 1));
+    }
+    return isPrefix() ? path.substring(pattern.length()) : "";
   }
 
   /** Whether the pattern matches everything below it. */

@@ -2,8 +2,10 @@ package io.discovery.agent.http;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,10 @@ final class RouteTable {
   }
 
   private final Map<String, Endpoint> endpoints = new HashMap<>();
+
+  /** The patterns below which there is one with a star. */
+  private final Set<String> starred = new HashSet<>();
+
   private final int longest;
 
   RouteTable(List<Route> rows) {
@@ -37,6 +43,10 @@ final class RouteTable {
     int length = 0;
     for (Route row : rows) {
       byPattern.computeIfAbsent(row.pattern(), pattern -> new ArrayList<>()).add(row);
+      int star = row.pattern().indexOf('*');
+      if (star >= 0) {
+        starred.add(row.pattern().substring(0, star));
+      }
       length = Math.max(length, row.pattern().length());
     }
     for (Map.Entry<String, List<Route>> entry : byPattern.entrySet()) {
@@ -64,7 +74,10 @@ final class RouteTable {
     while (slash > 0) {
       Endpoint prefix = endpoints.get(path.substring(0, slash + 1));
       if (prefix != null) {
-        return prefix;
+        int last = path.lastIndexOf('/');
+        return last > slash && starred.contains(prefix.pattern())
+            ? endpoints.getOrDefault(prefix.pattern() + "*" + path.substring(last), prefix)
+            : prefix;
       }
       slash = path.lastIndexOf('/', slash - 1);
     }

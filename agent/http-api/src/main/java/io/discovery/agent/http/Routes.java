@@ -52,6 +52,7 @@ final class Routes {
     Snapshots snapshots = new Snapshots(of.catalog(), of.info(), of.servers());
     routes.snapshot(
         snapshots, new StoredSnapshotEndpoints(of.snapshots(), of.servers(), of.info(), snapshots));
+    routes.rows.addAll(QueryRoutes.table(of));
     routes.rows.addAll(AclRoutes.table(of.catalog()));
     routes.rows.addAll(PageRoutes.table(of, remoteAgents, recorder));
     routes.absent();
@@ -346,13 +347,7 @@ final class Routes {
       absent(pattern, 404, MESH);
     }
     for (String pattern :
-        List.of(
-            "/v1/agent/host",
-            "/v1/coordinate/",
-            "/v1/query",
-            "/v1/query/",
-            "/v1/operator/",
-            "/v1/internal/ui/")) {
+        List.of("/v1/agent/host", "/v1/coordinate/", "/v1/operator/", "/v1/internal/ui/")) {
       absent(pattern, 404, LATER);
     }
     absent("/v1/internal/acl/authorize", 401, RouteGuard.NO_ACL);
