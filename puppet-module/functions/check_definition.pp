@@ -24,7 +24,8 @@ function discovery::check_definition(
   }
 
   $all_kinds = [
-    'args', 'script', 'http', 'tcp', 'ttl', 'puppet', 'resolver', 'grpc', 'udp', 'os_service', 'docker_container_id', 'alias_service',
+    'args', 'script', 'http', 'tcp', 'ttl', 'puppet', 'resolver', 'grpc', 'h2ping', 'udp', 'os_service', 'docker_container_id',
+    'alias_service',
   ]
   $given_kinds = $all_kinds.filter |$kind| { $kind in $check }
   # With docker_container_id, args is the program in the container and no type of its own. alias_node
@@ -69,7 +70,7 @@ function discovery::check_definition(
   $tls_keys = ['tls_skip_verify', 'tls_server_name', 'tls_expiry_warning']
   $foreign = $kind ? {
     'http'                                => [],
-    Enum['grpc', 'tcp']                   => $http_keys,
+    Enum['grpc', 'h2ping', 'tcp']         => $http_keys,
     default                               => $http_keys + $tls_keys,
   }
   $foreign.each |$key| {
@@ -86,7 +87,7 @@ function discovery::check_definition(
     'id', 'name', 'notes', 'status', 'http', 'method', 'body', 'disable_redirects', 'expect_status', 'expect_body', 'tcp',
     'tcp_use_tls', 'tls_skip_verify', 'tls_server_name', 'grpc', 'grpc_use_tls', 'udp', 'udp_send', 'docker_container_id',
     'os_service', 'alias_service', 'alias_node', 'low_flap_threshold', 'high_flap_threshold', 'hold_while_flapping',
-    'resolver',
+    'resolver', 'h2ping', 'h2ping_use_tls',
   ]
   $durations = ['interval', 'timeout', 'ttl', 'retry_interval', 'deregister_critical_service_after', 'tls_expiry_warning']
   $numbers = ['success_before_passing', 'failures_before_warning', 'failures_before_critical', 'output_max_size']

@@ -1,6 +1,6 @@
 # @summary Declares a health check of this node or of one of its services, in one definition file.
 #
-# Exactly one of `args`, `script`, `http`, `tcp`, `ttl`, `puppet`, `grpc`, `udp`, `os_service`,
+# Exactly one of `args`, `script`, `http`, `tcp`, `ttl`, `puppet`, `grpc`, `h2ping`, `udp`, `os_service`,
 # `docker_container_id` and `alias_service` selects the type of the check. A check may be declared before
 # its service: the agent adds it when the service is registered.
 #
@@ -94,6 +94,10 @@
 #   `host:port` or `host:port/service`, checked with the gRPC health protocol.
 # @param grpc_use_tls
 #   Whether the gRPC connection uses TLS.
+# @param h2ping
+#   `host:port` of a server that must answer an HTTP/2 ping.
+# @param h2ping_use_tls
+#   Whether that connection uses TLS, which is the agent's default.
 # @param udp
 #   `host:port`; the check fails if the port refuses the datagram.
 # @param udp_send
@@ -166,6 +170,8 @@ define discovery::check (
   Optional[Boolean]                                                      $tcp_use_tls                       = undef,
   Optional[Discovery::Grpc_target]                                       $grpc                              = undef,
   Optional[Boolean]                                                      $grpc_use_tls                      = undef,
+  Optional[Discovery::Tcp_target]                                        $h2ping                            = undef,
+  Optional[Boolean]                                                      $h2ping_use_tls                    = undef,
   Optional[Discovery::Tcp_target]                                        $udp                               = undef,
   Optional[String[1, 1200]]                                              $udp_send                          = undef,
   Optional[Discovery::Container]                                         $docker_container_id               = undef,
@@ -213,6 +219,8 @@ define discovery::check (
       'tcp_use_tls'                       => $tcp_use_tls,
       'grpc'                              => $grpc,
       'grpc_use_tls'                      => $grpc_use_tls,
+      'h2ping'                            => $h2ping,
+      'h2ping_use_tls'                    => $h2ping_use_tls,
       'udp'                               => $udp,
       'udp_send'                          => $udp_send,
       'docker_container_id'               => $docker_container_id,

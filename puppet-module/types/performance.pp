@@ -1,8 +1,11 @@
 # @summary Timeouts between servers.
 type Discovery::Performance = Struct[
   {
-    Optional['leave_drain_time'] => Discovery::Duration,
-    Optional['raft_multiplier']  => Integer[1, 10],
-    Optional['rpc_hold_timeout'] => Discovery::Duration,
+    Optional['enable_xds_load_balancing'] => Any,
+    Optional['grpc_keepalive_interval']   => Any,
+    Optional['grpc_keepalive_timeout']    => Any,
+    Optional['leave_drain_time']          => Discovery::Duration,
+    Optional['raft_multiplier']           => Integer[1, 10],
+    Optional['rpc_hold_timeout']          => Discovery::Duration,
   }
 ]

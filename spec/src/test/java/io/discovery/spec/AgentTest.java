@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -280,16 +281,18 @@ class AgentTest {
         compiled.warnings());
   }
 
-  /** Reads the ignored keys from the source of the agent. */
+  /** Reads the ignored keys from the page that is generated from the table of the agent. */
   @Test
   void theModuleListsTheKeysThatTheAgentIgnores() {
-    String table =
-        SpecPaths.read(
-            SpecPaths.MODULE.resolveSibling(
-                "agent/node/src/main/java/io/discovery/agent/config/ConfigKeys.java"));
-    int end = table.indexOf("Use.NOT_ACTED_ON);");
-    String rows = table.substring(table.lastIndexOf("also(", end) + "also(".length(), end);
-    List<String> keys = List.of(rows.replaceAll("[^a-z0-9_ ]", "").strip().split("\\s+", -1));
+    String page = SpecPaths.read(SpecPaths.MODULE.resolveSibling("docs/configuration.md"));
+    int from = page.indexOf("<!-- keys: not_acted_on -->");
+    List<String> keys =
+        Pattern.compile("`([a-z0-9_]+)`")
+            .matcher(page.substring(from, page.indexOf("<!-- end -->", from)))
+            .results()
+            .map(found -> found.group(1))
+            .sorted()
+            .toList();
     assertTrue(keys.contains("telemetry"), keys::toString);
     assertEquals(
         true,

@@ -200,9 +200,9 @@ class CheckTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "notes => 'x' |"
-            + " needs exactly one of args, script, http, tcp, ttl, puppet, resolver, grpc, udp,"
-            + " os_service, docker_container_id and alias_service, and has none of them: add one",
+        "notes => 'x' | needs exactly one of args, script, http, tcp, ttl, puppet, resolver, grpc,"
+            + " h2ping, udp, os_service, docker_container_id and alias_service, and has none of"
+            + " them: add one",
         "tcp => 'a:1', ttl => 10                     | has tcp and ttl: declare one check for each",
         "args => ['a'], script => 'a', interval => 1 |"
             + " has args and script: declare one check for each",
@@ -238,7 +238,7 @@ class CheckTest {
         "tcp => 'a:1', interval => 0                 | parameter 'interval' expects",
         "args => '/bin/true -x', interval => 1       | parameter 'args' expects",
         "ttl => 10, status => 'maintenance'          | parameter 'status' expects",
-        "ttl => 10, h2ping => 'a'                    | no parameter named 'h2ping'",
+        "ttl => 10, h3ping => 'a'                    | no parameter named 'h3ping'",
       })
   void aDefinitionThatTheAgentWouldRefuseFailsTheCatalog(String parameters, String part) {
     String message = Puppet.any().refuse("discovery::check { 'x': " + parameters + " }");

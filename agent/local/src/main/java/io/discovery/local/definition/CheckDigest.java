@@ -38,6 +38,10 @@ final class CheckDigest {
         digest.add(grpc.host()).add(grpc.port()).add(grpc.service());
         digest.addNonDefault(grpc.useTls(), "tls").addNonDefault(grpc.tls());
       }
+      case CheckKind.H2Ping ping -> {
+        digest.add(ping.host()).add(ping.port());
+        digest.addNonDefault(ping.useTls(), "tls").addNonDefault(ping.tls());
+      }
       case CheckKind.OsService service -> digest.add(service.unit());
       case CheckKind.Resolver resolver ->
           digest

@@ -53,8 +53,22 @@ final class CheckKeys {
       DefinitionKey.text(
           "token", "Accepted for compatibility with existing definitions; it has no effect.");
 
+  static final DefinitionKey NAMESPACE =
+      DefinitionKey.of(
+          "namespace",
+          new ValueForm.OneOf(List.of("default"), ""),
+          "",
+          "Only the `default` namespace exists.");
+
+  static final DefinitionKey PARTITION =
+      DefinitionKey.of(
+          "partition",
+          new ValueForm.OneOf(List.of("default"), ""),
+          "",
+          "Only the `default` partition exists.");
+
   static final List<DefinitionKey> ALL =
-      List.of(ID, NAME, NOTES, SERVICE_ID, STATUS, INTERVAL, TIMEOUT, TOKEN);
+      List.of(ID, NAME, NOTES, SERVICE_ID, STATUS, INTERVAL, TIMEOUT, TOKEN, NAMESPACE, PARTITION);
 
   private CheckKeys() {}
 }

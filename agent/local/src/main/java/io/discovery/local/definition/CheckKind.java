@@ -81,6 +81,14 @@ public sealed interface CheckKind {
     }
   }
 
+  /** Sends an HTTP/2 PING frame; passes if the server acknowledges it. */
+  record H2Ping(String host, int port, boolean useTls, Tls tls) implements CheckKind {
+    @Override
+    public String type() {
+      return "h2ping";
+    }
+  }
+
   /**
    * Sends a request: 2xx passes, 429 warns, anything else is critical.
    *

@@ -7,19 +7,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Determines the kind of a check from its keys and reads it. A check has exactly one kind. */
 final class CheckKindReader {
-  /** Keys of the kinds in Consul that this version cannot run. */
-  private static final List<DefinitionKey> UNAVAILABLE =
-      List.of(DefinitionKey.text("h2ping", ""), DefinitionKey.bool("h2ping_use_tls", ""));
 
   private CheckKindReader() {}
 
   /** The kind that was read, and its schema. */
   record Read(CheckKindSchema row, CheckKind kind) {}
 
-  /** Returns null if it refused the check because it has no kind, or one that cannot run. */
+  /** Returns null if it refused the check because it has no kind. */
   static @Nullable Read read(Fields fields, DefinitionPermissions trust) {
     fields.alias(ScriptKeys.ARGS.name(), ScriptKeys.ARGS.others().toArray(String[]::new));
-    boolean unavailable = refuseUnavailable(fields);
     List<CheckKindSchema> asked = new ArrayList<>();
     for (CheckKindSchema kind : CheckKinds.ALL) {
       if (kind.given(fields)) {
@@ -32,12 +28,10 @@ final class CheckKindReader {
     }
     if (asked.isEmpty()) {
       known(fields);
-      if (!unavailable) {
-        fields.refuse(
-            "",
-            "the check has no key that selects its kind",
-            "write one of " + CheckKinds.selectorKeyNames());
-      }
+      fields.refuse(
+          "",
+          "the check has no key that selects its kind",
+          "write one of " + CheckKinds.selectorKeyNames());
       return null;
     }
     CheckKindSchema row = asked.getLast();
@@ -88,19 +82,5 @@ final class CheckKindReader {
         }
       }
     }
-  }
-
-  private static boolean refuseUnavailable(Fields fields) {
-    boolean any = false;
-    for (DefinitionKey key : UNAVAILABLE) {
-      if (key.given(fields)) {
-        any = true;
-        key.refuse(
-            fields,
-            "this kind of check is not available in this version",
-            "use one of " + CheckKinds.selectorKeyNames());
-      }
-    }
-    return any;
   }
 }

@@ -10,6 +10,7 @@ final class CheckKinds {
           ScriptKeys.KIND,
           DockerKeys.KIND,
           GrpcKeys.KIND,
+          H2PingKeys.KIND,
           HttpKeys.KIND,
           OsServiceKeys.KIND,
           PuppetKeys.KIND,

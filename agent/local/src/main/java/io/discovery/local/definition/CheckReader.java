@@ -71,6 +71,7 @@ final class CheckReader {
     NameRules.refuseReserved(fields, fields.has("id") ? "id" : "name", id);
     ids.claim(DeclaredId.check(id), fields);
     noticeWithoutEffect(fields, CheckKeys.TOKEN.name(), "tokens have no effect in this version");
+    refuseTenancy(fields);
     String notes = CheckKeys.NOTES.text(fields);
     CheckStatus status = status(fields);
     ResultHandling handling = ResultHandlingKeys.read(fields, serviceId);
@@ -144,6 +145,16 @@ final class CheckReader {
     boolean command = kind.equals(ScriptKeys.KIND) || kind.equals(DockerKeys.KIND);
     Duration usual = command ? COMMAND_TIMEOUT : CONNECT_TIMEOUT;
     return timeout.isZero() ? usual : timeout;
+  }
+
+  /** Refuses a namespace or a partition other than the default one. */
+  static void refuseTenancy(Fields fields) {
+    for (DefinitionKey key : List.of(CheckKeys.NAMESPACE, CheckKeys.PARTITION)) {
+      String given = key.text(fields);
+      if (!given.isEmpty() && !given.equals("default")) {
+        key.refuse(fields, key.name() + "s are not supported", "remove it");
+      }
+    }
   }
 
   /** Adds a notice if the key is set to something other than its empty value. */

@@ -22,7 +22,7 @@ import java.util.Set;
  */
 public final class DefinitionSchema {
   private static final Set<String> ABBREVIATIONS =
-      Set.of("grpc", "http", "id", "os", "tcp", "tls", "ttl", "udp");
+      Set.of("grpc", "h2ping", "http", "id", "os", "tcp", "tls", "ttl", "udp");
 
   private static final String UNITS = "(ns|us|µs|μs|ms|s|m|h)";
   private static final String DURATION =
@@ -270,6 +270,7 @@ public final class DefinitionSchema {
           ValueForm.Pairs _,
           ValueForm.Lists _,
           ValueForm.Part _,
+          ValueForm.Parts _,
           ValueForm.Named _,
           ValueForm.EmptyObject _ ->
           collection(form);
@@ -305,6 +306,10 @@ public final class DefinitionSchema {
             () -> texts(new ValueForm.Texts(Fields.MAX_ENTRIES, JsonDocument.MAX_BYTES)));
       }
       case ValueForm.Part part -> keys(part.keys());
+      case ValueForm.Parts parts -> {
+        json.writeStringField("type", "array");
+        object("items", () -> keys(parts.keys()));
+      }
       case ValueForm.Named named -> {
         json.writeStringField("type", "object");
         object("additionalProperties", () -> keys(named.keys()));

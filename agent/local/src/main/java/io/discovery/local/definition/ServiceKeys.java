@@ -123,13 +123,41 @@ final class ServiceKeys {
 
   static final DefinitionKey TOKEN = CheckKeys.TOKEN;
 
+  static final DefinitionKey PORT_NAME = DefinitionKey.text("name", "The name of the port.");
+
+  static final DefinitionKey PORT_DEFAULT =
+      DefinitionKey.bool("default", "Whether this is the port of the service.");
+
+  static final DefinitionKey PORTS =
+      DefinitionKey.of(
+          "ports",
+          new ValueForm.Parts(List.of(PORT_NAME, PORT, PORT_DEFAULT)),
+          "",
+          "Instead of `port`: a list of `name`, `port` and `default`. Only the default port is"
+              + " registered.");
+
+  static final DefinitionKey SOCKET_PATH =
+      DefinitionKey.text("socket_path", "No effect: only proxies of a service mesh connect to it.");
+
+  static final DefinitionKey LOCALITY =
+      DefinitionKey.of(
+          "locality",
+          new ValueForm.Part(
+              List.of(
+                  DefinitionKey.text("region", "No effect."),
+                  DefinitionKey.text("zone", "No effect."))),
+          "",
+          "No effect: answers do not prefer a region or zone.");
+
   /** Keys of Consul's service mesh, which clients send with empty values. */
   static final List<DefinitionKey> MESH =
       List.of(
           DefinitionKey.of(
               "connect", new ValueForm.EmptyObject(), "", "Not supported; only `{}` is accepted."),
           DefinitionKey.of(
-              "proxy", new ValueForm.EmptyObject(), "", "Not supported; only `{}` is accepted."));
+              "proxy", new ValueForm.EmptyObject(), "", "Not supported; only `{}` is accepted."),
+          DefinitionKey.of(
+              "ai", new ValueForm.EmptyObject(), "", "Not supported; only `{}` is accepted."));
 
   static final List<DefinitionKey> ALL =
       List.of(
@@ -138,6 +166,7 @@ final class ServiceKeys {
           TAGS,
           ADDRESS,
           PORT,
+          PORTS,
           TAGGED_ADDRESSES,
           META,
           WEIGHTS,
@@ -153,13 +182,13 @@ final class ServiceKeys {
               new ValueForm.OneOf(List.of(), ""),
               "",
               "Not supported; only an empty value is accepted."),
-          DefinitionKey.of(
-              "namespace",
-              new ValueForm.OneOf(List.of("default"), ""),
-              "",
-              "Only the `default` namespace exists."),
+          CheckKeys.NAMESPACE,
+          CheckKeys.PARTITION,
+          SOCKET_PATH,
+          LOCALITY,
           MESH.get(0),
-          MESH.get(1));
+          MESH.get(1),
+          MESH.get(2));
 
   private ServiceKeys() {}
 }

@@ -49,7 +49,7 @@ final class ServiceReader {
             name,
             tags(fields),
             address(fields),
-            ServiceKeys.PORT.whole(fields, 0),
+            port(fields, overApi),
             taggedAddresses(fields),
             meta(fields),
             weights(fields),
@@ -89,10 +89,47 @@ final class ServiceReader {
     if (!fields.text("kind", "").isEmpty()) {
       fields.refuse("kind", "service mesh is not supported", "remove it");
     }
-    String namespace = fields.text("namespace", "");
-    if (!namespace.isEmpty() && !namespace.equals("default")) {
-      fields.refuse("namespace", "namespaces are not supported", "remove it");
+    CheckReader.refuseTenancy(fields);
+    CheckReader.noticeWithoutEffect(
+        fields,
+        ServiceKeys.SOCKET_PATH.name(),
+        "has no effect: only proxies of a service mesh connect to it");
+    CheckReader.noticeWithoutEffect(
+        fields,
+        ServiceKeys.LOCALITY.name(),
+        "has no effect: answers do not prefer a region or zone");
+  }
+
+  /** The value of {@code port}, or the default one of {@code ports}. */
+  private static int port(Fields fields, boolean overApi) {
+    int single = ServiceKeys.PORT.whole(fields, 0);
+    List<Fields> named = fields.children(ServiceKeys.PORTS.name());
+    // Clients of the API may send both; port is then what they expect of an older Consul.
+    if (named.isEmpty() || (overApi && single != 0)) {
+      return single;
     }
+    List<Integer> defaults = new ArrayList<>();
+    for (Fields each : named) {
+      each.known(List.of(ServiceKeys.PORT_NAME.name()));
+      int port = ServiceKeys.PORT.whole(each, 0);
+      if (ServiceKeys.PORT_DEFAULT.bool(each)) {
+        defaults.add(port);
+      }
+    }
+    if (single != 0) {
+      ServiceKeys.PORTS.refuse(fields, "cannot be combined with port", "remove one of the two");
+    } else if (defaults.size() != 1) {
+      ServiceKeys.PORTS.refuse(
+          fields,
+          "has " + defaults.size() + " default ports",
+          "write \"default\": true in exactly one");
+    } else if (named.size() > 1) {
+      fields.notice(
+          ServiceKeys.PORTS.name(),
+          "only the default port is registered",
+          "declare a service for each other port that clients look up");
+    }
+    return defaults.isEmpty() ? single : defaults.getFirst();
   }
 
   private static List<String> tags(Fields fields) {

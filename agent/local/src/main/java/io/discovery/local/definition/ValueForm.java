@@ -80,6 +80,9 @@ sealed interface ValueForm {
   /** An object with keys of its own. */
   record Part(List<DefinitionKey> keys) implements ValueForm {}
 
+  /** A list of objects with these keys. */
+  record Parts(List<DefinitionKey> keys) implements ValueForm {}
+
   /** Objects with such keys, by name. */
   record Named(List<DefinitionKey> keys) implements ValueForm {}
 

@@ -141,6 +141,7 @@ final class Schedule {
           scripts;
       case CheckKind.Alias _,
           CheckKind.Grpc _,
+          CheckKind.H2Ping _,
           CheckKind.Http _,
           CheckKind.Puppet _,
           CheckKind.Refused _,

@@ -120,7 +120,7 @@ class CorpusTest {
         missing.add(key.name());
       }
     }
-    assertEquals(Set.of("connect", "kind", "namespace", "proxy", "shell", "token"), missing);
+    assertEquals(Set.of("ai", "connect", "kind", "proxy", "shell", "token"), missing);
   }
 
   private static void collect(JsonNode node, Set<String> names) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.TestFactory;
 class PagesTest {
   private static final Path DOCS = Path.of("../../docs");
   private static final Pattern TABLE =
-      Pattern.compile("(<!-- keys: ([a-z_]+) -->\n).*?(<!-- end -->)", Pattern.DOTALL);
+      Pattern.compile("(<!-- keys: ([a-z0-9_]+) -->\n).*?(<!-- end -->)", Pattern.DOTALL);
   private static final Pattern EXAMPLE =
       Pattern.compile("```(json|yaml)\n(.*?)```", Pattern.DOTALL);
 

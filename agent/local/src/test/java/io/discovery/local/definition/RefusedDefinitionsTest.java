@@ -90,6 +90,10 @@ class RefusedDefinitionsTest {
               "service.check.id: begins with announce:, which is reserved for the agent's own"
                   + " checks (\"announce:web\"); choose another id"),
           new Refused(
+              service("\"ports\": [{\"name\": \"a\", \"port\": 1}]"),
+              "service.ports: has 0 default ports ([…]); write \"default\": true in"
+                  + " exactly one"),
+          new Refused(
               service("\"kind\": \"connect-proxy\""),
               "service.kind: service mesh is not supported (\"connect-proxy\"); remove" + " it"),
           new Refused(
@@ -113,8 +117,8 @@ class RefusedDefinitionsTest {
           new Refused(
               check("\"notes\": \"\""),
               "check: the check has no key that selects its kind; write one of alias_service, args,"
-                  + " docker_container_id, grpc, http, os_service, puppet, resolver, tcp, ttl or"
-                  + " udp"),
+                  + " docker_container_id, grpc, h2ping, http, os_service, puppet, resolver, tcp,"
+                  + " ttl or udp"),
           new Refused(
               check("\"http\": \"http://x/\", \"tcp\": \"x:1\", \"interval\": 5"),
               "check.tcp: a check can have only one kind, but this one has http and tcp (\"x:1\");"
@@ -160,10 +164,9 @@ class RefusedDefinitionsTest {
               "check.http: is not an http or https URL (\"localhost:8080/health\"); write"
                   + " http://127.0.0.1:8080/health"),
           new Refused(
-              check("\"h2ping\": \"localhost:1\", \"interval\": 5"),
-              "check.h2ping: this kind of check is not available in this version"
-                  + " (\"localhost:1\"); use one of alias_service, args, docker_container_id, grpc,"
-                  + " http, os_service, puppet, resolver, tcp, ttl or udp"),
+              check("\"h2ping\": \"localhost\", \"interval\": 5"),
+              "check.h2ping: is not host:port (\"localhost\"); write localhost:8140 or"
+                  + " [::1]:8140"),
           new Refused(
               check("\"grpc\": \"localhost/x\", \"interval\": 5"),
               "check.grpc: is not host:port or host:port/service (\"localhost/x\"); write"

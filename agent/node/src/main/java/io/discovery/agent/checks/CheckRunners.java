@@ -31,7 +31,9 @@ public final class CheckRunners {
   private final TcpRunner tcp;
   private final HttpRunner http;
   private final PuppetRunner puppet;
+  private final Http2Dialer http2;
   private final GrpcRunner grpc;
+  private final H2PingRunner h2ping;
   private final UdpRunner udp;
   private final DockerRunner docker;
   private final OsServiceRunner services = new OsServiceRunner(processes);
@@ -51,7 +53,9 @@ public final class CheckRunners {
     this.tcp = new TcpRunner(vertx, dialer);
     this.http = new HttpRunner(vertx, dialer);
     this.puppet = new PuppetRunner(puppetState);
-    this.grpc = new GrpcRunner(vertx, dialer);
+    this.http2 = new Http2Dialer(vertx, dialer);
+    this.grpc = new GrpcRunner(http2);
+    this.h2ping = new H2PingRunner(http2);
     this.udp = new UdpRunner(vertx, resolver);
     this.docker = new DockerRunner(vertx);
   }
@@ -80,6 +84,8 @@ public final class CheckRunners {
           case CheckKind.Puppet kind ->
               probe(check.timeout(), once, probe -> puppet.run(kind, probe));
           case CheckKind.Grpc kind -> probe(check.timeout(), once, probe -> grpc.run(kind, probe));
+          case CheckKind.H2Ping kind ->
+              probe(check.timeout(), once, probe -> h2ping.run(kind, probe));
           case CheckKind.Udp kind -> probe(check.timeout(), once, probe -> udp.run(kind, probe));
           case CheckKind.Docker kind ->
               probe(check.timeout(), once, probe -> docker.run(kind, maxOutput, probe));
@@ -137,7 +143,7 @@ public final class CheckRunners {
     tcp.close();
     http.close();
     puppet.close();
-    grpc.close();
+    http2.close();
     docker.close();
     resolver.close();
     return processes.stop();

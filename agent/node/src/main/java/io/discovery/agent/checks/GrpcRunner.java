@@ -3,18 +3,12 @@ package io.discovery.agent.checks;
 import io.discovery.agent.host.HostPort;
 import io.discovery.catalog.CheckStatus;
 import io.discovery.local.definition.CheckKind;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpVersion;
-import io.vertx.core.http.RequestOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs checks by gRPC's health checking protocol, {@code grpc.health.v1.Health/Check}. A check is
@@ -36,52 +30,28 @@ final class GrpcRunner {
 
   private static final int SERVING = 1;
 
-  private final Vertx vertx;
-  private final Dialer dialer;
-  private @Nullable HttpClient client;
+  private final Http2Dialer dialer;
 
-  GrpcRunner(Vertx vertx, Dialer dialer) {
-    this.vertx = vertx;
+  GrpcRunner(Http2Dialer dialer) {
     this.dialer = dialer;
   }
 
   void run(CheckKind.Grpc grpc, NetworkProbe probe) {
     String target = new HostPort(grpc.host(), grpc.port()).toString();
     String what = grpc.service().isEmpty() ? target : target + "/" + grpc.service();
-    RequestOptions options =
-        new RequestOptions()
-            .setMethod(HttpMethod.POST)
-            .setURI(METHOD)
-            .setHost(Certificates.name(grpc.tls(), grpc.host()))
-            .setPort(grpc.port())
-            .setSsl(grpc.useTls())
-            .putHeader("content-type", "application/grpc")
-            .putHeader("te", "trailers");
-    if (grpc.useTls()) {
-      options.setSslOptions(Certificates.options(grpc.tls()));
-    }
     dialer
-        .dial(
-            probe,
-            grpc.host(),
-            grpc.port(),
-            late -> CheckResult.critical(String.valueOf(late.getMessage())),
-            (address, timeout) ->
-                client()
-                    .request(
-                        new RequestOptions(options).setServer(address).setConnectTimeout(timeout)))
-        .onSuccess(request -> send(grpc, what, request, probe))
-        .onFailure(e -> probe.end(CheckResult.critical(String.valueOf(e.getMessage()))));
+        .dial(probe, grpc.host(), grpc.port(), grpc.useTls(), grpc.tls())
+        .onSuccess(request -> send(grpc, what, request, probe));
   }
 
   private static void send(
       CheckKind.Grpc grpc, String what, HttpClientRequest request, NetworkProbe probe) {
     probe.onTimeout(() -> CheckResult.critical("gRPC check " + what + ": no answer in time"));
-    probe.releaseAtEnd(
-        () -> {
-          var _ = request.connection().close();
-        });
     request
+        .setMethod(HttpMethod.POST)
+        .setURI(METHOD)
+        .putHeader("content-type", "application/grpc")
+        .putHeader("te", "trailers")
         .send(question(grpc.service()))
         .onSuccess(response -> receive(grpc, what, response, probe))
         .onFailure(
@@ -153,28 +123,5 @@ final class GrpcRunner {
     return body.length() >= PREFIX + 2 && body.getByte(PREFIX) == 0x08
         ? body.getUnsignedByte(PREFIX + 1)
         : 0;
-  }
-
-  private synchronized HttpClient client() {
-    HttpClient made = client;
-    if (made == null) {
-      // One call per connection: a check that closes its connection must not end another check.
-      made =
-          vertx.createHttpClient(
-              new HttpClientOptions()
-                  .setProtocolVersion(HttpVersion.HTTP_2)
-                  .setUseAlpn(true)
-                  .setSslEngineOptions(Certificates.ENGINE)
-                  .setHttp2ClearTextUpgrade(false)
-                  .setHttp2MultiplexingLimit(1));
-      client = made;
-    }
-    return made;
-  }
-
-  synchronized void close() {
-    if (client != null) {
-      var _ = client.close();
-    }
   }
 }

@@ -86,10 +86,7 @@ final class AccessDraft {
     }
     rotateBytes = audit.integer("rotate_bytes", rotateBytes, MIN_ROTATE_BYTES, Long.MAX_VALUE);
     maxFiles = Math.toIntExact(audit.integer("rotate_max_files", maxFiles, 1, MAX_FILES));
-    if (audit.has("sink")) {
-      audit.notice("sink", "has no effect", "write audit.path");
-    }
-    audit.known(List.of("sink", "rpc_enabled"));
+    IgnoredKeys.accept(audit);
     audit.finish();
   }
 

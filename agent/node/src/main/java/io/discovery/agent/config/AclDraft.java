@@ -47,14 +47,7 @@ final class AclDraft {
     if (given != null) {
       tokens(given);
     }
-    // Changes reach all agents at once, and there is one datacenter.
-    acl.known(
-        List.of(
-            "policy_ttl",
-            "role_ttl",
-            "disabled_ttl",
-            "enable_token_replication",
-            "msp_disable_bootstrap"));
+    IgnoredKeys.accept(acl);
     acl.finish();
   }
 
@@ -95,8 +88,7 @@ final class AclDraft {
     for (AgentTokens.Kind kind : AgentTokens.Kind.values()) {
       token(given, kind.name().toLowerCase(Locale.ROOT), kind);
     }
-    given.known(
-        List.of("replication", "config_file_service_registration", "managed_service_provider"));
+    IgnoredKeys.accept(given);
     given.finish();
   }
 

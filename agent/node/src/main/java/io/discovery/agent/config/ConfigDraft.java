@@ -5,7 +5,6 @@ import io.discovery.catalog.Session;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.TransferSettings;
 import io.discovery.local.document.Fields;
-import io.discovery.local.document.Keys;
 import io.discovery.local.document.Position;
 import io.discovery.local.document.Problem;
 import io.discovery.local.document.Problems;
@@ -14,7 +13,6 @@ import io.discovery.local.state.Settings;
 import io.discovery.raft.Configuration;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +79,6 @@ final class ConfigDraft {
   boolean logJson;
   final TlsDraft tls = new TlsDraft();
   final AccessDraft access = new AccessDraft();
-  private final Set<String> noticed = new HashSet<>();
 
   /** Adopts the values of one configuration object. */
   void read(Value.Obj object, Problems problems) {
@@ -98,6 +95,7 @@ final class ConfigDraft {
     access.read(fields);
     limits.read(fields);
     ui.read(fields);
+    IgnoredKeys.accept(fields);
     fields.finish();
     object.members().forEach((name, member) -> validate(name, member.value(), fields));
   }
@@ -151,7 +149,7 @@ final class ConfigDraft {
       dnsAddress = addresses.text("dns", dnsAddress);
       httpsAddress = addresses.text("https", httpsAddress);
       ui.readAddress(addresses);
-      addresses.known(List.of("grpc"));
+      IgnoredKeys.accept(addresses);
     }
     Fields given = fields.child("ports");
     if (given != null) {
@@ -164,13 +162,7 @@ final class ConfigDraft {
               port(given, "serf_lan", ports.serfLan()),
               port(given, "serf_wan", ports.serfWan()));
       ui.readPort(given);
-      given.known(
-          List.of(
-              "grpc",
-              "sidecar_min_port",
-              "sidecar_max_port",
-              "expose_min_port",
-              "expose_max_port"));
+      IgnoredKeys.accept(given);
     }
   }
 
@@ -189,26 +181,9 @@ final class ConfigDraft {
     Fields soa = dns.child("soa");
     if (soa != null) {
       negativeTtl = soa.duration("min_ttl", negativeTtl);
-      soa.known(List.of("expire", "refresh", "retry"));
+      IgnoredKeys.accept(soa);
     }
-    for (String limit : List.of("a_record_limit", "udp_answer_limit")) {
-      if (dns.has(limit)) {
-        dns.notice(
-            limit, "has no effect: an answer has all records that fit", "no change is needed");
-      }
-    }
-    dns.known(
-        List.of(
-            "a_record_limit",
-            "allow_stale",
-            "cache_max_age",
-            "disable_compression",
-            "enable_additional_node_meta_txt",
-            "enable_truncate",
-            "recursor_timeout",
-            "udp_answer_limit",
-            "use_cache",
-            "prefer_namespace"));
+    IgnoredKeys.accept(dns);
   }
 
   private void cluster(Fields fields) {
@@ -222,7 +197,7 @@ final class ConfigDraft {
       raftMultiplier =
           Math.toIntExact(
               performance.integer("raft_multiplier", raftMultiplier, 1, SLOWEST_MULTIPLIER));
-      performance.known(List.of("leave_drain_time", "rpc_hold_timeout"));
+      IgnoredKeys.accept(performance);
       performance.finish();
     }
     Fields autopilotSettings = fields.child("autopilot");
@@ -242,8 +217,7 @@ final class ConfigDraft {
   }
 
   private static AutopilotSettings autopilot(Fields autopilotSettings, AutopilotSettings before) {
-    autopilotSettings.known(
-        List.of("disable_upgrade_migration", "redundancy_zone_tag", "upgrade_version_tag"));
+    IgnoredKeys.accept(autopilotSettings);
     return new AutopilotSettings(
         autopilotSettings.bool("cleanup_dead_servers", before.cleanupDeadServers()),
         autopilotSettings.duration("last_contact_threshold", before.lastContactThreshold()),
@@ -260,16 +234,9 @@ final class ConfigDraft {
     if (key != null && key.use() == ConfigKeys.Use.ACTED_ON) {
       values.add(key.name(), value);
     }
-    if (key == null || key.use() == ConfigKeys.Use.ACTED_ON || empty(value)) {
-      return;
-    }
-    if (key.use() == ConfigKeys.Use.PROTECTION) {
+    if (key != null && key.use() == ConfigKeys.Use.PROTECTION && !empty(value)) {
       fields.refuse(
-          name,
-          "enables protection that this version does not provide",
-          "remove it, and protect the agent's ports by other means, such as a firewall");
-    } else if (noticed.add(Keys.fold(name))) {
-      fields.notice(name, "is accepted but has no effect in this version", "no change is needed");
+          name, "enables protection that this version does not provide", "remove it; " + key.doc());
     }
   }
 

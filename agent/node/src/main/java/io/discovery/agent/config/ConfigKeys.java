@@ -15,7 +15,7 @@ public final class ConfigKeys {
   public enum Use {
     /** The key is read and has an effect. */
     ACTED_ON,
-    /** Consul has the key; it is accepted with a notice and has no effect. */
+    /** Consul has the key; it is accepted with a notice and has no effect ({@code IgnoredKeys}). */
     NOT_ACTED_ON,
     /** The key enables protection that this version does not provide; refused unless empty. */
     PROTECTION
@@ -26,7 +26,7 @@ public final class ConfigKeys {
    *
    * @param live whether a running agent adopts a change, at once or at a reload; otherwise it takes
    *     effect after a restart
-   * @param doc what the key does, one line; empty unless the key has an effect
+   * @param doc what the key does, one line; the remedy if it is refused; empty if it is ignored
    */
   public record Key(String name, Use use, boolean live, String doc) {}
 
@@ -154,26 +154,21 @@ public final class ConfigKeys {
     act("verify_server_hostname", "Whether a server's certificate must name server.DC.DOMAIN.");
     live("watches", "Handlers that run when something changes: docs/watches.md.");
     act("zone_transfer", "Secondary name servers that may copy the zone: docs/zone-transfer.md.");
-    also(
-        "acl_enforce_version_8 acl_replication_token"
-            + " advertise_addr_ipv4 advertise_addr_ipv6 advertise_addr_wan advertise_addr_wan_ipv4"
-            + " advertise_addr_wan_ipv6 auto_config cache check_output_max_size"
-            + " check_update_interval config_entries connect default_query_time"
-            + " disable_anonymous_signature disable_coordinates disable_host_node_id"
-            + " disable_http_unprintable_char_filter disable_remote_exec disable_update_check"
-            + " discard_check_output discovery_max_stale enable_central_service_config"
-            + " enable_debug enable_syslog gossip_wan http_config log_file"
-            + " log_rotate_bytes log_rotate_duration log_rotate_max_files max_query_time"
-            + " non_voting_server primary_datacenter primary_gateways"
-            + " primary_gateways_interval protocol raft_protocol raft_snapshot_interval"
-            + " raft_snapshot_threshold raft_trailing_logs reconnect_timeout_wan"
-            + " retry_interval_wan retry_join_wan retry_max_wan segment segments"
-            + " serf_lan_allowed_cidrs serf_lan_bind serf_wan serf_wan_allowed_cidrs"
-            + " serf_wan_bind server_name start_join_wan statsd_addr statsite_addr"
-            + " syslog_facility telemetry tls_prefer_server_cipher_suites translate_wan_addrs"
-            + " ui_content_path unix_sockets",
-        Use.NOT_ACTED_ON);
-    also("auto_encrypt enable_acl_replication enable_agent_tls_for_checks", Use.PROTECTION);
+    for (IgnoredKeys.Row row : IgnoredKeys.ALL) {
+      for (String path : row.paths()) {
+        if (path.indexOf('.') < 0) {
+          add(new Key(path, Use.NOT_ACTED_ON, /* live= */ false, ""));
+        }
+      }
+    }
+    refuse(
+        "auto_encrypt",
+        "servers issue no certificates, so write cert_file and key_file, or use Puppet's:"
+            + " docs/tls.md");
+    refuse("enable_acl_replication", "create tokens and policies in each datacenter");
+    refuse(
+        "enable_agent_tls_for_checks",
+        "checks present no certificate, so run curl --cert in a check with args");
   }
 
   private static void act(String name, String doc) {
@@ -184,14 +179,8 @@ public final class ConfigKeys {
     add(new Key(name, Use.ACTED_ON, /* live= */ true, doc));
   }
 
-  private static void also(String names, Use use) {
-    int from = 0;
-    while (from < names.length()) {
-      int to = names.indexOf(' ', from);
-      to = to < 0 ? names.length() : to;
-      add(new Key(names.substring(from, to), use, /* live= */ false, ""));
-      from = to + 1;
-    }
+  private static void refuse(String name, String remedy) {
+    add(new Key(name, Use.PROTECTION, /* live= */ false, remedy));
   }
 
   private static void add(Key key) {
@@ -220,7 +209,7 @@ public final class ConfigKeys {
   /** What a key does, one line; empty if it has no effect. */
   public static String doc(String name) {
     Key key = find(name);
-    return key == null ? "" : key.doc();
+    return key == null || key.use() != Use.ACTED_ON ? "" : key.doc();
   }
 
   /** The row of a key, in any spelling, or null. */

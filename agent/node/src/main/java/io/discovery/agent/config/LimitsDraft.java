@@ -2,7 +2,6 @@ package io.discovery.agent.config;
 
 import io.discovery.local.document.Fields;
 import java.time.Duration;
-import java.util.List;
 
 /** Limits for the connections of one client, while they are read. */
 final class LimitsDraft {
@@ -36,15 +35,7 @@ final class LimitsDraft {
     http = limit(limits, "http_max_conns_per_client", http);
     rpc = limit(limits, "rpc_max_conns_per_client", rpc);
     rpcHandshake = GossipDraft.positive(limits, "rpc_handshake_timeout", rpcHandshake);
-    limits.known(
-        List.of(
-            "https_handshake_timeout",
-            "kv_max_value_size",
-            "request_limits",
-            "rpc_client_timeout",
-            "rpc_max_burst",
-            "rpc_rate",
-            "txn_max_req_len"));
+    IgnoredKeys.accept(limits);
     limits.finish();
   }
 

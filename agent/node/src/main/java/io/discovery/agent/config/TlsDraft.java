@@ -87,7 +87,11 @@ final class TlsDraft {
     if (tls == null) {
       return;
     }
-    read(tls.child("defaults"), defaults);
+    Fields common = tls.child("defaults");
+    read(common, defaults);
+    if (common != null) {
+      verifyServerName = common.bool("verify_server_hostname", verifyServerName);
+    }
     read(tls.child("https"), https);
     Fields rpc = tls.child("internal_rpc");
     read(rpc, servers);
@@ -95,7 +99,7 @@ final class TlsDraft {
       negotiate = rpc.bool("negotiate", negotiate);
       verifyServerName = rpc.bool("verify_server_hostname", verifyServerName);
     }
-    tls.known(List.of("grpc"));
+    IgnoredKeys.accept(tls);
   }
 
   private static boolean isHttpsUrl(String text) {

@@ -21,14 +21,7 @@ final class UiDraft {
       enabled = settings.bool("enabled", enabled);
       directory = settings.text("dir", directory);
       showValues = settings.bool("show_values", showValues);
-      settings.known(
-          List.of(
-              "content_path",
-              "dashboard_url_templates",
-              "metrics_provider",
-              "metrics_provider_files",
-              "metrics_provider_options_json",
-              "metrics_proxy"));
+      IgnoredKeys.accept(settings);
       settings.finish();
     }
   }

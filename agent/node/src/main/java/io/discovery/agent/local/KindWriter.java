@@ -27,6 +27,11 @@ final class KindWriter {
         json.writeBooleanField("grpc_use_tls", grpc.useTls());
         tls(json, grpc.tls());
       }
+      case CheckKind.H2Ping ping -> {
+        json.writeStringField("h2ping", new HostPort(ping.host(), ping.port()).toString());
+        json.writeBooleanField("h2ping_use_tls", ping.useTls());
+        tls(json, ping.tls());
+      }
       case CheckKind.Http http -> http(json, http);
       case CheckKind.OsService service -> json.writeStringField("os_service", service.unit());
       case CheckKind.Puppet puppet -> {

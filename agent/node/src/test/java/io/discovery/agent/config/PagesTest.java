@@ -27,12 +27,19 @@ class PagesTest {
   private static final Pattern EXAMPLE = Pattern.compile("```json\n(.*?)```", Pattern.DOTALL);
 
   private static String keys(Use use) {
-    List<ConfigKeys.Key> keys = ConfigKeys.all().stream().filter(key -> key.use() == use).toList();
-    return use == Use.ACTED_ON
-        ? keys.stream()
-            .map(key -> "| `" + key.name() + "` | " + key.doc() + " |\n")
-            .collect(Collectors.joining("", "| key | |\n| --- | --- |\n", ""))
-        : keys.stream().map(key -> "`" + key.name() + "`").collect(Collectors.joining(", ")) + "\n";
+    if (use == Use.NOT_ACTED_ON) {
+      return IgnoredKeys.ALL.stream()
+          .map(
+              row ->
+                  "| `%s` | %s | %s |\n"
+                      .formatted(String.join("`, `", row.paths()), row.why(), row.remedy()))
+          .collect(
+              Collectors.joining("", "| keys | why | what to do |\n| --- | --- | --- |\n", ""));
+    }
+    return ConfigKeys.all().stream()
+        .filter(key -> key.use() == use)
+        .map(key -> "| `" + key.name() + "` | " + key.doc() + " |\n")
+        .collect(Collectors.joining("", "| key | |\n| --- | --- |\n", ""));
   }
 
   @Test

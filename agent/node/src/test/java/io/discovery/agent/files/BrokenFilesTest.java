@@ -217,7 +217,7 @@ class BrokenFilesTest {
             "\"script\": \" \", \"interval\": 5",
             "1:40: check.script: does not name a program"),
         inCheck(
-            "h2ping", "\"h2ping\": \"a:1\"", "1:40: check.h2ping: this kind of check is not ava"),
+            "h2ping", "\"h2ping\": \"a\", \"interval\": 5", "1:40: check.h2ping: is not host:port"),
         inCheck(
             "tcp without port",
             "\"tcp\": \"localhost\", \"interval\": 5",

@@ -144,6 +144,8 @@ class StoredRegistrationsReadBackTest {
     for (CheckKind kind :
         List.of(
             new CheckKind.Docker("db-1", List.of("/bin/check", "-x")),
+            new CheckKind.H2Ping("::1", 8443, true, tls),
+            new CheckKind.H2Ping("localhost", 8080, false, CheckKind.Tls.DEFAULT),
             new CheckKind.Grpc("::1", 50051, "my.Service", true, tls),
             new CheckKind.Grpc("localhost", 50051, "", false, CheckKind.Tls.DEFAULT),
             new CheckKind.Http(
