@@ -14,7 +14,11 @@ class discovery::declarations {
     }
   }
 
-  $declared = { 'service' => $discovery::services, 'check' => $discovery::checks, 'watch' => $discovery::watches }
+  $own = { 'service' => $discovery::services, 'check' => $discovery::checks, 'watch' => $discovery::watches }
+  $declared = $discovery::consul_data ? {
+    true    => Hash(discovery::consul_definitions().map |$kind, $resources| { [$kind, $resources + $own[$kind]] }),
+    default => $own,
+  }
   $of_servers = $discovery::may_be_server ? {
     true    => { 'policy' => $discovery::policies, 'git_sync' => $discovery::git_syncs },
     default => {},

@@ -21,12 +21,7 @@
 #
 # @example A server, configured as with puppet-consul
 #   class { 'discovery':
-#     config_hash => {
-#       datacenter       => 'home',
-#       server           => true,
-#       bootstrap_expect => 3,
-#       domain           => 'discovery',
-#     },
+#     config_hash => { datacenter => 'home', server => true, bootstrap_expect => 3, domain => 'discovery' },
 #   }
 #
 # @example A package from the file server of Puppet, without a repository
@@ -92,6 +87,8 @@
 #   and diffs do not show the configuration.
 # @param config_defaults
 #   Default keys of the configuration, which `config_hash` and the parameters override.
+# @param consul_data
+#   Whether configuration, services, checks and watches of puppet-consul in Hiera apply, too. Those of this class override them.
 # @param config_dir
 #   The directory of `agent.json`, `puppet.d` and `conf.d`. Its parent directory must exist.
 # @param config_name
@@ -244,6 +241,7 @@ class discovery (
   Boolean                                                        $hardened                   = false,
   Variant[Hash[String[1], Any], Sensitive[Hash[String[1], Any]]] $config_hash                = {},
   Hash[String[1], Any]                                           $config_defaults            = { 'data_dir' => '/var/lib/discovery' },
+  Boolean                                                        $consul_data                = false,
   Discovery::Quotable_path                                       $config_dir                 = '/etc/discovery',
   Pattern[/\A[A-Za-z0-9_-][A-Za-z0-9._-]*\.json\z/]              $config_name                = 'agent.json',
   Optional[String[1]]                                            $config_owner               = undef,
@@ -340,7 +338,8 @@ class discovery (
     'enable_local_script_checks' => $enable_local_script_checks,
   }.filter |$_key, $value| { $value =~ NotUndef }
 
-  $layers = [$config_defaults, $config_hash.unwrap].map |$layer| {
+  $of_consul = if $consul_data { discovery::consul_config() } else { {} }
+  $layers = [$config_defaults, $of_consul.unwrap, $config_hash.unwrap].map |$layer| {
     discovery::known_keys($layer.filter |$_key, $value| { $value =~ NotUndef }, Discovery::Agent_config)
   }
   $merged = discovery::overlay($layers + [$parameters])
@@ -362,7 +361,7 @@ class discovery (
     default  => $merged,
   }
   $config = discovery::agent_config(discovery::tls_defaults($certificates, $verifying, $negotiates, $revocations))
-  $content = discovery::config_content($config, $config_hash =~ Sensitive or $acl =~ Sensitive, $config_mode)
+  $content = discovery::config_content($config, [$config_hash, $of_consul, $acl].any |$one| { $one =~ Sensitive }, $config_mode)
   # An agent that is installed by other means may be a server by its options.
   $may_be_server = $config.get('server', ! $packaged)
 
