@@ -23,7 +23,7 @@
 function discovery::validation(
   Boolean $wanted,
   Discovery::Quotable_path $command,
-  Enum['service', 'check', 'watch', 'policy', 'git_sync', 'notify', 'configuration'] $kind,
+  Enum['service', 'check', 'watch', 'policy', 'git_sync', 'notify', 'query', 'configuration'] $kind,
 ) >> Hash[String[1], String[1]] {
   $missing = "/usr/bin/test ! -x '${command}'"
   # The class writes the whole configuration to one file, so no other file can resolve a contradiction
@@ -34,6 +34,7 @@ function discovery::validation(
     'policy'        => '--as-configuration',
     'git_sync'      => '--as-configuration',
     'notify'        => '--as-configuration',
+    'query'         => '--as-configuration',
     default         => '--as-definition',
   }
   $validate = "'${command}' validate ${as} '%'"

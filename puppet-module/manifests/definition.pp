@@ -3,16 +3,16 @@
 # @param kind
 #   The type of the definition.
 # @param id
-#   The id of the service or check, or the title of the watch or policy. The file is named after it.
+#   The id of the service or check, or the title of the watch, policy or query. The file is named after it.
 # @param content
 #   The text of the file; undef removes the file. A Sensitive text is written with the mode of the
 #   agent's configuration, and logs, reports and diffs do not show it.
 #
 # @api private
 define discovery::definition (
-  Enum['service', 'check', 'watch', 'policy', 'git_sync', 'notify'] $kind,
-  Discovery::Id                                                     $id,
-  Optional[Variant[String, Sensitive[String]]]                      $content = undef,
+  Enum['service', 'check', 'watch', 'policy', 'git_sync', 'notify', 'query'] $kind,
+  Discovery::Id                                                              $id,
+  Optional[Variant[String, Sensitive[String]]]                               $content = undef,
 ) {
   $escaped_id = discovery::file_name($id)
   $path = "${discovery::config_dir}/puppet.d/${kind}_${escaped_id}.json"

@@ -120,6 +120,7 @@ type Discovery::Agent_config = Struct[
     Optional['primary_gateways_interval']                   => Any,
     Optional['protocol']                                    => Any,
     Optional['puppet_state_dir']                            => Discovery::Absolute_path,
+    Optional['queries']                                     => Array[Hash[String[1], Any]],
     Optional['raft_boltdb']                                 => Any,
     Optional['raft_logstore']                               => Any,
     Optional['raft_prevote_disabled']                       => Any,

@@ -23,6 +23,7 @@ import io.discovery.agent.metrics.ProcessMetrics;
 import io.discovery.agent.notifications.Notifications;
 import io.discovery.agent.policies.PolicySync;
 import io.discovery.agent.puppet.PuppetRuns;
+import io.discovery.agent.queries.QuerySync;
 import io.discovery.agent.snapshots.AutomaticSnapshots;
 import io.discovery.agent.tls.RevocationPoller;
 import io.discovery.agent.tls.Tls;
@@ -185,6 +186,9 @@ final class AgentStartup implements AutoCloseable {
     PolicySync policies = new PolicySync(backend.catalog(), config.nodeName(), config.server());
     parts.started(policies::close);
     var _ = backend.ready().thenRunAsync(policies::caughtUp);
+    QuerySync queries =
+        QuerySync.start(backend.catalog(), backend.ready(), config.nodeName(), config.server());
+    parts.started(queries::close);
     ConfigDirectories directories =
         ConfigDirectories.start(
             sources,
@@ -196,6 +200,7 @@ final class AgentStartup implements AutoCloseable {
               var _ = local.definitionsInForce(definitions.inForce()).thenAccept(loaded::complete);
               watches.use(definitions.watches());
               policies.use(definitions.policies());
+              queries.use(definitions);
               useSections(backend, definitions.sections());
               status.definitionsChanged(definitions.quarantined().size());
             });
@@ -213,7 +218,7 @@ final class AgentStartup implements AutoCloseable {
       warnedOfSections = true;
       LOG.log(
           System.Logger.Level.WARNING,
-          "git_sync and notify have no effect on a client agent; configure them on the servers");
+          "git_sync, notify and queries have no effect on a client agent; put them on the servers");
     }
   }
 

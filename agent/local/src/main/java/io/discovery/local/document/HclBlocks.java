@@ -19,6 +19,7 @@ final class HclBlocks {
           "configentries.bootstrap",
           "gitsync",
           "policies",
+          "queries",
           "segments",
           "services",
           "services.checks",

@@ -216,7 +216,7 @@ public final class QueryReader {
       return 0;
     } else if (parsed.isEmpty()) {
       String why = "Bad DNS TTL '%1$s': time: invalid duration \"%1$s\"".formatted(ttl);
-      refuse(fields, "ttl", why, remedy);
+      refuse(fields, "ttl", file.isEmpty() ? why : "invalid duration", remedy);
     } else if (file.isEmpty() && !Character.isLetter(ttl.charAt(ttl.length() - 1))) {
       String why = "Bad DNS TTL '%1$s': time: missing unit in duration \"%1$s\"".formatted(ttl);
       refuse(fields, "ttl", why, remedy);

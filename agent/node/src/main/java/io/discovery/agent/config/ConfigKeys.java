@@ -107,6 +107,7 @@ public final class ConfigKeys {
     act("performance", "raft_multiplier: factor for the timeouts between servers. Default: 1.");
     act("pid_file", "File that contains the agent's process id while it runs. Default: none.");
     live("policies", "Permissions by certificate, read by servers: docs/policies.md.");
+    live("queries", "Prepared queries, read by servers: docs/queries.md.");
     act(
         "ports",
         "Ports: dns, http, https, server, serf_lan, serf_wan, ui; -1: off, as are https and ui.");

@@ -190,6 +190,7 @@ public final class ConfigReader {
     draft.read(object, found);
     if (checksWatches) {
       var _ = PolicyReader.readAll(object, found);
+      QuerySection.check(object, found);
       WatchReader.readAll(source, object, DefinitionPermissions.FULL)
           .forEach(each -> problems.addAll(each.problems()));
     }
@@ -206,6 +207,7 @@ public final class ConfigReader {
   private static boolean isReadWithDefinitions(String key) {
     return PolicyFiles.isKey(key)
         || Keys.fold(key).equals(Keys.fold(GitSyncSection.KEY))
+        || Keys.fold(key).equals(QuerySection.KEY)
         || Keys.fold(key).equals(NotifySection.KEY);
   }
 

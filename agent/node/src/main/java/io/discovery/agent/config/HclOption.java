@@ -17,7 +17,8 @@ final class HclOption {
   static final String NAME = "-hcl";
 
   /** Like definitions, these keys have an effect only in the files that the agent watches. */
-  private static final Set<String> SECTIONS = Set.of("gitsync", "notify", "policies", "watches");
+  private static final Set<String> SECTIONS =
+      Set.of("gitsync", "notify", "policies", "queries", "watches");
 
   private HclOption() {}
 

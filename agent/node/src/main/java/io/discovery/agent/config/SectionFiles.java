@@ -16,8 +16,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Determines which entries the files declare under one top-level key. Like a definition, an entry
@@ -117,11 +119,7 @@ public final class SectionFiles<T> {
     Problems problems = new Problems(path);
     Fields fields = Fields.of(top, problems);
     List<Entry<T>> entries = new ArrayList<>();
-    List<Fields> objects =
-        fields.raw(section.key()) instanceof Value.Obj one
-            ? List.of(Fields.of(one, section.key(), problems))
-            : fields.children(section.key());
-    for (Fields each : objects) {
+    for (Fields each : entries(fields, section.key())) {
       entries.add(new Entry<>(section.read(each), path, each.at(), each.path()));
       each.finish();
     }
@@ -133,6 +131,13 @@ public final class SectionFiles<T> {
           trust.remedy().replace("\"args\"", '"' + section.key() + '"'));
     }
     return new OfFile<>(contents, problems.none() ? entries : lastGood, problems.all());
+  }
+
+  /** The objects under a key: a list of them, or a single one. */
+  static List<Fields> entries(Fields top, String key) {
+    return top.raw(key) instanceof Value.Obj one
+        ? List.of(Fields.of(one, key, top.problems()))
+        : top.children(key);
   }
 
   /** Of two entries in conflict, the first in the order of paths is in force. */
@@ -184,6 +189,14 @@ public final class SectionFiles<T> {
   /** The entries of all files that are in force. */
   public List<T> inForce() {
     return inForce;
+  }
+
+  /** The files whose present entries are refused. */
+  public Set<String> refusedFiles() {
+    return byPath.entrySet().stream()
+        .filter(each -> !each.getValue().problems().isEmpty())
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /** Whether the problem is one of this section, not of a definition in the same file. */

@@ -2,10 +2,13 @@ package io.discovery.agent.config;
 
 import io.discovery.agent.git.GitSettings;
 import io.discovery.agent.notifications.NotifySettings;
+import io.discovery.catalog.PreparedQuery;
 import io.discovery.local.definition.DefinitionSet.PathState;
 import io.discovery.local.document.Problem;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** All keys that {@link SectionFiles} follows. Deterministic; used by one thread. */
@@ -15,25 +18,37 @@ public final class Sections {
    *
    * @param notifications null if no file has the key
    */
-  public record InForce(List<GitSettings> gitSources, @Nullable NotifySettings notifications) {
-    public static final InForce NOTHING = new InForce(List.of(), null);
+  public record InForce(
+      List<GitSettings> gitSources,
+      @Nullable NotifySettings notifications,
+      List<PreparedQuery> queries,
+      Set<String> refusedQueryFiles) {
+    public static final InForce NOTHING = new InForce(List.of(), null, List.of(), Set.of());
   }
 
   private final SectionFiles<GitSettings> git = new SectionFiles<>(new GitSyncSection());
   private final SectionFiles<NotifySettings> notify = new SectionFiles<>(new NotifySection());
+  private final SectionFiles<PreparedQuery> queries = new SectionFiles<>(new QuerySection());
 
   /** See {@link SectionFiles#observe}. */
   public SortedMap<String, PathState> observe(SortedMap<String, PathState> changes) {
-    return notify.observe(git.observe(changes));
+    return queries.observe(notify.observe(git.observe(changes)));
   }
 
   public InForce inForce() {
     return new InForce(
-        git.inForce(), notify.inForce().isEmpty() ? null : notify.inForce().getFirst());
+        git.inForce(),
+        notify.inForce().isEmpty() ? null : notify.inForce().getFirst(),
+        queries.inForce(),
+        queries.refusedFiles());
   }
 
   /** The key that has the problem; empty if the problem is none of these keys. */
   public String keyOf(Problem problem) {
-    return git.has(problem) ? git.key() : notify.has(problem) ? notify.key() : "";
+    return Stream.of(git, notify, queries)
+        .filter(each -> each.has(problem))
+        .map(SectionFiles::key)
+        .findFirst()
+        .orElse("");
   }
 }

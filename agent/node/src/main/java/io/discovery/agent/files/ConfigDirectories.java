@@ -61,7 +61,7 @@ public final class ConfigDirectories implements AutoCloseable {
    * @param quarantined the problems of each file that is refused, in part or as a whole
    * @param watches the watches in force, of all files
    * @param policies the policies that the files declare
-   * @param sections Git sources and the settings of notifications
+   * @param sections Git sources, prepared queries and the settings of notifications
    */
   public record Definitions(
       SortedMap<String, Declaration> inForce,

@@ -213,14 +213,15 @@ final class FileStates {
   }
 
   /**
-   * Whether the content may contain a key for commands, policies, Git sources or notifications, in
-   * any spelling.
+   * Whether the content may contain a key for commands, policies, queries, Git sources or
+   * notifications, in any spelling.
    */
   private static boolean mayNeedTrust(byte[] bytes) {
     return contains(bytes, "args")
         || contains(bytes, "script")
         || contains(bytes, "handler")
         || contains(bytes, "policies")
+        || contains(bytes, "queries")
         || contains(bytes, "sync")
         || contains(bytes, "notify");
   }

@@ -1,0 +1,46 @@
+package io.discovery.agent.config;
+
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.PreparedQuery;
+import io.discovery.local.document.Fields;
+import io.discovery.local.document.Problems;
+import io.discovery.local.document.Value;
+import io.discovery.local.query.QueryReader;
+
+/** The key {@code queries}: prepared queries in files. */
+final class QuerySection implements SectionFiles.Section<PreparedQuery> {
+  static final String KEY = "queries";
+
+  /** All queries of a server are declared in one log entry. */
+  private static final int MAX_QUERIES = 1024;
+
+  /** Adds the problems of a document's queries. */
+  static void check(Value.Obj top, Problems problems) {
+    for (Fields each : SectionFiles.entries(Fields.of(top, problems), KEY)) {
+      var _ = QueryReader.ofFile(each);
+      each.finish();
+    }
+  }
+
+  @Override
+  public String key() {
+    return KEY;
+  }
+
+  @Override
+  public PreparedQuery read(Fields fields) {
+    return QueryReader.ofFile(fields);
+  }
+
+  @Override
+  public String conflict(PreparedQuery entry, PreparedQuery other) {
+    return FoldedNames.fold(entry.name()).equals(FoldedNames.fold(other.name()))
+        ? "has the same name as"
+        : "";
+  }
+
+  @Override
+  public int limit() {
+    return MAX_QUERIES;
+  }
+}

@@ -1,0 +1,38 @@
+# frozen_string_literal: true
+
+require 'openssl'
+
+# What the class `discovery::puppet_srv` must know about Puppet on a node.
+#
+#   names       the host names that Puppet's certificate covers; absent without a certificate
+#   authority   the host to which Puppet sends requests for certificates if it uses no SRV records
+#   config      the path of puppet.conf
+#   settings    those of ca_server, srv_domain and use_srv_records that are set there
+Facter.add(:discovery_puppet) do
+  confine kernel: 'Linux'
+
+  # As in TLS clients, the common name counts only if there are no alternative names.
+  names = lambda do
+    certificate = OpenSSL::X509::Certificate.new(File.binread(Puppet[:hostcert]))
+    extension = certificate.extensions.find { |each| each.oid == 'subjectAltName' }
+    found = extension ? extension.value.scan(/DNS:([^,\s]+)/).flatten : []
+    found = certificate.subject.to_a.filter_map { |key, value| value if key == 'CN' } if found.empty?
+    found.map(&:downcase)
+  rescue SystemCallError, OpenSSL::X509::CertificateError
+    nil
+  end
+
+  setcode do
+    next unless defined?(Puppet) && Puppet.respond_to?(:settings)
+
+    explicit = %i[ca_server srv_domain use_srv_records].select { |name| Puppet.settings.set_by_config?(name) }
+    listed = explicit.include?(:ca_server) ? nil : Puppet[:server_list].first&.first
+    authority = (listed || Puppet[:ca_server]).to_s
+    {
+      'names' => names.call,
+      'authority' => authority.empty? ? nil : authority,
+      'config' => Puppet[:config],
+      'settings' => explicit.to_h { |name| [name.to_s, Puppet[name].to_s] },
+    }.compact
+  end
+end

@@ -1,0 +1,116 @@
+# @summary Lets Puppet agents find their server by SRV records: the nearest healthy one, in any datacenter.
+#
+# Include it on all machines, and set `server => true` on the Puppet servers.
+#
+# * A Puppet server registers the service `x-puppet`, but only under a name that its certificate covers.
+#   Otherwise its catalog fails, before any agent is sent to it.
+# * The servers of discovery declare the query `x-puppet`, which merges the datacenters by distance.
+# * Every machine gets `use_srv_records` and `srv_domain` in `puppet.conf`. Its resolver must forward the
+#   domain, see `discovery::forwarder`. Without an answer, Puppet uses its setting `server` as before.
+#
+# @example Any machine
+#   include discovery::puppet_srv
+#
+# @example A Puppet server
+#   class { 'discovery::puppet_srv': server => true }
+#
+# @param ensure
+#   `absent` removes the service, the query and the two settings.
+# @param server
+#   Whether this machine is a Puppet server.
+# @param hostname
+#   The name under which agents connect to this Puppet server; all of them must be able to resolve it.
+#   Default: its certname.
+# @param port
+#   The port of this Puppet server.
+# @param check_interval
+#   The time between two checks of this Puppet server.
+# @param datacenters
+#   The other datacenters whose Puppet servers are used, in this order. Default: all, the nearest first.
+# @param configure_agent
+#   Whether the class changes `puppet.conf`.
+# @param ca_server
+#   The certificate authority. It is written to `puppet.conf`, because Puppet would otherwise send requests
+#   for certificates to any of the servers. Default: the one that the machine uses now.
+#
+class discovery::puppet_srv (
+  Enum['present', 'absent']    $ensure          = 'present',
+  Boolean                      $server          = false,
+  Optional[Discovery::Zone]    $hostname        = undef,
+  Integer[1, 65535]            $port            = 8140,
+  Discovery::Interval          $check_interval  = '10s',
+  Array[Discovery::Datacenter] $datacenters     = [],
+  Boolean                      $configure_agent = true,
+  Optional[Discovery::Zone]    $ca_server       = undef,
+) {
+  include discovery
+
+  # Puppet looks up _x-puppet._tcp.SRV_DOMAIN.
+  $service = 'x-puppet'
+  $domain = $discovery::config.get('domain', 'discovery').regsubst(/\A\.+|\.+\z/, '', 'G').downcase
+  $srv_domain = "query.${domain}"
+  $fact = $facts.get('discovery_puppet', {})
+
+  if $server and $ensure == 'present' {
+    $certname = $trusted['certname'].lest || { $facts['networking']['fqdn'] }
+    $host = $hostname.lest || { $certname }.downcase
+    $covered = $fact.get('names', [$certname])
+    unless $host in $covered or $host.regsubst(/\A[^.]+\./, '*.') in $covered {
+      fail(@("END"/L))
+        discovery: agents would refuse this Puppet server as ${host}, because its certificate covers only \
+        ${covered.join(', ')}: set discovery::puppet_srv::hostname to one of these, or issue a certificate \
+        with ${host} in dns_alt_names
+        |-END
+    }
+    # The check connects to localhost, a name that the certificate need not cover.
+    discovery::service { $service:
+      address => $host,
+      port    => $port,
+      checks  => [
+        {
+          'http'            => "https://localhost:${port}/status/v1/simple",
+          'tls_skip_verify' => true,
+          'interval'        => $check_interval,
+        },
+      ],
+    }
+  } else {
+    discovery::service { $service:
+      ensure => absent,
+    }
+  }
+
+  if $discovery::may_be_server {
+    discovery::query { $service:
+      ensure      => $ensure,
+      datacenters => $datacenters,
+      merge       => true,
+    }
+  }
+
+  # The fact tells what must change, so a usual run starts no second Puppet.
+  $current = $fact.get('settings', {})
+  $wanted = if $ensure == 'present' {
+    {
+      'ca_server'       => $ca_server.lest || { $fact['authority'] },
+      'srv_domain'      => $srv_domain,
+      'use_srv_records' => 'true',
+    }.filter |$_setting, $value| { $value }
+  } elsif $current['srv_domain'] == $srv_domain {
+    { 'use_srv_records' => undef, 'srv_domain' => undef }
+  } else {
+    {}
+  }
+  if $configure_agent and $fact['config'] {
+    $changes = $wanted.filter |$setting, $value| { $current[$setting] != $value }
+    $changes.keys.reduce([]) |$earlier, $setting| {
+      $verb = $changes[$setting] ? { undef => ['delete', $setting], default => ['set', $setting, $changes[$setting]] }
+      exec { "discovery: ${setting} in puppet.conf":
+        command => ['puppet', 'config'] + $verb + ['--section', 'agent', '--config', $fact['config']],
+        path    => ['/opt/puppetlabs/bin', '/usr/local/bin', '/usr/bin', '/bin'],
+        require => $earlier,
+      }
+      [Exec["discovery: ${setting} in puppet.conf"]]
+    }
+  }
+}
