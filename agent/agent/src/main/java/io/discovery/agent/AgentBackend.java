@@ -2,6 +2,7 @@ package io.discovery.agent;
 
 import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.catalog.CatalogAccess;
+import io.discovery.agent.catalog.Datacenters;
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.forwarding.RequestForwarder;
 import io.discovery.agent.git.GitSync;
@@ -28,6 +29,11 @@ import org.jspecify.annotations.Nullable;
  */
 interface AgentBackend {
   CatalogAccess catalog();
+
+  /** The other datacenters. */
+  default Datacenters datacenters() {
+    return Datacenters.NONE;
+  }
 
   /** Who may do what on this agent. */
   AccessControl access();

@@ -302,6 +302,7 @@ final class AgentStartup implements AutoCloseable {
         new HttpApi.Dependencies(
             config.datacenter(),
             backend.catalog(),
+            backend.datacenters(),
             local,
             self,
             control,

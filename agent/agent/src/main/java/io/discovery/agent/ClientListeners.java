@@ -4,6 +4,7 @@ import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.clientrpc.ClientRpcHandler;
 import io.discovery.agent.cluster.ServerCluster;
 import io.discovery.agent.config.AgentConfig;
+import io.discovery.agent.dns.AllDatacentersCatalog;
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.dns.DnsServer;
 import io.discovery.agent.dns.FilteredDnsCatalog;
@@ -148,7 +149,10 @@ final class ClientListeners {
             ttls(dns.serviceTtls()),
             seconds(dns.nodeTtl()),
             seconds(dns.negativeTtl()));
-    DnsCatalog catalog = new FilteredDnsCatalog(backend.names(), backend.access().identities());
+    DnsCatalog catalog =
+        new FilteredDnsCatalog(
+            new AllDatacentersCatalog(backend.names(), backend.datacenters()),
+            backend.access().identities());
     DnsServer server =
         new DnsServer(vertx, addresses, config.ports().dns(), catalog, settings, dns.recursors());
     TransferSettings transfers = dns.transfers();

@@ -33,6 +33,7 @@ public record FilteredState(Snapshot snapshot, boolean filtered) {
       }
       case Topic.Subscribable _ -> registry(empty, TopicView.of(state, topic).registry(), visible);
       case Topic.Checks _, Topic.Everything _ -> registry(empty, state.registry(), visible);
+      case Topic.Remote t -> of(state, t.topic(), visible);
       case Topic.Key t -> keys(empty, state.kv().get(t.key()).stream().toList(), visible);
       case Topic.KeyPrefix t -> keys(empty, state.kv().below(t.prefix()), visible);
       case Topic.AllSessions _ -> sessions(empty, state.sessions().all().values(), visible);

@@ -175,6 +175,7 @@ public record Snapshot(
           case Topic.KeyPrefix t -> kv.indexOfPrefix(t.prefix());
           case Topic.AllSessions _, Topic.SessionsOf _ -> sessions.index();
           case Topic.OfSession t -> sessions.indexOf(t.id());
+          case Topic.Remote t -> indexOf(t.topic());
           case Topic.Acls _ -> acl.index();
           case Topic.Queries _ -> queries.index();
           case Topic.OfQuery t -> QueryView.index(this, t);

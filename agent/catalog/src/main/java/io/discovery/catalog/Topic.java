@@ -55,6 +55,13 @@ public sealed interface Topic {
     }
   }
 
+  /** A topic of another datacenter. It is read from a snapshot of that datacenter. */
+  record Remote(String datacenter, Subscribable topic) implements Topic {
+    public Remote {
+      datacenter = FoldedNames.fold(datacenter);
+    }
+  }
+
   /** One key. */
   record Key(String key) implements Topic {}
 

@@ -120,6 +120,7 @@ class IndexesNeverDecreaseTest {
   private static Object view(Topic topic, Snapshot s) {
     Registry r = s.registry();
     return switch (topic) {
+      case Topic.Remote _ -> throw new IllegalArgumentException("not a topic of this state");
       case Topic.Everything _ -> throw new IllegalArgumentException("no reader sees everything");
       case Topic.Nodes _ -> r.nodes().values().stream().map(NodeEntry::node).toList();
       case Topic.Services _ ->

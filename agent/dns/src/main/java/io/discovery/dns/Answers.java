@@ -48,7 +48,7 @@ final class Answers {
 
   private Answer answer(WireName name, int type, Lookup lookup, int chain) {
     QueryName asked = grammar.parse(name, type);
-    Topic topic = topic(asked);
+    Topic topic = topic(asked, lookup);
     Registry registry = topic == null ? lookup.ofAny(zoneTopic) : lookup.of(topic);
     Question question = new Question(name, type, registry, lookup, chain);
     return switch (asked) {
@@ -59,11 +59,11 @@ final class Answers {
   }
 
   /** The topic that must be known to answer for the name; null: none. */
-  private @Nullable Topic topic(QueryName asked) {
+  private @Nullable Topic topic(QueryName asked, Lookup lookup) {
     return switch (asked) {
       case QueryName.Apex _, QueryName.NameServers _ -> zoneTopic;
-      case QueryName.Service s -> isLocal(s.datacenter()) ? new Topic.OfService(s.service()) : null;
-      case QueryName.Node n -> isLocal(n.datacenter()) ? new Topic.OfNode(n.node()) : null;
+      case QueryName.Service s -> in(s.datacenter(), new Topic.OfService(s.service()), lookup);
+      case QueryName.Node n -> in(n.datacenter(), new Topic.OfNode(n.node()), lookup);
       case QueryName.Reverse r -> new Topic.OfAddress(r.address().getHostAddress());
       case QueryName.Outside _, QueryName.Address _, QueryName.Branch _, QueryName.Unknown _ ->
           null;
@@ -79,17 +79,34 @@ final class Answers {
           case QueryName.Apex apex -> zones.apex(question, apex.zone());
           case QueryName.NameServers servers -> zones.nameServers(question, servers.zone());
           case QueryName.Service service ->
-              isLocal(service.datacenter()) ? services.answer(question, service) : nameError();
+              exists(service.datacenter(), question.lookup())
+                  ? services.answer(question, service)
+                  : nameError();
           case QueryName.Node node ->
-              isLocal(node.datacenter()) ? nodes.answer(question, node) : nameError();
+              exists(node.datacenter(), question.lookup())
+                  ? nodes.answer(question, node)
+                  : nameError();
           case QueryName.Address address -> ofLiteral(question, address);
           case QueryName.Branch branch ->
-              isLocal(branch.datacenter())
+              exists(branch.datacenter(), question.lookup())
                   ? Answer.of(List.of(), new AnswerDependencies.None())
                   : nameError();
           case QueryName.Unknown _ -> nameError();
         };
     return answer.choices().isEmpty() ? negative(answer, inside.zone(), question) : answer;
+  }
+
+  /** The topic in a datacenter; null if there is no such datacenter. */
+  private @Nullable Topic in(String datacenter, Topic.Subscribable topic, Lookup lookup) {
+    if (isLocal(datacenter)) {
+      return topic;
+    }
+    return exists(datacenter, lookup) ? new Topic.Remote(datacenter, topic) : null;
+  }
+
+  private boolean exists(String datacenter, Lookup lookup) {
+    return isLocal(datacenter)
+        || lookup.datacenters().stream().anyMatch(each -> each.name().equals(datacenter));
   }
 
   private boolean isLocal(String datacenter) {

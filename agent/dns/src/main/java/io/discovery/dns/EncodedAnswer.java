@@ -1,5 +1,6 @@
 package io.discovery.dns;
 
+import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Topic;
 import java.util.HashMap;
@@ -53,6 +54,9 @@ final class EncodedAnswer {
   /** The registries that the answer was read from; that of the question's own topic is first. */
   private final List<Lookup.Part> parts;
 
+  /** The other datacenters, if the answer depends on them. */
+  private final @Nullable List<KnownDatacenter> datacenters;
+
   private int message;
   private Registry validFor;
 
@@ -62,6 +66,7 @@ final class EncodedAnswer {
     dependencies = answer.dependencies();
     take = answer.take();
     parts = lookup.parts();
+    datacenters = lookup.datacentersRead();
     validFor = parts.getFirst().registry();
     glueOf = new int[all.size()];
     targetAt = new int[all.size()];
@@ -94,6 +99,9 @@ final class EncodedAnswer {
   /** Whether the answer is still valid; cheap while the registry is the same object. */
   @SuppressWarnings("ReferenceEquality") // a registry is replaced as a whole, never changed
   boolean holds(RegistrySource source) {
+    if (datacenters != null && datacenters != source.datacenters()) {
+      return false;
+    }
     Topic topic = parts.getFirst().topic();
     Registry now = source.registry(topic);
     if (now == null) {

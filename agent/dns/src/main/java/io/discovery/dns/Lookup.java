@@ -1,5 +1,6 @@
 package io.discovery.dns;
 
+import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
@@ -20,6 +21,7 @@ final class Lookup {
   private final RegistrySource source;
   private final List<Part> parts = new ArrayList<>();
   private @Nullable Topic missing;
+  private @Nullable List<KnownDatacenter> datacenters;
 
   Lookup(RegistrySource source) {
     this.source = source;
@@ -42,6 +44,19 @@ final class Lookup {
     Registry any = found == null ? NOTHING : found;
     parts.add(new Part(topic, any));
     return any;
+  }
+
+  /** The other datacenters, the nearest first. The answer is valid while they stay the same. */
+  List<KnownDatacenter> datacenters() {
+    if (datacenters == null) {
+      datacenters = source.datacenters();
+    }
+    return datacenters;
+  }
+
+  /** The other datacenters if the answer depends on them, else null. */
+  @Nullable List<KnownDatacenter> datacentersRead() {
+    return datacenters;
   }
 
   /** All that was read; the question's own topic is first. */

@@ -101,7 +101,7 @@ final class NodeAnswers {
   }
 
   /** The full name of a node with its datacenter; null if it is not a valid DNS name. */
-  static @Nullable WireName name(Node node, Zone zone, DnsSettings settings) {
-    return WireName.below(node.name() + ".node." + settings.datacenter(), zone.apex());
+  static @Nullable WireName name(Node node, Zone zone, String datacenter) {
+    return WireName.below(node.name() + ".node." + datacenter, zone.apex());
   }
 }

@@ -1,7 +1,9 @@
 package io.discovery.dns;
 
+import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Topic;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Provides the data for answers: the whole registry, or the part that belongs to a topic. */
@@ -12,4 +14,12 @@ public interface RegistrySource {
    * Returns the same object until something in it changes. Does not block.
    */
   @Nullable Registry registry(Topic topic);
+
+  /**
+   * The other datacenters, the nearest first. Only their topics may be requested as {@link
+   * Topic.Remote}. Returns the same object until something in it changes.
+   */
+  default List<KnownDatacenter> datacenters() {
+    return List.of();
+  }
 }

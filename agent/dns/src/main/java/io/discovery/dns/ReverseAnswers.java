@@ -53,7 +53,7 @@ final class ReverseAnswers {
     WireName target = null;
     int ttl = settings.nodeTtlSeconds();
     if (node != null) {
-      target = NodeAnswers.name(node.value(), zone, settings);
+      target = NodeAnswers.name(node.value(), zone, settings.datacenter());
     } else if (service != null) {
       String name = service.value().name();
       target = WireName.below(name + ".service." + settings.datacenter(), zone.apex());

@@ -51,7 +51,7 @@ final class ServiceAnswers {
       return new Answer(ResponseCode.NXDOMAIN, List.of(), 0, List.of(), dependencies);
     }
     return question.type() == RecordType.SRV
-        ? locations(question, name.zone(), usable, dependencies)
+        ? locations(question, name, usable, dependencies)
         : addresses(question, usable, dependencies);
   }
 
@@ -123,13 +123,17 @@ final class ServiceAnswers {
   }
 
   private Answer locations(
-      Question question, Zone zone, List<Instance> usable, AnswerDependencies dependencies) {
+      Question question,
+      QueryName.Service name,
+      List<Instance> usable,
+      AnswerDependencies dependencies) {
+    String datacenter = name.datacenter().isEmpty() ? settings.datacenter() : name.datacenter();
     Set<Location> seen = new HashSet<>();
     List<Answer.Choice> choices = new ArrayList<>();
     boolean followed = false;
     for (Instance instance : usable) {
       InetAddress address = literalAddress(question, instance);
-      WireName target = target(zone, instance, address);
+      WireName target = target(name.zone(), datacenter, instance, address);
       int port = instance.service().value().port();
       if (target == null || !seen.add(new Location(target, port))) {
         continue;
@@ -176,17 +180,17 @@ final class ServiceAnswers {
    * If the instance has an IP address of its own, or the name of its node is not a valid DNS name,
    * it is a name that contains the address. Otherwise it is the name of the node.
    */
-  private @Nullable WireName target(Zone zone, Instance instance, @Nullable InetAddress address) {
+  private static @Nullable WireName target(
+      Zone zone, String datacenter, Instance instance, @Nullable InetAddress address) {
     if (address == null) {
       return WireName.of(instance.effectiveAddress());
     }
     String own = instance.service().value().address();
     boolean atNode = own.isEmpty() || Addresses.literal(own) == null;
-    WireName node = atNode ? NodeAnswers.name(instance.node().value(), zone, settings) : null;
+    WireName node = atNode ? NodeAnswers.name(instance.node().value(), zone, datacenter) : null;
     return node != null
         ? node
-        : WireName.below(
-            AddressNames.label(address) + ".addr." + settings.datacenter(), zone.apex());
+        : WireName.below(AddressNames.label(address) + ".addr." + datacenter, zone.apex());
   }
 
   private static int weight(Instance instance) {

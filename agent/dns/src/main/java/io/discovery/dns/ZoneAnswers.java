@@ -40,7 +40,7 @@ final class ZoneAnswers {
   private List<Answer.Choice> nameServerRecords(Question question, Zone zone) {
     List<Answer.Choice> choices = new ArrayList<>();
     for (Node server : servers(question.registry())) {
-      WireName name = NodeAnswers.name(server, zone, settings);
+      WireName name = NodeAnswers.name(server, zone, settings.datacenter());
       InetAddress address = Addresses.literal(server.address());
       // A name server must have an address, not an alias (RFC 2181 §10.3).
       if (name != null && address != null) {

@@ -5,9 +5,11 @@ import io.discovery.access.Permissions;
 import io.discovery.access.Requirement;
 import io.discovery.agent.access.IdentitySource;
 import io.discovery.catalog.FilteredState;
+import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Topic;
 import java.lang.ref.WeakReference;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -70,6 +72,11 @@ public final class FilteredDnsCatalog implements DnsCatalog {
       views.put(topic, view);
     }
     return view.visible();
+  }
+
+  @Override
+  public List<KnownDatacenter> datacenters() {
+    return whole.datacenters();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.discovery.agent.http;
 
 import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.catalog.CatalogAccess;
+import io.discovery.agent.catalog.Datacenters;
 import io.discovery.agent.explanation.ServiceExplainer;
 import io.discovery.agent.forwarding.ForwardedRequest;
 import io.discovery.agent.forwarding.ForwardedResponse;
@@ -89,6 +90,7 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
   public record Dependencies(
       String datacenter,
       CatalogAccess catalog,
+      Datacenters datacenters,
       LocalAgent local,
       AgentInfo info,
       Lifecycle lifecycle,

@@ -1,11 +1,13 @@
 package io.discovery.agent.http;
 
+import io.discovery.access.Identity;
 import io.discovery.agent.access.AccessConfig;
 import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.access.AccessMode;
 import io.discovery.agent.access.AgentTokens;
 import io.discovery.agent.access.AuditLog;
 import io.discovery.agent.access.ServerIdentities;
+import io.discovery.agent.catalog.Datacenters;
 import io.discovery.agent.explanation.ServiceExplainer;
 import io.discovery.agent.forwarding.ForwardedResponse;
 import io.discovery.agent.forwarding.RequestForwarder;
@@ -212,6 +214,7 @@ final class RunningApi implements AutoCloseable {
     return new HttpApi.Dependencies(
         "home",
         forwarder == null ? catalog : new RemoteOnlyCatalog(catalog),
+        Datacenters.NONE,
         local,
         new SelfInfo(),
         lifecycle,
