@@ -350,7 +350,7 @@ final class AgentStartup implements AutoCloseable {
       Vertx vertx, AgentBackend backend, HttpApi api, ListenerTls tls, Gossip members)
       throws IOException {
     ClientListeners.http(api, config, tls.https());
-    DnsServer dns = ClientListeners.dns(vertx, backend, config);
+    DnsServer dns = ClientListeners.dns(vertx, backend, config, members);
     if (dns != null) {
       parts.started(dns::close);
       metrics.add(dns);

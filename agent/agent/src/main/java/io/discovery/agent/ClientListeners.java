@@ -7,8 +7,10 @@ import io.discovery.agent.config.AgentConfig;
 import io.discovery.agent.dns.AllDatacentersCatalog;
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.dns.DnsServer;
-import io.discovery.agent.dns.FilteredDnsCatalog;
+import io.discovery.agent.dns.NodeDistances;
+import io.discovery.agent.dns.QueryDnsCatalog;
 import io.discovery.agent.dns.ZoneTransfers;
+import io.discovery.agent.gossip.Gossip;
 import io.discovery.agent.host.HostPort;
 import io.discovery.agent.host.PortHolder;
 import io.discovery.agent.http.HttpApi;
@@ -131,8 +133,8 @@ final class ClientListeners {
   }
 
   /** Listens for DNS; returns null if DNS is turned off. */
-  static @Nullable DnsServer dns(Vertx vertx, AgentBackend backend, AgentConfig config)
-      throws IOException {
+  static @Nullable DnsServer dns(
+      Vertx vertx, AgentBackend backend, AgentConfig config, Gossip members) throws IOException {
     if (config.ports().dns() < 0) {
       return null;
     }
@@ -150,9 +152,12 @@ final class ClientListeners {
             seconds(dns.nodeTtl()),
             seconds(dns.negativeTtl()));
     DnsCatalog catalog =
-        new FilteredDnsCatalog(
+        new QueryDnsCatalog(
             new AllDatacentersCatalog(backend.names(), backend.datacenters()),
-            backend.access().identities());
+            backend.catalog(),
+            backend.datacenters(),
+            backend.access().identities(),
+            new NodeDistances(config.nodeName(), members::coordinates));
     DnsServer server =
         new DnsServer(vertx, addresses, config.ports().dns(), catalog, settings, dns.recursors());
     TransferSettings transfers = dns.transfers();

@@ -77,6 +77,7 @@ final class TrainingRequests {
     agent.awaitLeader();
     write();
     lock();
+    preparedQuery();
     members();
     define();
     for (int round = 0; round < WARM_ROUNDS; round++) {
@@ -141,6 +142,12 @@ final class TrainingRequests {
     agent.http("GET", "/v1/session/info/" + id, "");
   }
 
+  private void preparedQuery() throws IOException {
+    agent.http(
+        "POST", "/v1/query", "{\"Name\": \"training\", \"Service\": {\"Service\": \"web\"}}");
+    agent.http("GET", "/v1/query/training/execute", "");
+  }
+
   private void define() throws IOException {
     String definition =
         """
@@ -173,6 +180,7 @@ final class TrainingRequests {
             query("consul.service.discovery", TYPE_ANY),
             query("training.node.discovery", TYPE_A),
             query("training.node.discovery", TYPE_AAAA),
+            query("training.query.discovery", TYPE_SRV),
             query("nothing.service.discovery", TYPE_A),
             query("1.0.0.127.in-addr.arpa", TYPE_PTR),
             query("discovery", TYPE_SOA));

@@ -7,6 +7,7 @@ import java.util.List;
  *
  * @param code response code
  * @param choices content of the answer section, which each message contains in a new random order
+ *     within each rank
  * @param take most choices in one message
  * @param authority records of the authority section
  * @param dependencies the data that the answer depends on
@@ -23,8 +24,13 @@ record Answer(
    *
    * @param records for the answer section
    * @param glue for the additional section: addresses of the target of the first record
+   * @param rank choices of a lower rank are earlier in the answer and in every message
    */
-  record Choice(List<ResourceRecord> records, List<ResourceRecord> glue) {
+  record Choice(List<ResourceRecord> records, List<ResourceRecord> glue, int rank) {
+    Choice(List<ResourceRecord> records, List<ResourceRecord> glue) {
+      this(records, glue, 0);
+    }
+
     Choice(ResourceRecord record) {
       this(List.of(record), List.of());
     }

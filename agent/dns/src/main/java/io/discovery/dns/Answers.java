@@ -1,6 +1,7 @@
 package io.discovery.dns;
 
 import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.PreparedQuery;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Topic;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ final class Answers {
   private final NameGrammar grammar;
   private final ServiceAnswers services;
   private final NodeAnswers nodes;
+  private final QueryAnswers queries;
   private final ZoneAnswers zones;
   private final ReverseAnswers reverses;
 
@@ -32,6 +34,7 @@ final class Answers {
     this.grammar = new NameGrammar(settings);
     this.services = new ServiceAnswers(settings, this);
     this.nodes = new NodeAnswers(settings, this);
+    this.queries = new QueryAnswers(settings, services);
     this.zones = new ZoneAnswers(settings);
     this.reverses = new ReverseAnswers(settings, zones);
     this.zoneTopic = new Topic.OfService(settings.serverService());
@@ -48,6 +51,17 @@ final class Answers {
 
   private Answer answer(WireName name, int type, Lookup lookup, int chain) {
     QueryName asked = grammar.parse(name, type);
+    if (asked instanceof QueryName.Query ofQuery
+        && type != RecordType.AXFR
+        && exists(ofQuery.datacenter(), lookup)) {
+      PreparedQuery query = queries.resolve(ofQuery, lookup);
+      if (query != null) {
+        Question question =
+            new Question(name, type, lookup.of(queries.topic(ofQuery, query)), lookup, chain);
+        Answer answer = queries.answer(question, ofQuery, query);
+        return answer.choices().isEmpty() ? negative(answer, ofQuery.zone(), question) : answer;
+      }
+    }
     Topic topic = topic(asked, lookup);
     Registry registry = topic == null ? lookup.ofAny(zoneTopic) : lookup.of(topic);
     Question question = new Question(name, type, registry, lookup, chain);
@@ -65,7 +79,11 @@ final class Answers {
       case QueryName.Service s -> in(s.datacenter(), new Topic.OfService(s.service()), lookup);
       case QueryName.Node n -> in(n.datacenter(), new Topic.OfNode(n.node()), lookup);
       case QueryName.Reverse r -> new Topic.OfAddress(r.address().getHostAddress());
-      case QueryName.Outside _, QueryName.Address _, QueryName.Branch _, QueryName.Unknown _ ->
+      case QueryName.Outside _,
+          QueryName.Address _,
+          QueryName.Branch _,
+          QueryName.Query _,
+          QueryName.Unknown _ ->
           null;
     };
   }
@@ -91,7 +109,8 @@ final class Answers {
               exists(branch.datacenter(), question.lookup())
                   ? Answer.of(List.of(), new AnswerDependencies.None())
                   : nameError();
-          case QueryName.Unknown _ -> nameError();
+          // A query that exists has been answered before.
+          case QueryName.Query _, QueryName.Unknown _ -> nameError();
         };
     return answer.choices().isEmpty() ? negative(answer, inside.zone(), question) : answer;
   }

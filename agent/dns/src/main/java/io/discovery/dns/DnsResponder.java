@@ -1,6 +1,7 @@
 package io.discovery.dns;
 
 import io.discovery.catalog.Topic;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,7 @@ public final class DnsResponder {
   private final Message datagram;
   private @Nullable Message streamed;
   private @Nullable Topic awaited;
+  private boolean awaitedIsDispensable;
 
   /** Creates a responder for one listener, which refuses names outside the zones. */
   public DnsResponder(DnsSettings settings) {
@@ -78,6 +80,17 @@ public final class DnsResponder {
    */
   public int respond(
       RegistrySource source, ByteBuffer in, ByteBuffer out, Transport transport, long seed) {
+    return respond(source, in, out, transport, seed, null);
+  }
+
+  /** The same for a known sender, by whose distance a prepared query may sort. */
+  public int respond(
+      RegistrySource source,
+      ByteBuffer in,
+      ByteBuffer out,
+      Transport transport,
+      long seed,
+      @Nullable InetAddress client) {
     int length = in.remaining();
     if (length > MAX_QUERY) {
       in.position(in.limit());
@@ -96,7 +109,7 @@ public final class DnsResponder {
         complete(message, ResponseCode.BADVERS);
       }
       case QUESTION -> {
-        int noAnswer = answer(message, source, transport, seed);
+        int noAnswer = answer(message, source, transport, seed, client);
         if (noAnswer != 0) {
           return noAnswer;
         }
@@ -120,6 +133,14 @@ public final class DnsResponder {
   /** The missing topic that the answer to the last query depends on, or null. */
   public @Nullable Topic awaited() {
     return awaited;
+  }
+
+  /**
+   * Whether the last query has an answer without {@link #awaited}: if that datacenter is
+   * unreachable, or without the address of the client.
+   */
+  public boolean awaitedIsDispensable() {
+    return awaitedIsDispensable;
   }
 
   /**
@@ -156,7 +177,12 @@ public final class DnsResponder {
   }
 
   /** Returns 0, or the value that {@link #respond} returns instead of a length. */
-  private int answer(Message message, RegistrySource source, Transport transport, long seed) {
+  private int answer(
+      Message message,
+      RegistrySource source,
+      Transport transport,
+      long seed,
+      @Nullable InetAddress client) {
     int reserved = query.edns() ? OPT_LENGTH : 0;
     message.begin(query, longest(transport) - reserved);
     int questionClass = query.questionClass();
@@ -166,7 +192,7 @@ public final class DnsResponder {
     }
     EncodedAnswer answer = cache.find(query, source);
     if (answer == null) {
-      answer = encode(source);
+      answer = encode(source, client);
       if (answer == null) {
         return DEFERRED;
       }
@@ -185,11 +211,12 @@ public final class DnsResponder {
     return 0;
   }
 
-  private @Nullable EncodedAnswer encode(RegistrySource source) {
+  private @Nullable EncodedAnswer encode(RegistrySource source, @Nullable InetAddress client) {
     WireName name = WireName.copyOf(query.foldedName(), 0, query.nameLength());
-    Lookup lookup = new Lookup(source);
+    Lookup lookup = new Lookup(source, client);
     Answer answer = answers.answer(name, query.type(), lookup);
     awaited = lookup.missing();
+    awaitedIsDispensable = lookup.isDispensable();
     return awaited == null ? EncodedAnswer.of(answer, name, lookup) : null;
   }
 

@@ -6,6 +6,7 @@ import io.discovery.catalog.Topic;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,11 @@ final class EncodedAnswer {
   /** The other datacenters, if the answer depends on them. */
   private final @Nullable List<KnownDatacenter> datacenters;
 
+  private final List<Predicate<RegistrySource>> conditions;
+
+  /** Per position: the end of the choices with the same rank; null if all have the same. */
+  private final int @Nullable [] rankEnds;
+
   private int message;
   private Registry validFor;
 
@@ -67,6 +73,8 @@ final class EncodedAnswer {
     take = answer.take();
     parts = lookup.parts();
     datacenters = lookup.datacentersRead();
+    conditions = lookup.conditions();
+    rankEnds = rankEnds(all);
     validFor = parts.getFirst().registry();
     glueOf = new int[all.size()];
     targetAt = new int[all.size()];
@@ -92,6 +100,18 @@ final class EncodedAnswer {
     authority = last.build();
   }
 
+  private static int @Nullable [] rankEnds(List<Answer.Choice> all) {
+    if (all.isEmpty() || all.getFirst().rank() == all.getLast().rank()) {
+      return null;
+    }
+    int[] ends = new int[all.size()];
+    for (int i = all.size() - 1; i >= 0; i--) {
+      boolean last = i == all.size() - 1 || all.get(i).rank() != all.get(i + 1).rank();
+      ends[i] = last ? i + 1 : ends[i + 1];
+    }
+    return ends;
+  }
+
   static EncodedAnswer of(Answer answer, WireName question, Lookup lookup) {
     return new EncodedAnswer(answer, question, lookup);
   }
@@ -101,6 +121,11 @@ final class EncodedAnswer {
   boolean holds(RegistrySource source) {
     if (datacenters != null && datacenters != source.datacenters()) {
       return false;
+    }
+    for (int i = 0; i < conditions.size(); i++) {
+      if (!conditions.get(i).test(source)) {
+        return false;
+      }
     }
     Topic topic = parts.getFirst().topic();
     Registry now = source.registry(topic);
@@ -163,10 +188,10 @@ final class EncodedAnswer {
 
   private int writeChoices(Message message, long seed) {
     long random = mix(seed);
-    int count = order.length;
     for (int i = 0; i < take; i++) {
       random = random * 6364136223846793005L + 1442695040888963407L;
-      int j = i + (int) (((random >>> 32) * (count - i)) >>> 32);
+      int end = rankEnds == null ? order.length : rankEnds[i];
+      int j = i + (int) (((random >>> 32) * (end - i)) >>> 32);
       int choice = order[j];
       order[j] = order[i];
       order[i] = choice;

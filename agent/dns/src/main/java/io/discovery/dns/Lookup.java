@@ -1,11 +1,14 @@
 package io.discovery.dns;
 
 import io.discovery.catalog.KnownDatacenter;
+import io.discovery.catalog.QueryState;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,11 +23,22 @@ final class Lookup {
 
   private final RegistrySource source;
   private final List<Part> parts = new ArrayList<>();
+  private final @Nullable InetAddress client;
+  private final List<Predicate<RegistrySource>> conditions = new ArrayList<>();
   private @Nullable Topic missing;
+  private boolean dispensable;
   private @Nullable List<KnownDatacenter> datacenters;
 
   Lookup(RegistrySource source) {
+    this(source, null);
+  }
+
+  /**
+   * @param client the sender of the question, if it is known
+   */
+  Lookup(RegistrySource source, @Nullable InetAddress client) {
     this.source = source;
+    this.client = client;
   }
 
   /** The registry that contains the whole topic; an empty one if the topic is missing. */
@@ -57,6 +71,52 @@ final class Lookup {
   /** The other datacenters if the answer depends on them, else null. */
   @Nullable List<KnownDatacenter> datacentersRead() {
     return datacenters;
+  }
+
+  /**
+   * Like {@link #of}, for another datacenter or the client's node, without which there is an
+   * answer, too.
+   */
+  Registry ofDispensable(Topic topic) {
+    boolean complete = missing == null;
+    Registry found = of(topic);
+    dispensable |= complete && missing != null;
+    return found;
+  }
+
+  /** The queries that contain the topic; none if the topic is missing. */
+  @SuppressWarnings("ReferenceEquality") // they are replaced as a whole, never changed
+  QueryState queries(Topic topic) {
+    QueryState found = source.queries(topic);
+    if (found == null) {
+      missing = missing == null ? topic : missing;
+      return QueryState.EMPTY;
+    }
+    conditions.add(now -> now.queries(topic) == found);
+    return found;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // they are replaced as a whole, never changed
+  Distances distances() {
+    Distances found = source.distances();
+    conditions.add(now -> now.distances() == found);
+    return found;
+  }
+
+  /** The sender of the question. An answer that depends on it is not used again. */
+  @Nullable InetAddress client() {
+    conditions.add(_ -> false);
+    return client;
+  }
+
+  /** What must hold besides the {@link #parts} for the answer to stay valid. */
+  List<Predicate<RegistrySource>> conditions() {
+    return List.copyOf(conditions);
+  }
+
+  /** Whether there is an answer without the {@link #missing} topic. */
+  boolean isDispensable() {
+    return dispensable;
   }
 
   /** All that was read; the question's own topic is first. */

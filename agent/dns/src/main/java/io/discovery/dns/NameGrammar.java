@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *   below     = [ tag "." ] service ".service"      tag may contain dots
  *             | "_" service "._" protocol [ ".service" ]   without it in SRV questions only
  *             | node ".node"                        node may contain dots
+ *             | query ".query"                      query may contain dots
  *             | hex ".addr"                         8 or 32 digits
  * </pre>
  *
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class NameGrammar {
   private static final String SERVICE = "service";
   private static final String NODE = "node";
+  private static final String QUERY = "query";
   private static final String ADDRESS = "addr";
 
   /** Protocols of RFC 2782, which match any instance. Any other protocol is a tag. */
@@ -102,10 +104,10 @@ final class NameGrammar {
       List<String> after = labels.subList(i + 1, labels.size());
       String label = labels.get(i);
       switch (label) {
-        case SERVICE, NODE, ADDRESS -> {
+        case SERVICE, NODE, QUERY, ADDRESS -> {
           return below(zone, label, labels.subList(0, i), after);
         }
-        case "connect", "ingress", "query" -> {
+        case "connect", "ingress" -> {
           // Keywords of Consul for features that do not exist here; they are not datacenters.
           return new QueryName.Unknown(zone);
         }
@@ -141,8 +143,16 @@ final class NameGrammar {
     return switch (keyword) {
       case SERVICE -> service(zone, before, datacenter);
       case NODE -> new QueryName.Node(zone, String.join(".", before), datacenter);
+      case QUERY -> query(zone, String.join(".", before), datacenter);
       default -> address(zone, before);
     };
+  }
+
+  /** {@code _tcp.query} is above the names of RFC 2782. */
+  private static QueryName query(Zone zone, String labels, String datacenter) {
+    return labels.startsWith("_") && PROTOCOLS.contains(labels.substring(1))
+        ? new QueryName.Branch(zone, datacenter)
+        : new QueryName.Query(zone, labels, datacenter);
   }
 
   private static QueryName service(Zone zone, List<String> labels, String datacenter) {

@@ -38,6 +38,14 @@ sealed interface QueryName {
    */
   record Node(Zone zone, String node, String datacenter) implements Inside {}
 
+  /**
+   * {@code LABELS.query[.DC].DOMAIN}: a prepared query.
+   *
+   * @param labels may contain dots
+   * @param datacenter empty: the local one
+   */
+  record Query(Zone zone, String labels, String datacenter) implements Inside {}
+
   /** {@code HEX.addr[.DC].DOMAIN}: an address as a name, so that an SRV record can refer to it. */
   record Address(Zone zone, InetAddress address) implements Inside {}
 

@@ -1,6 +1,7 @@
 package io.discovery.dns;
 
 import io.discovery.catalog.KnownDatacenter;
+import io.discovery.catalog.QueryState;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Topic;
 import java.util.List;
@@ -21,5 +22,18 @@ public interface RegistrySource {
    */
   default List<KnownDatacenter> datacenters() {
     return List.of();
+  }
+
+  /**
+   * The newest prepared queries that contain a {@link Topic.OfQuery}, which may be {@link
+   * Topic.Remote}; null if it is not available yet. Returns the same object until it changes.
+   */
+  default @Nullable QueryState queries(Topic topic) {
+    return QueryState.EMPTY;
+  }
+
+  /** The distances between nodes. Returns the same object until they change. */
+  default Distances distances() {
+    return Distances.NONE;
   }
 }

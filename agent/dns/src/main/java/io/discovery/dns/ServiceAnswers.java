@@ -26,10 +26,7 @@ final class ServiceAnswers {
    * Most instances considered for one answer. The longest message has space for 4,096 addresses.
    * This limit leaves each message a choice, and bounds the memory of an encoded answer.
    */
-  private static final int MAX_INSTANCES = 16_384;
-
-  /** All instances have the same priority, because the catalog has no priorities as in RFC 2782. */
-  private static final int PRIORITY = 1;
+  static final int MAX_INSTANCES = 16_384;
 
   private static final int MAX_WEIGHT = 65_535;
 
@@ -47,11 +44,30 @@ final class ServiceAnswers {
     ServiceEntry entry = registry.services().get(folded);
     AnswerDependencies dependencies = new AnswerDependencies.OfService(folded, entry);
     List<Instance> usable = entry == null ? List.of() : usable(registry, folded, name.tag());
+    String datacenter = name.datacenter().isEmpty() ? settings.datacenter() : name.datacenter();
+    int ttl = settings.serviceTtls().of(folded);
+    List<SelectedInstance> selected = new ArrayList<>(usable.size());
+    for (Instance each : usable) {
+      selected.add(new SelectedInstance(each, datacenter, SelectedInstance.FIRST_PRIORITY, 0, ttl));
+    }
+    return records(question, name.zone(), selected, dependencies);
+  }
+
+  /**
+   * The answer with these instances.
+   *
+   * @param usable ordered by rank
+   */
+  Answer records(
+      Question question,
+      Zone zone,
+      List<SelectedInstance> usable,
+      AnswerDependencies dependencies) {
     if (usable.isEmpty()) {
       return new Answer(ResponseCode.NXDOMAIN, List.of(), 0, List.of(), dependencies);
     }
     return question.type() == RecordType.SRV
-        ? locations(question, name, usable, dependencies)
+        ? locations(question, zone, usable, dependencies)
         : addresses(question, usable, dependencies);
   }
 
@@ -85,11 +101,12 @@ final class ServiceAnswers {
    * Answers with addresses (A, AAAA, ANY). If all instances have names as addresses, with aliases.
    */
   private Answer addresses(
-      Question question, List<Instance> usable, AnswerDependencies dependencies) {
+      Question question, List<SelectedInstance> usable, AnswerDependencies dependencies) {
     Set<InetAddress> seen = new HashSet<>();
     List<Answer.Choice> choices = new ArrayList<>();
     boolean anyAddress = false;
-    for (Instance instance : usable) {
+    for (SelectedInstance each : usable) {
+      Instance instance = each.instance();
       InetAddress address = literalAddress(question, instance);
       if (address == null) {
         continue;
@@ -97,43 +114,46 @@ final class ServiceAnswers {
       anyAddress = true;
       RecordData.Address data = new RecordData.Address(address);
       if (RecordType.matches(question.type(), data.type()) && seen.add(address)) {
-        choices.add(new Answer.Choice(record(instance, question.name(), data)));
+        choices.add(
+            new Answer.Choice(
+                List.of(record(each, question.name(), data)), List.of(), each.rank()));
       }
     }
     return anyAddress ? Answer.of(choices, dependencies) : aliases(question, usable);
   }
 
   /** A name has one alias at most (RFC 1034 §3.6.2), so each message contains only one of them. */
-  private Answer aliases(Question question, List<Instance> usable) {
+  private Answer aliases(Question question, List<SelectedInstance> usable) {
     Set<WireName> seen = new HashSet<>();
     List<Answer.Choice> choices = new ArrayList<>();
-    for (Instance instance : usable) {
+    for (SelectedInstance each : usable) {
+      Instance instance = each.instance();
       WireName target = WireName.of(instance.effectiveAddress());
       if (target == null || target.equals(question.name()) || !seen.add(target)) {
         continue;
       }
       List<ResourceRecord> records = new ArrayList<>();
-      records.add(record(instance, question.name(), new RecordData.Alias(target)));
+      records.add(record(each, question.name(), new RecordData.Alias(target)));
       if (question.wantsAddresses()) {
         records.addAll(answers.follow(question, target, question.type()));
       }
-      choices.add(new Answer.Choice(List.copyOf(records), List.of()));
+      choices.add(new Answer.Choice(List.copyOf(records), List.of(), each.rank()));
     }
     return Answer.of(choices, new AnswerDependencies.OfRegistry(question.registry())).limitedTo(1);
   }
 
   private Answer locations(
       Question question,
-      QueryName.Service name,
-      List<Instance> usable,
+      Zone zone,
+      List<SelectedInstance> usable,
       AnswerDependencies dependencies) {
-    String datacenter = name.datacenter().isEmpty() ? settings.datacenter() : name.datacenter();
     Set<Location> seen = new HashSet<>();
     List<Answer.Choice> choices = new ArrayList<>();
     boolean followed = false;
-    for (Instance instance : usable) {
+    for (SelectedInstance each : usable) {
+      Instance instance = each.instance();
       InetAddress address = literalAddress(question, instance);
-      WireName target = target(name.zone(), datacenter, instance, address);
+      WireName target = target(zone, each.datacenter(), instance, address);
       int port = instance.service().value().port();
       if (target == null || !seen.add(new Location(target, port))) {
         continue;
@@ -141,10 +161,11 @@ final class ServiceAnswers {
       List<ResourceRecord> glue =
           address == null
               ? answers.follow(question, target, RecordType.ANY)
-              : List.of(record(instance, target, new RecordData.Address(address)));
+              : List.of(record(each, target, new RecordData.Address(address)));
       followed |= address == null;
-      RecordData srv = new RecordData.Srv(PRIORITY, weight(instance), port, target);
-      choices.add(new Answer.Choice(List.of(record(instance, question.name(), srv)), glue));
+      RecordData srv = new RecordData.Srv(each.priority(), weight(instance), port, target);
+      choices.add(
+          new Answer.Choice(List.of(record(each, question.name(), srv)), glue, each.rank()));
     }
     return Answer.of(
         choices, followed ? new AnswerDependencies.OfRegistry(question.registry()) : dependencies);
@@ -199,8 +220,7 @@ final class ServiceAnswers {
     return Math.clamp(weight, 0, MAX_WEIGHT);
   }
 
-  private ResourceRecord record(Instance instance, WireName owner, RecordData data) {
-    int ttl = settings.serviceTtls().of(instance.service().value().name());
-    return new ResourceRecord(owner, ttl, data);
+  private static ResourceRecord record(SelectedInstance of, WireName owner, RecordData data) {
+    return new ResourceRecord(owner, of.ttl(), data);
   }
 }

@@ -51,7 +51,8 @@ class NameGrammarTest {
           home.consul                              | branch dc=home
           web.service.home.extra.consul            | unknown
           web.connect.consul                       | unknown
-          web.query.consul                         | unknown
+          web.query.consul                         | query web
+          _a.B._tcp.query.dc2.consul               | query _a.b._tcp dc2
           web.home.consul                          | unknown
           example.org                              | outside
           consul.example                           | outside
@@ -145,6 +146,7 @@ class NameGrammarTest {
       case QueryName.Node n -> "node " + n.node() + part(" dc=", n.datacenter());
       case QueryName.Address a -> "address " + a.address().getHostAddress();
       case QueryName.Branch b -> "branch" + part(" dc=", b.datacenter());
+      case QueryName.Query q -> ("query " + q.labels() + " " + q.datacenter()).strip();
       case QueryName.Unknown _ -> "unknown";
     };
   }

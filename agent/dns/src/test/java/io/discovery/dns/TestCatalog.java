@@ -4,6 +4,7 @@ import io.discovery.catalog.Apply;
 import io.discovery.catalog.Check;
 import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Node;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Service;
@@ -20,6 +21,11 @@ final class TestCatalog {
 
   Snapshot snapshot() {
     return snapshot;
+  }
+
+  TestCatalog withAllFeatures() {
+    snapshot = Apply.configured(snapshot, snapshot.index() + 1, FeatureLevel.SUPPORTED);
+    return this;
   }
 
   Registry registry() {

@@ -3,7 +3,9 @@ package io.discovery.agent.dns;
 import io.discovery.catalog.Topic;
 import io.discovery.dns.DnsResponder;
 import io.discovery.dns.DnsSettings;
+import io.discovery.dns.RegistrySource;
 import io.discovery.dns.Transport;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,6 +26,21 @@ final class DeferredQueries {
 
   /** Less than the timeout after which resolvers try another server, ns. */
   private static final long TIMEOUT_NANOS = 2_000_000_000L;
+
+  /** Longest wait for a datacenter that a prepared query can skip, ns. */
+  private static final long DISPENSABLE_NANOS = 1_000_000_000L;
+
+  /** A query, and until when it waits, ns. */
+  private record Waiting(
+      byte[] bytes,
+      @Nullable InetAddress client,
+      Transport transport,
+      Consumer<ByteBuffer> send,
+      long until) {
+    Waiting withoutClient() {
+      return new Waiting(bytes, null, transport, send, until);
+    }
+  }
 
   private final DnsCatalog catalog;
   private final DnsResponder responder;
@@ -52,12 +69,17 @@ final class DeferredQueries {
    * Answers a query later.
    *
    * @param query copied by this method
-   * @param topic to fetch first; null to forward the query to another name server
+   * @param awaiting has just deferred the query; null to forward it to another name server
    * @param send gets the response, on an unspecified thread; it must not keep the buffer
    */
   void add(
-      ByteBuffer query, @Nullable Topic topic, Transport transport, Consumer<ByteBuffer> send) {
-    if (topic == null) {
+      ByteBuffer query,
+      @Nullable DnsResponder awaiting,
+      InetAddress client,
+      Transport transport,
+      Consumer<ByteBuffer> send) {
+    Topic topic = awaiting == null ? null : awaiting.awaited();
+    if (awaiting == null || topic == null) {
       forward(copy(query), transport, send);
       return;
     }
@@ -66,7 +88,9 @@ final class DeferredQueries {
       counters.dropped(transport);
       return;
     }
-    await(copy(query), topic, transport, send, System.nanoTime() + TIMEOUT_NANOS);
+    Waiting added =
+        new Waiting(copy(query), client, transport, send, System.nanoTime() + TIMEOUT_NANOS);
+    await(added, catalog, topic, awaiting.awaitedIsDispensable());
   }
 
   private static byte[] copy(ByteBuffer query) {
@@ -103,15 +127,24 @@ final class DeferredQueries {
     }
   }
 
-  private void await(
-      byte[] query, Topic topic, Transport transport, Consumer<ByteBuffer> send, long until) {
+  private void await(Waiting query, RegistrySource source, Topic topic, boolean dispensable) {
+    long left = Math.max(0, query.until() - System.nanoTime());
     var _ =
         catalog
             .fetch(topic)
             .toCompletableFuture()
-            .orTimeout(Math.max(0, until - System.nanoTime()), TimeUnit.NANOSECONDS)
+            .orTimeout(dispensable ? Math.min(left, DISPENSABLE_NANOS) : left, TimeUnit.NANOSECONDS)
             .whenComplete(
-                (_, failure) -> fetched(query, topic, failure == null, transport, send, until));
+                (_, failure) -> {
+                  boolean omit = dispensable && source.registry(topic) == null;
+                  if (omit && topic instanceof Topic.Remote remote) {
+                    fetched(query, WithoutDatacenter.of(source, remote.datacenter()), topic, true);
+                  } else if (omit && topic instanceof Topic.OfAddress) {
+                    fetched(query.withoutClient(), source, topic, true);
+                  } else {
+                    fetched(query, source, topic, failure == null);
+                  }
+                });
   }
 
   /**
@@ -120,21 +153,23 @@ final class DeferredQueries {
    * @param fetched whether the fetch succeeded. If the topic is still not shown after that, its
    *     data is too old, and another fetch would not return newer data
    */
-  private void fetched(
-      byte[] query,
-      Topic topic,
-      boolean fetched,
-      Transport transport,
-      Consumer<ByteBuffer> send,
-      long until) {
+  private void fetched(Waiting query, RegistrySource source, Topic topic, boolean fetched) {
+    Transport transport = query.transport();
     Topic next = null;
+    boolean dispensable = false;
     int length = 0;
     synchronized (responder) {
       if (fetched) {
         length =
             responder.respond(
-                catalog, ByteBuffer.wrap(query), answer.clear(), transport, System.nanoTime());
+                source,
+                ByteBuffer.wrap(query.bytes()),
+                answer.clear(),
+                transport,
+                System.nanoTime(),
+                query.client());
         next = length == DnsResponder.DEFERRED ? responder.awaited() : null;
+        dispensable = responder.awaitedIsDispensable();
       }
       if (!fetched || topic.equals(next)) {
         next = null;
@@ -142,20 +177,20 @@ final class DeferredQueries {
         length =
             topic instanceof Topic.OfAddress && forwards()
                 ? DnsResponder.FOREIGN
-                : responder.fail(ByteBuffer.wrap(query), answer.clear(), transport);
+                : responder.fail(ByteBuffer.wrap(query.bytes()), answer.clear(), transport);
       }
       if (length > 0) {
         counters.answered(transport, answer.flip());
-        send.accept(answer);
+        query.send().accept(answer);
       }
     }
     if (next != null) {
-      await(query, next, transport, send, until);
+      await(query, source, next, dispensable);
       return;
     }
     waiting.decrementAndGet();
     if (length == DnsResponder.FOREIGN) {
-      forward(query, transport, send);
+      forward(query.bytes(), transport, query.send());
     }
   }
 }

@@ -192,12 +192,14 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
     }
     int begin = query.position();
     answer.clear();
-    int length = responder.respond(catalog, query, answer, Transport.TCP, seed++);
+    int length =
+        responder.respond(catalog, query, answer, Transport.TCP, seed++, connection.client());
     if (length < 0) {
       Context loop = vertx.getOrCreateContext();
       deferred.add(
           query.position(begin),
-          length == DnsResponder.FOREIGN ? null : responder.awaited(),
+          length == DnsResponder.FOREIGN ? null : responder,
+          connection.client(),
           Transport.TCP,
           response -> {
             Buffer framed = framed(response.array(), response.limit());

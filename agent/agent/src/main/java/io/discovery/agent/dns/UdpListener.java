@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
 import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.StandardProtocolFamily;
@@ -106,14 +107,12 @@ final class UdpListener implements AutoCloseable {
       try {
         SocketAddress client = channel.receive(query.clear());
         query.flip();
+        InetAddress sender = ((InetSocketAddress) client).getAddress();
         answer.clear();
-        byte[] forSecondary =
-            transfers == null
-                ? null
-                : transfers.answer(query, ((InetSocketAddress) client).getAddress());
+        byte[] forSecondary = transfers == null ? null : transfers.answer(query, sender);
         int length =
             forSecondary == null
-                ? responder.respond(catalog, query, answer, Transport.UDP, seed++)
+                ? responder.respond(catalog, query, answer, Transport.UDP, seed++, sender)
                 : answer.put(forSecondary).position();
         if (length > 0) {
           channel.send(answer.flip(), client);
@@ -121,7 +120,8 @@ final class UdpListener implements AutoCloseable {
         } else if (length < 0) {
           deferred.add(
               query.rewind(),
-              length == DnsResponder.FOREIGN ? null : responder.awaited(),
+              length == DnsResponder.FOREIGN ? null : responder,
+              sender,
               Transport.UDP,
               later -> send(later, client));
         } else {

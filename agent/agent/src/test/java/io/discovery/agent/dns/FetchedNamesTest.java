@@ -4,16 +4,27 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Node;
+import io.discovery.catalog.PreparedQuery;
+import io.discovery.catalog.QueryCommands;
+import io.discovery.catalog.QueryState;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.dns.DnsSettings;
+import io.discovery.local.document.DocumentException;
+import io.discovery.local.document.Documents;
+import io.discovery.local.document.Fields;
+import io.discovery.local.document.Problems;
+import io.discovery.local.query.QueryReader;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -121,6 +132,61 @@ class FetchedNamesTest {
             started(new Fetching(webAt("10.0.0.1")), remote.udpAddresses().getFirst())) {
       byte[] answer = Wire.overUdp(local.udpAddresses().getFirst(), Wire.reverseQuery(7, name));
       assertEquals(1, Wire.answers(answer));
+    }
+  }
+
+  /** Has a query that merges all datacenters. Of the two others, "silent" never sends a topic. */
+  private static final class Merging implements DnsCatalog {
+    private final List<KnownDatacenter> others =
+        List.of(new KnownDatacenter("silent", true), new KnownDatacenter("paris", true));
+    private final Set<Topic> fetched = ConcurrentHashMap.newKeySet();
+    private final Registry home = webAt("10.0.0.1");
+    private final Registry paris = webAt("10.1.0.1");
+    private final QueryState queries;
+
+    Merging() throws DocumentException {
+      byte[] text =
+          "{name: q, service: {service: web, failover: {merge: true}}}"
+              .getBytes(StandardCharsets.UTF_8);
+      PreparedQuery query =
+          QueryReader.ofFile(
+              Fields.of(Documents.readObject("q.yaml", text), new Problems("q.yaml")));
+      Snapshot empty = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.SUPPORTED);
+      queries =
+          Apply.apply(empty, 2, 0, new QueryCommands.Create(query.withId("id"))).next().queries();
+    }
+
+    @Override
+    public @Nullable Registry registry(Topic topic) {
+      if (topic instanceof Topic.Remote) {
+        return fetched.contains(topic) ? paris : null;
+      }
+      return home;
+    }
+
+    @Override
+    public QueryState queries(Topic topic) {
+      return queries;
+    }
+
+    @Override
+    public List<KnownDatacenter> datacenters() {
+      return others;
+    }
+
+    @Override
+    public CompletionStage<?> fetch(Topic topic) {
+      return topic instanceof Topic.Remote remote && remote.datacenter().equals("silent")
+          ? new CompletableFuture<>()
+          : CompletableFuture.completedStage(fetched.add(topic));
+    }
+  }
+
+  @Test
+  void aPreparedQuerySkipsADatacenterThatDoesNotAnswer() throws Exception {
+    try (DnsServer merging = started(new Merging())) {
+      byte[] query = Wire.query(7, "q.query.consul");
+      assertEquals(2, Wire.answers(Wire.overUdp(merging.udpAddresses().getFirst(), query)));
     }
   }
 

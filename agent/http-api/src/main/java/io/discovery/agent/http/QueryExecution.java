@@ -3,6 +3,7 @@ package io.discovery.agent.http;
 import io.discovery.access.Permissions;
 import io.discovery.access.Visibility;
 import io.discovery.agent.catalog.CatalogAccess;
+import io.discovery.agent.catalog.Datacenters;
 import io.discovery.agent.catalog.PublishedState;
 import io.discovery.catalog.FilteredState;
 import io.discovery.catalog.Instance;
@@ -21,16 +22,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** {@code execute} and {@code explain} of prepared queries. As in Consul, neither blocks. */
 final class QueryExecution {
   private final String datacenter;
   private final String node;
   private final CatalogAccess catalog;
+  private final Datacenters datacenters;
   private final NodeCoordinates coordinates;
-
-  /** The selected instances of one datacenter. */
-  record Found(String datacenter, List<Instance> instances) {}
 
   /** A request with its query, and the state in which that was found. */
   private record Run(
@@ -47,6 +47,7 @@ final class QueryExecution {
     datacenter = of.datacenter();
     node = of.info().identity().nodeName();
     catalog = of.catalog();
+    datacenters = of.datacenters();
     coordinates = new NodeCoordinates(of.gossip(), of.catalog());
   }
 
@@ -73,9 +74,21 @@ final class QueryExecution {
         exchange,
         run -> {
           Permissions permissions = permissions(run);
-          List<Instance> local =
-              connect ? new ArrayList<>() : select(run, run.published().snapshot(), permissions);
-          sort(run, local, () -> answer(run, List.of(new Found(datacenter, local)), 0, limit));
+          Function<Snapshot, List<Instance>> select =
+              state -> connect ? List.of() : select(run, state, permissions);
+          sort(
+              run,
+              select.apply(run.published().snapshot()),
+              local -> {
+                QueryFailover result =
+                    new QueryFailover(
+                        exchange,
+                        datacenters,
+                        run.query().selection(),
+                        new QueryFailover.Found(datacenter, local),
+                        select);
+                result.collect(() -> answer(run, result, limit));
+              });
         });
   }
 
@@ -147,11 +160,12 @@ final class QueryExecution {
     return selected;
   }
 
-  /** Sorts by distance if the client or the query asks for it, then runs the step. */
-  private void sort(Run run, List<Instance> instances, HttpExchange.Step then) throws IOException {
+  /** Sorts by distance if the client or the query asks for it. */
+  private void sort(Run run, List<Instance> instances, HttpExchange.Callback<List<Instance>> then)
+      throws IOException {
     String from = origin(run);
     if (from.isEmpty() || instances.size() < 2) {
-      then.run();
+      then.accept(instances);
       return;
     }
     run.exchange()
@@ -162,8 +176,7 @@ final class QueryExecution {
               // The node itself is first, also if it has no coordinate yet.
               sorted.sort(
                   Comparator.comparing(i -> !i.node().value().name().equalsIgnoreCase(from)));
-              Collections.copy(instances, sorted);
-              then.run();
+              then.accept(sorted);
             });
   }
 
@@ -184,15 +197,11 @@ final class QueryExecution {
     };
   }
 
-  /**
-   * @param found nearest first
-   * @param failovers number of other datacenters that were tried
-   */
-  private void answer(Run run, List<Found> found, int failovers, int limit) throws IOException {
+  private void answer(Run run, QueryFailover result, int limit) throws IOException {
     JsonText out = run.exchange().json().object();
     out.text("Service", run.query().selection().service()).name("Nodes").list();
     int left = limit;
-    for (Found each : found) {
+    for (QueryFailover.Found each : result.found()) {
       for (Instance instance : each.instances()) {
         if (left-- > 0) {
           Health.instance(out, each.datacenter(), instance, /* isProtected= */ false);
@@ -200,12 +209,8 @@ final class QueryExecution {
       }
     }
     QueryReads.dns(out.endList(), run.query());
-    Found first =
-        found.stream()
-            .filter(each -> !each.instances().isEmpty())
-            .findFirst()
-            .orElse(found.getLast());
-    answer(run, out.text("Datacenter", first.datacenter()).number("Failovers", failovers));
+    answer(
+        run, out.text("Datacenter", result.datacenter()).number("Failovers", result.failovers()));
   }
 
   /** Consul repeats the headers of a read in the body. */

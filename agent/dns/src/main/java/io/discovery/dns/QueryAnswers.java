@@ -1,0 +1,157 @@
+package io.discovery.dns;
+
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Instance;
+import io.discovery.catalog.KnownDatacenter;
+import io.discovery.catalog.Node;
+import io.discovery.catalog.PreparedQuery;
+import io.discovery.catalog.QuerySelection;
+import io.discovery.catalog.Registry;
+import io.discovery.catalog.Topic;
+import io.discovery.catalog.Versioned;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers for prepared queries. The query is evaluated here, on the topics of its service in each
+ * datacenter, so an answer stays in the cache until one of those or the query changes.
+ */
+final class QueryAnswers {
+  private final DnsSettings settings;
+  private final ServiceAnswers services;
+
+  /** The instances of one datacenter. */
+  private record Found(String datacenter, List<Instance> instances) {}
+
+  QueryAnswers(DnsSettings settings, ServiceAnswers services) {
+    this.settings = settings;
+    this.services = services;
+  }
+
+  /** The query of a name in a known datacenter; null if there is none. */
+  @Nullable PreparedQuery resolve(QueryName.Query name, Lookup lookup) {
+    return lookup.queries(in(home(name), new Topic.OfQuery(name.labels()))).resolve(name.labels());
+  }
+
+  /** The topic with the instances in the datacenter of the query. */
+  Topic topic(QueryName.Query name, PreparedQuery query) {
+    return query.hasToken() && isOwn(home(name))
+        ? new Topic.OfQuery(name.labels())
+        : in(home(name), new Topic.OfService(query.selection().service()));
+  }
+
+  /**
+   * @param question its registry is that of {@link #topic}
+   */
+  Answer answer(Question question, QueryName.Query name, PreparedQuery query) {
+    QuerySelection selection = query.selection();
+    List<Found> found = new ArrayList<>();
+    List<Instance> atHome = selection.instances(question.registry());
+    if (!atHome.isEmpty()) {
+      found.add(new Found(home(name), atHome));
+    }
+    if (selection.leavesDatacenter() && (found.isEmpty() || selection.merge())) {
+      addOthers(found, home(name), selection, question.lookup());
+    }
+    List<SelectedInstance> selected = new ArrayList<>();
+    int ttl =
+        query.ttl().isEmpty() ? settings.serviceTtls().of(selection.service()) : query.ttlSeconds();
+    for (int i = 0; i < found.size(); i++) {
+      Found each = found.get(i);
+      ToLongFunction<Instance> distance =
+          isOwn(each.datacenter()) ? distance(selection.near(), question.lookup()) : _ -> 0;
+      add(selected, each, SelectedInstance.FIRST_PRIORITY + i, distance, ttl);
+    }
+    String service = FoldedNames.fold(selection.service());
+    return services.records(
+        question,
+        name.zone(),
+        selected,
+        new AnswerDependencies.OfService(service, question.registry().services().get(service)));
+  }
+
+  private void addOthers(List<Found> found, String home, QuerySelection selection, Lookup lookup) {
+    List<KnownDatacenter> others = new ArrayList<>(lookup.datacenters());
+    if (!isOwn(home)) {
+      // The distances from another datacenter are unknown, so those from this one are used.
+      others.removeIf(each -> each.name().equals(home));
+      others.addFirst(new KnownDatacenter(settings.datacenter(), true));
+    }
+    Topic.OfService service = new Topic.OfService(selection.service());
+    for (String each :
+        selection.otherDatacenters(others.stream().map(KnownDatacenter::name).toList())) {
+      if (others.contains(new KnownDatacenter(each, true))) {
+        Registry registry = lookup.ofDispensable(in(each, service));
+        List<Instance> instances = selection.instances(registry);
+        if (!instances.isEmpty()) {
+          found.add(new Found(each, instances));
+          if (!selection.merge()) {
+            return;
+          }
+        }
+      }
+    }
+  }
+
+  /** Instances at the same distance get the same rank, so that they share the load. */
+  private static void add(
+      List<SelectedInstance> selected,
+      Found found,
+      int priority,
+      ToLongFunction<Instance> distance,
+      int ttl) {
+    List<Instance> sorted = new ArrayList<>(found.instances());
+    sorted.sort(Comparator.comparingLong(distance));
+    int rank = selected.size();
+    for (int i = 0; i < sorted.size() && selected.size() < ServiceAnswers.MAX_INSTANCES; i++) {
+      if (i > 0 && distance.applyAsLong(sorted.get(i)) > distance.applyAsLong(sorted.get(i - 1))) {
+        rank++;
+      }
+      selected.add(new SelectedInstance(sorted.get(i), found.datacenter(), priority, rank, ttl));
+    }
+  }
+
+  private static ToLongFunction<Instance> distance(String near, Lookup lookup) {
+    if (near.isEmpty()) {
+      return _ -> 0;
+    }
+    Distances distances = lookup.distances();
+    String from =
+        switch (near) {
+          case QuerySelection.NEAR_AGENT -> distances.ownNode();
+          case QuerySelection.NEAR_CLIENT -> nodeOfClient(lookup);
+          default -> near;
+        };
+    return instance -> {
+      String node = instance.node().value().name();
+      // The node itself is first, also if it has no coordinate yet.
+      return node.equalsIgnoreCase(from) ? -1 : distances.nanos(from, node);
+    };
+  }
+
+  private static String nodeOfClient(Lookup lookup) {
+    InetAddress client = lookup.client();
+    if (client == null) {
+      return "";
+    }
+    String address = client.getHostAddress();
+    Versioned<Node> node = lookup.ofDispensable(new Topic.OfAddress(address)).nodeAt(address);
+    return node == null ? "" : node.value().name();
+  }
+
+  private String home(QueryName.Query name) {
+    return name.datacenter().isEmpty() ? settings.datacenter() : name.datacenter();
+  }
+
+  private boolean isOwn(String datacenter) {
+    return datacenter.equals(settings.datacenter());
+  }
+
+  private Topic in(String datacenter, Topic.Subscribable topic) {
+    return isOwn(datacenter) ? topic : new Topic.Remote(datacenter, topic);
+  }
+}
