@@ -27,9 +27,13 @@ function discovery::config_content(
   if $transfer_keys !~ Discovery::Nothing and $mode =~ /[4-7]\z/ {
     fail("discovery: zone_transfer has a key_secret, and with config_mode ${mode} all users could read it: use 0640")
   }
+  $mirror_token = $config.get('consul_mirror.token')
+  if $mirror_token !~ Discovery::Nothing and $mode =~ /[4-7]\z/ {
+    fail("discovery: consul_mirror has a token, and with config_mode ${mode} all users could read it: use 0640")
+  }
   $watch_tokens = $config.get('watches', []).map |$watch| { $watch['token'] }
   $git_secrets = $config.get('git_sync', []).map |$source| { [$source['password'], $source['webhook_secret']] }
-  $hidden = $sensitive or [$acl_tokens, $watch_tokens, $git_secrets, $transfer_keys, $config['notify']] !~ Discovery::Nothing
+  $hidden = $sensitive or [$acl_tokens, $watch_tokens, $git_secrets, $transfer_keys, $mirror_token, $config['notify']] !~ Discovery::Nothing
   $hidden ? {
     true  => discovery::json(Sensitive($config)),
     false => discovery::json($config),

@@ -50,6 +50,7 @@ type Discovery::Agent_config = Struct[
     Optional['cloud']                                       => Any,
     Optional['config_entries']                              => Any,
     Optional['connect']                                     => Any,
+    Optional['consul_mirror']                               => Hash[String[1], Any],
     Optional['crl_file']                                    => Discovery::Absolute_path,
     Optional['crl_url']                                     => String,
     Optional['data_dir']                                    => Discovery::Absolute_path,

@@ -3,6 +3,7 @@ package io.discovery.agent;
 import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.Datacenters;
+import io.discovery.agent.consul.ConsulMirror;
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.forwarding.RequestForwarder;
 import io.discovery.agent.git.GitSync;
@@ -78,6 +79,9 @@ interface AgentBackend {
 
   /** The notifications about failures; null on a client agent. */
   @Nullable Notifications notifications();
+
+  /** The mirror of a Consul cluster; null on a client agent. */
+  @Nullable ConsulMirror mirror();
 
   /** The services that this agent registers for itself. */
   Declaration ownServices();

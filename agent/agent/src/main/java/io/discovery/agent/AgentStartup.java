@@ -5,6 +5,7 @@ import io.discovery.agent.config.AgentConfig;
 import io.discovery.agent.config.ConfigFile;
 import io.discovery.agent.config.ConfigKeys;
 import io.discovery.agent.config.Sections;
+import io.discovery.agent.consul.ConsulMirror;
 import io.discovery.agent.dns.DnsServer;
 import io.discovery.agent.explanation.ServiceExplainer;
 import io.discovery.agent.files.ConfigDirectories;
@@ -211,14 +212,17 @@ final class AgentStartup implements AutoCloseable {
   private void useSections(AgentBackend backend, Sections.InForce sections) {
     GitSync git = backend.git();
     Notifications notifications = backend.notifications();
-    if (git != null && notifications != null) {
+    ConsulMirror mirror = backend.mirror();
+    if (git != null && notifications != null && mirror != null) {
+      mirror.use(sections.mirror());
       git.use(sections.gitSources());
       notifications.use(sections.notifications());
     } else if (!sections.equals(Sections.InForce.NOTHING) && !warnedOfSections) {
       warnedOfSections = true;
       LOG.log(
           System.Logger.Level.WARNING,
-          "git_sync, notify and queries have no effect on a client agent; put them on the servers");
+          "consul_mirror, git_sync, notify and queries have no effect on a client agent; put them"
+              + " on the servers");
     }
   }
 

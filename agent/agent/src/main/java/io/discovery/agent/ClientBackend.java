@@ -4,6 +4,7 @@ import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.CommandFailure;
 import io.discovery.agent.config.AgentConfig;
+import io.discovery.agent.consul.ConsulMirror;
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.forwarding.LocalAgentHandler;
 import io.discovery.agent.forwarding.RequestForwarder;
@@ -219,6 +220,11 @@ final class ClientBackend implements AgentBackend {
   /** Only servers make snapshots. */
   @Override
   public @Nullable AutomaticSnapshots startSnapshots() {
+    return null;
+  }
+
+  @Override
+  public @Nullable ConsulMirror mirror() {
     return null;
   }
 

@@ -17,6 +17,7 @@ import io.discovery.agent.cluster.ServerMember;
 import io.discovery.agent.cluster.ServerStatusReporter;
 import io.discovery.agent.cluster.SessionRenewals;
 import io.discovery.agent.config.AgentConfig;
+import io.discovery.agent.consul.ConsulMirror;
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.forwarding.RequestForwarder;
 import io.discovery.agent.git.GitLibrary;
@@ -75,6 +76,7 @@ final class ServerBackend implements AgentBackend {
   private final PeerInfo peers;
   private final ClientAuthorization authorization;
   private final GitSync git;
+  private final ConsulMirror mirror;
   private final Notifications notifications;
 
   /** Whether no reachable server has a lower address. */
@@ -113,6 +115,11 @@ final class ServerBackend implements AgentBackend {
             new ConfirmedLeadership(catalog, SelfInfo.serverAddress(config)),
             new GitLibrary(),
             data.resolve("git"));
+    mirror =
+        new ConsulMirror(
+            catalog,
+            new ConfirmedLeadership(catalog, SelfInfo.serverAddress(config)),
+            config.datacenter());
   }
 
   /**
@@ -129,6 +136,7 @@ final class ServerBackend implements AgentBackend {
     parts.started(opened.catalog::close);
     parts.started(cluster.leader()::handOver);
     parts.started(opened.git::close);
+    parts.started(opened.mirror::close);
     cluster.start(opened.catalog);
     AccessConfig.Acl acl = config.access().acl();
     if (acl.enabled() && !acl.initialManagement().isEmpty()) {
@@ -236,6 +244,7 @@ final class ServerBackend implements AgentBackend {
     metrics.add(cluster);
     metrics.add(catalog);
     metrics.add(git);
+    metrics.add(mirror);
     metrics.add(notifications);
   }
 
@@ -266,6 +275,11 @@ final class ServerBackend implements AgentBackend {
     parts.started(snapshots::close);
     snapshots.start();
     return snapshots;
+  }
+
+  @Override
+  public ConsulMirror mirror() {
+    return mirror;
   }
 
   @Override

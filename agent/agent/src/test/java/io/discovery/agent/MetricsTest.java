@@ -29,6 +29,8 @@ class MetricsTest {
           Metric.GIT_BLOCKED,
           Metric.GIT_PROBLEM,
           Metric.GIT_SYNC_AGE,
+          Metric.MIRROR_AGE,
+          Metric.MIRROR_INSTANCES,
           Metric.NOTIFY_INCIDENTS,
           Metric.NOTIFY_WAITING,
           Metric.NOTIFY_FAILING,

@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import io.discovery.agent.tls.HttpsConnections;
 import io.discovery.local.document.DocumentException;
 import io.discovery.local.document.JsonDocument;
 import io.discovery.local.document.Value;
@@ -75,10 +76,10 @@ final class ApiClient {
         (datacenter.isEmpty() ? "" : "&dc=" + encode(datacenter)) + (stale ? "&stale=" : "");
   }
 
-  private ApiClient(ApiClient same, Duration readTimeout) {
+  private ApiClient(ApiClient same, String token, Duration readTimeout) {
     this.base = same.base;
     this.user = same.user;
-    this.token = same.token;
+    this.token = token;
     this.common = same.common;
     this.tls = same.tls;
     this.readTimeoutMs = Math.toIntExact(readTimeout.toMillis());
@@ -86,7 +87,12 @@ final class ApiClient {
 
   /** Returns a client with another read timeout; zero waits without limit. */
   ApiClient withReadTimeout(Duration readTimeout) {
-    return new ApiClient(this, readTimeout);
+    return new ApiClient(this, token, readTimeout);
+  }
+
+  /** Returns a client with another token. */
+  ApiClient withToken(String another) {
+    return new ApiClient(this, another, Duration.ofMillis(readTimeoutMs));
   }
 
   /** Address of the agent, {@code http://host:port}. */

@@ -1,6 +1,8 @@
 package io.discovery.cli;
 
 import io.discovery.agent.host.FileFailure;
+import io.discovery.agent.tls.HttpsConnections;
+import io.discovery.agent.tls.TlsFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -129,7 +131,7 @@ final class HttpOptions {
     return secret;
   }
 
-  private static String readToken(String file) {
+  static String readToken(String file) {
     try (InputStream in = Files.newInputStream(Path.of(file))) {
       byte[] content = in.readNBytes(MAX_TOKEN_FILE_BYTES + 1);
       String secret = new String(content, StandardCharsets.UTF_8).strip();
@@ -147,11 +149,22 @@ final class HttpOptions {
   }
 
   private HttpsConnections tls() {
-    return new HttpsConnections(
+    return tls(
         first(value(caFile, "CACERT"), value(caPath, "CAPATH")),
         value(clientCertificate, "CLIENT_CERT"),
         value(clientKey, "CLIENT_KEY"),
         value(serverName, "TLS_SERVER_NAME"));
+  }
+
+  static HttpsConnections tls(String authorities, String certificate, String key, String name) {
+    if (certificate.isEmpty() != key.isEmpty()) {
+      throw new ApiException("-client-cert and -client-key must be given together.");
+    }
+    try {
+      return HttpsConnections.open(new TlsFiles(authorities, certificate, key, ""), name);
+    } catch (IOException e) {
+      throw new ApiException(String.valueOf(e.getMessage()));
+    }
   }
 
   private static boolean isTrue(String text) {

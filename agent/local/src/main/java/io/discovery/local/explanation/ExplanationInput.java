@@ -18,9 +18,10 @@ import java.util.SortedSet;
  * @param local the agent's report about its own services
  * @param files the definition files on its node that are in force, in part or as a whole, and those
  *     that are refused
+ * @param now ms since the epoch
  */
 public record ExplanationInput(
-    LocalNode here, Catalog catalog, ServiceReport local, List<File> files) {
+    LocalNode here, Catalog catalog, ServiceReport local, List<File> files, long now) {
   public ExplanationInput {
     files = List.copyOf(files);
   }

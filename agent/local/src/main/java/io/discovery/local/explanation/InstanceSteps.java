@@ -4,6 +4,7 @@ import io.discovery.catalog.Check;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Instance;
 import io.discovery.catalog.InstanceSelection;
+import io.discovery.catalog.Mirrored;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.Versioned;
 import io.discovery.local.state.ServiceReport;
@@ -43,6 +44,7 @@ final class InstanceSteps {
         ExplanationStep.fine(
             ExplanationStep.Link.REGISTRATION,
             "it is in the catalog, last changed at index " + instance.service().modifyIndex()));
+    MirrorSteps.of(instance, evidence.now()).ifPresent(steps::add);
     CheckSteps checks =
         new CheckSteps(
             node,
@@ -51,7 +53,9 @@ final class InstanceSteps {
             evidence.here().onlyPassing(),
             selection.selectsForProtection(instance));
     for (Versioned<Check> check : instance.checks()) {
-      steps.add(checks.of(measured(check.value(), own)));
+      if (!Mirrored.isMarker(check.value()) || hasFinding(check.value())) {
+        steps.add(checks.of(measured(check.value(), own)));
+      }
     }
     threshold().ifPresent(steps::add);
     tag(service).ifPresent(steps::add);
@@ -62,6 +66,11 @@ final class InstanceSteps {
         instance.effectiveAddress(),
         whole,
         steps);
+  }
+
+  /** The marker of a mirrored service repeats that of its node. */
+  private static boolean hasFinding(Check marker) {
+    return !marker.serviceId().isEmpty() && !marker.output().isEmpty();
   }
 
   /** DNS uses the status in the catalog. The agent adds when it measured that status. */

@@ -60,6 +60,7 @@ public final class RemoteAgentReports {
   private static boolean needsOwnAgent(InstanceExplanation chain) {
     return !chain.whole()
         && !chain.answered()
+        && !MirrorSteps.isIn(chain)
         && chain.steps().stream()
             .noneMatch(
                 step ->

@@ -94,7 +94,9 @@ final class AntiEntropy {
     this.timers = timers;
     this.seed = seed;
     this.source = source;
-    this.staleEntries = new StaleCatalogEntries(node.name(), desired, catalog, backoff, undeclared);
+    MirroredEntries mirrored = new MirroredEntries(desired, catalog);
+    this.staleEntries =
+        new StaleCatalogEntries(node.name(), desired, catalog, backoff, undeclared, mirrored);
     this.notices = new SyncNotices(catalog, desired, undeclared);
     this.comparison = new FullComparison(seed);
     dirty.add(new SyncItem.OfNode());
@@ -331,14 +333,16 @@ final class AntiEntropy {
     if (busy(subject)) {
       return;
     }
+    if (staleEntries.mirrored().keeps(subject)) {
+      dirty.remove(subject);
+      return;
+    }
     Command command = staleEntries.removal(subject);
     if (command != null && pauseOnConflict(subject, step.now)) {
       return;
     }
     if (command != null) {
       submit(command, Set.of(subject), 1, step);
-    }
-    if (command != null) {
       dirty.remove(subject);
     } else if (isSynced(subject)) {
       onSynced(subject, step);
@@ -364,6 +368,7 @@ final class AntiEntropy {
     dirty.remove(subject);
     separate.remove(subject);
     catalog.settled(subject);
+    staleEntries.mirrored().remainders(subject, dirty::add);
     if (desired.has(subject)) {
       undeclared.declared(subject, source.apply(subject));
     }

@@ -15,7 +15,8 @@ record StaleCatalogEntries(
     DesiredState desired,
     CatalogState catalog,
     SyncBackoff backoff,
-    Undeclared undeclared) {
+    Undeclared undeclared,
+    MirroredEntries mirrored) {
   /**
    * The command that removes the item. Null if the item should stay, is removed together with its
    * service, or is not in the catalog.
@@ -33,7 +34,8 @@ record StaleCatalogEntries(
         Check found = catalog.check(c.id());
         boolean superfluous =
             found != null && desired.check(c.id()) == null && needsOwnCommand(found);
-        yield superfluous && undeclared.isDue(c) ? new Command.DeregisterCheck(node, c.id()) : null;
+        boolean due = undeclared.isDue(c) || mirrored.isReplaced(c);
+        yield superfluous && due ? new Command.DeregisterCheck(node, c.id()) : null;
       }
     };
   }

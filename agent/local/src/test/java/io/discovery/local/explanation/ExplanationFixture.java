@@ -141,6 +141,7 @@ final class ExplanationFixture {
             new ExplanationInput.LocalNode("here", "10.0.0.1", "home", onlyPassing),
             new ExplanationInput.Catalog(syncProblem, leader, instances, services, nodes),
             new ServiceReport(declared, gone),
-            files));
+            files,
+            0));
   }
 }

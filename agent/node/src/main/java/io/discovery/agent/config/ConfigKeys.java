@@ -70,6 +70,9 @@ public final class ConfigKeys {
     act("ca_path", "Directory with such files; used if ca_file is not set.");
     act("cert_file", "This agent's certificate, in PEM.");
     act("client_addr", "Addresses for HTTP and DNS, separated by spaces. Default: 127.0.0.1.");
+    live(
+        "consul_mirror",
+        "A Consul cluster whose services the servers answer, too: docs/consul.md.");
     act("crl_file", "Lists of revoked certificates, in PEM.");
     act("crl_url", "HTTPS address from which servers download such lists every 15 seconds.");
     act("data_dir", "Directory for data that must survive a restart; required.");

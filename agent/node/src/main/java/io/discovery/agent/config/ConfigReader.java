@@ -208,6 +208,7 @@ public final class ConfigReader {
     return PolicyFiles.isKey(key)
         || Keys.fold(key).equals(Keys.fold(GitSyncSection.KEY))
         || Keys.fold(key).equals(QuerySection.KEY)
+        || Keys.fold(key).equals(Keys.fold(MirrorSection.KEY))
         || Keys.fold(key).equals(NotifySection.KEY);
   }
 

@@ -1,5 +1,6 @@
 package io.discovery.agent.config;
 
+import io.discovery.agent.consul.MirrorSettings;
 import io.discovery.agent.git.GitSettings;
 import io.discovery.agent.notifications.NotifySettings;
 import io.discovery.catalog.PreparedQuery;
@@ -17,22 +18,25 @@ public final class Sections {
    * What the files declare.
    *
    * @param notifications null if no file has the key
+   * @param mirror null if no file has the key
    */
   public record InForce(
       List<GitSettings> gitSources,
       @Nullable NotifySettings notifications,
       List<PreparedQuery> queries,
-      Set<String> refusedQueryFiles) {
-    public static final InForce NOTHING = new InForce(List.of(), null, List.of(), Set.of());
+      Set<String> refusedQueryFiles,
+      @Nullable MirrorSettings mirror) {
+    public static final InForce NOTHING = new InForce(List.of(), null, List.of(), Set.of(), null);
   }
 
   private final SectionFiles<GitSettings> git = new SectionFiles<>(new GitSyncSection());
   private final SectionFiles<NotifySettings> notify = new SectionFiles<>(new NotifySection());
   private final SectionFiles<PreparedQuery> queries = new SectionFiles<>(new QuerySection());
+  private final SectionFiles<MirrorSettings> mirror = new SectionFiles<>(new MirrorSection());
 
   /** See {@link SectionFiles#observe}. */
   public SortedMap<String, PathState> observe(SortedMap<String, PathState> changes) {
-    return queries.observe(notify.observe(git.observe(changes)));
+    return mirror.observe(queries.observe(notify.observe(git.observe(changes))));
   }
 
   public InForce inForce() {
@@ -40,12 +44,13 @@ public final class Sections {
         git.inForce(),
         notify.inForce().isEmpty() ? null : notify.inForce().getFirst(),
         queries.inForce(),
-        queries.refusedFiles());
+        queries.refusedFiles(),
+        mirror.inForce().isEmpty() ? null : mirror.inForce().getFirst());
   }
 
   /** The key that has the problem; empty if the problem is none of these keys. */
   public String keyOf(Problem problem) {
-    return Stream.of(git, notify, queries)
+    return Stream.of(git, notify, queries, mirror)
         .filter(each -> each.has(problem))
         .map(SectionFiles::key)
         .findFirst()

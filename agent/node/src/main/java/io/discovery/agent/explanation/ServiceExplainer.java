@@ -113,7 +113,9 @@ public final class ServiceExplainer {
               return withResolverProblem(
                   withServerProblem(
                       Explainer.explain(
-                          request, new ExplanationInput(here, known.join(), report, files))));
+                          request,
+                          new ExplanationInput(
+                              here, known.join(), report, files, System.currentTimeMillis()))));
             },
             task -> Thread.ofVirtual().start(task))
         .toCompletableFuture();

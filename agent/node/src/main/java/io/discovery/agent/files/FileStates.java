@@ -213,7 +213,7 @@ final class FileStates {
   }
 
   /**
-   * Whether the content may contain a key for commands, policies, queries, Git sources or
+   * Whether the content may contain a key for commands, policies, queries, Git sources, a mirror or
    * notifications, in any spelling.
    */
   private static boolean mayNeedTrust(byte[] bytes) {
@@ -223,6 +223,7 @@ final class FileStates {
         || contains(bytes, "policies")
         || contains(bytes, "queries")
         || contains(bytes, "sync")
+        || contains(bytes, "mirror")
         || contains(bytes, "notify");
   }
 

@@ -110,6 +110,15 @@ public enum Metric {
       "Time since the leader last found the newest commit in force.",
       "source"),
 
+  MIRROR_AGE(
+      "discovery_mirror_age_seconds",
+      Kind.GAUGE,
+      "Time since the leader last brought the mirror of Consul up to date."),
+  MIRROR_INSTANCES(
+      "discovery_mirror_instances",
+      Kind.GAUGE,
+      "Instances that are mirrored from Consul; on the leader."),
+
   NOTIFY_INCIDENTS("discovery_notify_incidents", Kind.GAUGE, "Open incidents."),
   NOTIFY_WAITING(
       "discovery_notify_waiting", Kind.GAUGE, "Notifications that a contact has not received yet."),

@@ -1,8 +1,5 @@
-package io.discovery.cli;
+package io.discovery.agent.tls;
 
-import io.discovery.agent.tls.Credentials;
-import io.discovery.agent.tls.TlsFiles;
-import io.discovery.agent.tls.TlsSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -16,7 +13,7 @@ import javax.net.ssl.SSLSocketFactory;
  * Opens TLS connections. The server's certificate must contain the requested host name or the name
  * that the user gives: most certificates do not contain 127.0.0.1.
  */
-final class HttpsConnections extends SSLSocketFactory {
+public final class HttpsConnections extends SSLSocketFactory {
   /** Files with the trusted authorities of a host, on Debian and on Red Hat. */
   private static final List<String> SYSTEM_AUTHORITIES =
       List.of("/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt");
@@ -24,39 +21,35 @@ final class HttpsConnections extends SSLSocketFactory {
   private final SSLSocketFactory factory;
   private final String name;
 
-  /**
-   * Reads the certificates and the key.
-   *
-   * @param authorities file or directory; empty for those that this host trusts
-   * @param certificate empty for no client certificate
-   * @param name required in the agent's certificate; empty for the requested host
-   */
-  HttpsConnections(String authorities, String certificate, String key, String name) {
-    if (certificate.isEmpty() != key.isEmpty()) {
-      throw new ApiException("-client-cert and -client-key must be given together.");
-    }
-    TlsFiles files =
-        new TlsFiles(
-            authorities.isEmpty() ? systemAuthorities() : authorities, certificate, key, "");
-    try {
-      factory =
-          Credentials.read(
-                  new TlsSettings(
-                      files, true, false, true, Set.of(), TlsSettings.PROTOCOLS, List.of()))
-              .socketFactory();
-    } catch (IOException e) {
-      throw new ApiException(String.valueOf(e.getMessage()));
-    }
+  private HttpsConnections(SSLSocketFactory factory, String name) {
+    this.factory = factory;
     this.name = name;
   }
 
-  private static String systemAuthorities() {
+  /**
+   * Reads the certificates and the key.
+   *
+   * @param given without authorities, those that this host trusts are used
+   * @param name required in the server's certificate; empty for the requested host
+   */
+  public static HttpsConnections open(TlsFiles given, String name) throws IOException {
+    TlsFiles files =
+        given.authorities().isEmpty()
+            ? new TlsFiles(systemAuthorities(), given.certificate(), given.key(), "")
+            : given;
+    TlsSettings settings =
+        new TlsSettings(files, true, false, true, Set.of(), TlsSettings.PROTOCOLS, List.of());
+    return new HttpsConnections(Credentials.read(settings).socketFactory(), name);
+  }
+
+  private static String systemAuthorities() throws IOException {
     for (String each : SYSTEM_AUTHORITIES) {
       if (Files.isReadable(Path.of(each))) {
         return each;
       }
     }
-    throw new ApiException("This host has no file of trusted authorities; name one with -ca-file.");
+    throw new IOException(
+        "This host has no file of trusted authorities; name one with -ca-file or ca_file.");
   }
 
   @Override

@@ -1,0 +1,22 @@
+package io.discovery.agent.consul;
+
+/** Consul cannot be read. The message says why and what to do; it contains no secret. */
+public final class ConsulFailure extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  private final int status;
+
+  ConsulFailure(String message) {
+    this(0, message);
+  }
+
+  ConsulFailure(int status, String message) {
+    super(message);
+    this.status = status;
+  }
+
+  /** The HTTP status of Consul's answer; 0 if that is not the cause. */
+  public int status() {
+    return status;
+  }
+}
