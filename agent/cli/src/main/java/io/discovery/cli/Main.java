@@ -33,12 +33,14 @@ public final class Main implements Runnable {
     COMMANDS.put("acl", AclCommand::new);
     COMMANDS.put("agent", AgentCommand::new);
     COMMANDS.put("catalog", CatalogCommand::new);
+    COMMANDS.put("compare", CompareCommand::new);
     COMMANDS.put("convert", ConvertCommand::new);
     COMMANDS.put("drain", DrainCommand::new);
     COMMANDS.put("event", EventCommand::new);
     COMMANDS.put("force-leave", ForceLeaveCommand::new);
     COMMANDS.put("git", GitCommand::new);
     COMMANDS.put("history", HistoryCommand::new);
+    COMMANDS.put("import", ImportCommand::new);
     COMMANDS.put("info", InfoCommand::new);
     COMMANDS.put("join", JoinCommand::new);
     COMMANDS.put("keygen", KeygenCommand::new);

@@ -10,9 +10,8 @@ public enum ArchiveOrigin {
 
   /** Consul: a MessagePack map whose only key is {@code LastIndex} ({@code fsm.snapshotHeader}). */
   CONSUL(
-      "this snapshot was made by Consul, and discovery cannot restore Consul's state: register"
-          + " services here again, and copy keys and values with \"consul kv export\" from Consul"
-          + " and \"consul kv import\" to discovery"),
+      "this snapshot was made by Consul, and discovery cannot restore Consul's state: copy"
+          + " its content with \"discovery import consul -snapshot FILE\""),
 
   /** Another program, or a newer version of this one. */
   UNKNOWN(

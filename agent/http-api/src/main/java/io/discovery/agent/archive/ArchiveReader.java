@@ -35,12 +35,14 @@ public final class ArchiveReader {
 
   private final InputStream in;
   private final State state;
+  private final ArchiveOrigin wanted;
   private final Map<ArchiveEntry, byte[]> files = new EnumMap<>(ArchiveEntry.class);
   private final Checksums sums = new Checksums();
   private @Nullable ArchiveOrigin origin;
   private long stateBytes;
 
-  private ArchiveReader(InputStream in, State state) {
+  private ArchiveReader(InputStream in, State state, ArchiveOrigin wanted) {
+    this.wanted = wanted;
     this.in = in;
     this.state = state;
   }
@@ -53,7 +55,12 @@ public final class ArchiveReader {
    * @throws IOException only if {@code in} throws it
    */
   public static Archive read(InputStream in, State state) throws IOException {
-    return new ArchiveReader(new Gunzip(in), state).read();
+    return new ArchiveReader(new Gunzip(in), state, ArchiveOrigin.DISCOVERY).read();
+  }
+
+  /** Like {@link #read}, but passes on the whole state of an archive of Consul, and no other. */
+  public static Archive readConsul(InputStream in, State state) throws IOException {
+    return new ArchiveReader(new Gunzip(in), state, ArchiveOrigin.CONSUL).read();
   }
 
   private Archive read() throws IOException {
@@ -120,6 +127,9 @@ public final class ArchiveReader {
       origin = ArchiveOrigin.of(begin);
       digest.update(begin);
       left -= begin.length;
+      if (origin == wanted && origin == ArchiveOrigin.CONSUL) {
+        state.piece(begin, begin.length);
+      }
     }
     byte[] piece = new byte[PIECE_BYTES];
     while (left > 0) {
@@ -131,7 +141,7 @@ public final class ArchiveReader {
       left -= length;
       if (entry != ArchiveEntry.STATE) {
         content.write(piece, 0, length);
-      } else if (origin == ArchiveOrigin.DISCOVERY) {
+      } else if (origin == wanted) {
         state.piece(piece, length);
       }
     }

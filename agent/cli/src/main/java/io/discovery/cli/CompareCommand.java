@@ -1,0 +1,141 @@
+package io.discovery.cli;
+
+import io.discovery.agent.consul.ConsulClient;
+import io.discovery.agent.consul.ConsulFailure;
+import io.discovery.local.document.Value;
+import io.discovery.local.url.HttpUrl;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code compare}: whether clients get the same answers from Consul and from discovery. */
+@Command(
+    name = "compare",
+    description = {
+      "Asks Consul and discovery for each DNS name and each health list, and prints the"
+          + " differences.",
+      "Exits with 1 if there is one. The service consul, the servers themselves, is left out."
+    })
+final class CompareCommand implements Callable<Integer> {
+  /** A difference must last this long; the mirror takes about a second to follow a change. */
+  private static final Duration SETTLE = Duration.ofSeconds(3);
+
+  @Mixin private HttpOptions http;
+  @Mixin private ConsulAccess access;
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "-with",
+      required = true,
+      paramLabel = "<address>",
+      description = "Address of a Consul agent, such as http://127.0.0.1:8500.")
+  private String with;
+
+  @Option(
+      names = "-consul-dns-addr",
+      paramLabel = "<address>",
+      description = "Consul's DNS as host:port. Default: the host of -with, and its agent's port.")
+  private @Nullable String consulDns;
+
+  @Option(
+      names = "-dns-addr",
+      paramLabel = "<address>",
+      description = "discovery's DNS. Default: the host of -http-addr, and its agent's port.")
+  private @Nullable String ourDns;
+
+  @Option(
+      names = "-domain",
+      paramLabel = "<domain>",
+      description = "Domain of the names. Default: Consul's.")
+  private @Nullable String domain;
+
+  @Override
+  public Integer call() {
+    ApiClient ours = ConsulAccess.requireDiscovery(http.client());
+    ConsulClient consul = access.client(with);
+    try {
+      consul.requireConsul();
+    } catch (ConsulFailure e) {
+      throw failed(e);
+    }
+    Comparison.Api theirs =
+        path -> {
+          try {
+            return consul.get(path).json();
+          } catch (ConsulFailure e) {
+            throw failed(e);
+          }
+        };
+    String option = "-consul-dns-addr";
+    try (DnsProbe theirNames = probe(consulDns, consul.address(), theirs, option);
+        DnsProbe ourNames = probe(ourDns, ours.address(), ours::json, "-dns-addr")) {
+      String zone = domain != null ? domain : setting(theirs, "DNSDomain", "-domain");
+      return report(
+          new Comparison(
+              new Comparison.Side(theirs, theirNames),
+              new Comparison.Side(ours::json, ourNames),
+              zone.replaceAll("^\\.|\\.$", "")));
+    }
+  }
+
+  private int report(Comparison comparison) {
+    PrintWriter out = spec.commandLine().getOut();
+    List<Comparison.Question> all = comparison.questions();
+    List<Comparison.Question> suspects =
+        all.stream().filter(each -> !each.differences().get().isEmpty()).toList();
+    if (!suspects.isEmpty()) {
+      LockSupport.parkNanos(SETTLE.toNanos());
+    }
+    int differing = 0;
+    for (Comparison.Question each : suspects) {
+      List<String> lines = each.differences().get();
+      if (!lines.isEmpty()) {
+        differing++;
+        out.println(TerminalText.of(each.title()));
+        lines.forEach(line -> out.println("  " + TerminalText.of(line)));
+      }
+    }
+    comparison.truncated().forEach(each -> out.println(each + " is too long to be compared."));
+    out.printf("%s%d of %d answers differ.%n", differing == 0 ? "" : "\n", differing, all.size());
+    return differing == 0 ? 0 : Main.FAILED;
+  }
+
+  private static DnsProbe probe(
+      @Nullable String given, String httpAddress, Comparison.Api api, String option) {
+    if (given != null) {
+      if (!given.matches(".+:[0-9]+")) {
+        throw new ApiException(option + " has no port; write host:port, such as 127.0.0.1:8600.");
+      }
+      return new DnsProbe(ConsulAccess.url(given), option);
+    }
+    String port = setting(api, "DNSPort", option);
+    if (!port.matches("[1-9][0-9]{0,4}")) {
+      throw new ApiException(
+          "The agent at %s serves no DNS; name one that does with %s."
+              .formatted(httpAddress, option));
+    }
+    String host = ConsulAccess.url(httpAddress).host();
+    return new DnsProbe(new HttpUrl(false, "", host, Integer.parseInt(port), "/"), option);
+  }
+
+  private static String setting(Comparison.Api api, String key, String option) {
+    try {
+      Value config = Json.member(api.get("/v1/agent/self"), "DebugConfig");
+      return config == null ? "" : Json.text(config, key);
+    } catch (ApiException e) {
+      throw new ApiException(e.getMessage() + " With " + option + ", this is not read.");
+    }
+  }
+
+  private static ApiException failed(ConsulFailure e) {
+    return new ApiException("Cannot compare: " + e.getMessage() + ".");
+  }
+}

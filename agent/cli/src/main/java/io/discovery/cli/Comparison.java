@@ -1,0 +1,174 @@
+package io.discovery.cli;
+
+import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.Mirrored;
+import io.discovery.local.document.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The questions of {@code compare}, and how two answers to each differ. */
+final class Comparison {
+  private static final String SERVERS = "consul";
+
+  /** Reads a path of the HTTP API. */
+  interface Api {
+    Value get(String path);
+  }
+
+  /** Consul or discovery. */
+  record Side(Api api, DnsProbe dns) {}
+
+  /** A question; each call of {@code differences} asks both sides again. */
+  record Question(String title, Supplier<List<String>> differences) {}
+
+  private final Side consul;
+  private final Side discovery;
+  private final String domain;
+  private final SortedSet<String> truncated = new TreeSet<>();
+
+  Comparison(Side consul, Side discovery, String domain) {
+    if (!DnsProbe.isName(domain)) {
+      throw new ApiException("\"" + domain + "\" is not a DNS domain; name one with -domain.");
+    }
+    this.consul = consul;
+    this.discovery = discovery;
+    this.domain = domain;
+  }
+
+  /** The questions whose answers did not fit into a DNS message. */
+  SortedSet<String> truncated() {
+    return truncated;
+  }
+
+  /** The questions for all services, tags and nodes of either side, and for Consul's queries. */
+  List<Question> questions() {
+    SortedMap<String, SortedSet<String>> services = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    SortedSet<String> nodes = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    for (Side side : List.of(consul, discovery)) {
+      Json.members(side.api().get("/v1/catalog/services"))
+          .forEach(
+              (name, tags) ->
+                  services
+                      .computeIfAbsent(name, _ -> new TreeSet<>())
+                      .addAll(Json.items(tags).stream().map(Json::text).toList()));
+      Set<String> names =
+          Entries.by("Node", Json.items(side.api().get("/v1/catalog/nodes"))).keySet();
+      if (names.isEmpty()) {
+        // Two empty catalogs would be equal.
+        throw new ApiException(
+            "Cannot compare: %s shows no node; give a token that may read all nodes and services."
+                .formatted(side.equals(consul) ? "Consul" : "discovery"));
+      }
+      nodes.addAll(names);
+    }
+    services.remove(SERVERS);
+    List<Question> questions = new ArrayList<>();
+    services.forEach(
+        (name, tags) -> {
+          questions.add(new Question("health of " + name, () -> health(name)));
+          ask(questions, name + ".service", DnsProbe.Type.values());
+          tags.forEach(tag -> ask(questions, tag + "." + name + ".service", DnsProbe.Type.SRV));
+        });
+    nodes.forEach(name -> ask(questions, name + ".node", DnsProbe.Type.A, DnsProbe.Type.AAAA));
+    for (Value query : Json.items(consul.api().get("/v1/query"))) {
+      Value plain = Entries.only(query, "Template", "Session");
+      // A template has no name of its own to ask for, and a query of a session is not imported.
+      if (Json.members(plain).isEmpty()) {
+        ask(questions, Json.text(query, "Name") + ".query", DnsProbe.Type.SRV);
+      }
+    }
+    return questions;
+  }
+
+  private void ask(List<Question> questions, String relative, DnsProbe.Type... types) {
+    String name = relative + "." + domain;
+    for (DnsProbe.Type type : DnsProbe.isName(name) ? types : new DnsProbe.Type[0]) {
+      questions.add(new Question(name + " " + type, () -> dns(name, type)));
+    }
+  }
+
+  private List<String> dns(String name, DnsProbe.Type type) {
+    DnsProbe.Answer theirs = consul.dns().ask(name, type);
+    DnsProbe.Answer ours = discovery.dns().ask(name, type);
+    if (theirs.truncated() || ours.truncated()) {
+      truncated.add(name + " " + type);
+      return List.of();
+    }
+    return onlyOne(theirs.records(), ours.records());
+  }
+
+  private static List<String> onlyOne(Set<String> theirs, Set<String> ours) {
+    return Stream.concat(
+            theirs.stream().filter(each -> !ours.contains(each)).map("only Consul:    "::concat),
+            ours.stream().filter(each -> !theirs.contains(each)).map("only discovery: "::concat))
+        .toList();
+  }
+
+  private List<String> health(String service) {
+    SortedMap<String, Map<String, String>> theirs = instances(consul, service);
+    SortedMap<String, Map<String, String>> ours = instances(discovery, service);
+    List<String> lines = new ArrayList<>(onlyOne(theirs.keySet(), ours.keySet()));
+    theirs.forEach(
+        (instance, fields) -> {
+          Map<String, String> others = ours.getOrDefault(instance, fields);
+          fields.forEach(
+              (field, value) -> {
+                if (!value.equals(others.get(field))) {
+                  lines.add(
+                      "%s: %s is %s in Consul, and %s in discovery"
+                          .formatted(instance, field, value, others.get(field)));
+                }
+              });
+        });
+    return lines;
+  }
+
+  /** What clients use of each instance, by node and id. */
+  private static SortedMap<String, Map<String, String>> instances(Side side, String name) {
+    SortedMap<String, Map<String, String>> instances = new TreeMap<>();
+    for (Value entry : Json.items(side.api().get("/v1/health/service/" + ApiClient.encode(name)))) {
+      Value node = Json.members(entry).getOrDefault("Node", Entries.EMPTY);
+      Value service = Json.members(entry).getOrDefault("Service", Entries.EMPTY);
+      if (!Json.text(service, "Kind").isEmpty()) {
+        // Proxies and gateways of the service mesh have no health list here.
+        continue;
+      }
+      CheckStatus status = CheckStatus.PASSING;
+      for (Value check : Json.items(Json.member(entry, "Checks"))) {
+        String text = Json.text(check, "Status");
+        status = status.worst(CheckStatus.ofWireName(text).orElse(CheckStatus.CRITICAL));
+      }
+      Value meta = Json.members(service).getOrDefault("Meta", Entries.EMPTY);
+      if (Json.text(meta, Mirrored.SOURCE).equals("consul")) {
+        meta = Entries.with(meta, Mirrored.SOURCE, null);
+      }
+      String address = Json.text(service, "Address");
+      Map<String, String> fields = new TreeMap<>();
+      fields.put("the status", status.wireName());
+      fields.put("the address", address.isEmpty() ? Json.text(node, "Address") : address);
+      fields.put("the port", Json.text(service, "Port"));
+      fields.put(
+          "the list of tags",
+          Json.items(Json.member(service, "Tags")).stream()
+              .map(Json::text)
+              .distinct()
+              .sorted()
+              .toList()
+              .toString());
+      fields.put("the meta", "{" + Json.pairs(meta, ", ") + "}");
+      fields.put("the weight", "{" + Json.pairs(Json.member(service, "Weights"), ", ") + "}");
+      String on = Json.text(node, "Node").toLowerCase(Locale.ROOT);
+      instances.put(Json.text(service, "ID") + " on " + on, fields);
+    }
+    return instances;
+  }
+}

@@ -1,0 +1,135 @@
+package io.discovery.cli;
+
+import io.discovery.agent.consul.ConsulClient;
+import io.discovery.agent.consul.ConsulFailure;
+import io.discovery.local.document.Value;
+import java.util.List;
+import java.util.Set;
+
+/** Reads the state of a running Consul cluster. */
+final class ConsulStateReader {
+  private static final List<String> CONFIG_KINDS =
+      List.of(
+          "service-defaults",
+          "proxy-defaults",
+          "service-router",
+          "service-splitter",
+          "service-resolver",
+          "ingress-gateway",
+          "terminating-gateway");
+
+  private final ConsulClient consul;
+  private final ImportRun run;
+  private final ConsulState state = new ConsulState();
+
+  ConsulStateReader(ConsulClient consul, ImportRun run) {
+    this.consul = consul;
+    this.run = run;
+  }
+
+  ConsulState read(Set<ConsulState.Part> parts) throws ConsulFailure {
+    consul.requireConsul();
+    boolean acls = hasAcls(parts);
+    if (parts.contains(ConsulState.Part.KEYS)) {
+      state.keys.addAll(optional("/v1/kv/?recurse", 404));
+      state.sessions.addAll(list("/v1/session/list"));
+    }
+    if (parts.contains(ConsulState.Part.NODES)) {
+      nodes();
+    }
+    if (parts.contains(ConsulState.Part.QUERIES)) {
+      state.queries.addAll(list("/v1/query"));
+    }
+    if (parts.contains(ConsulState.Part.ACLS) && acls) {
+      acls();
+    }
+    // Without the service mesh, or in an old version, Consul refuses these.
+    for (Value each : optional("/v1/connect/intentions", 403, 404, 500)) {
+      state.unsupported(ConsulState.INTENTIONS, ConsulSnapshot.intention(each));
+    }
+    for (String kind : CONFIG_KINDS) {
+      for (Value each : optional("/v1/config/" + kind, 400, 403, 404, 500)) {
+        state.unsupported(ConsulState.CONFIG_ENTRIES, kind + "/" + Json.text(each, "Name"));
+      }
+    }
+    return state;
+  }
+
+  /** Consul filters lists by the token without an error, so a weak token would lose data unseen. */
+  private boolean hasAcls(Set<ConsulState.Part> parts) throws ConsulFailure {
+    try {
+      list("/v1/acl/policies");
+      return true;
+    } catch (ConsulFailure e) {
+      if (e.status() == 403 && parts.contains(ConsulState.Part.ACLS)) {
+        throw new ApiException(
+            "Nothing was imported: Consul has ACLs, and does not let this token read them. Give a"
+                + " management token with -consul-token-file.");
+      } else if (e.status() == 403) {
+        run.note("Consul's token is no management token; what it may not read is missing.");
+      } else if (e.status() != 401) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  private void nodes() throws ConsulFailure {
+    for (Value node : list("/v1/catalog/nodes")) {
+      state.nodes.put(Json.text(node, "Node"), new ConsulState.Machine(node));
+    }
+    for (Value check : list("/v1/health/state/any")) {
+      ConsulState.Machine machine = state.nodes.get(Json.text(check, "Node"));
+      if (machine != null) {
+        machine.checks().add(check);
+      }
+    }
+    for (ConsulState.Machine machine : state.nodes.values()) {
+      if (!NodeImport.hasAgent(machine.checks())) {
+        String name = ConsulClient.encode(Json.text(machine.node(), "Node"));
+        Value entry = consul.get("/v1/catalog/node/" + name).json();
+        machine.services().addAll(Json.members(Json.member(entry, "Services")).values());
+      }
+    }
+  }
+
+  private void acls() throws ConsulFailure {
+    for (Value each : list("/v1/acl/policies")) {
+      state.policies.add(consul.get("/v1/acl/policy/" + id(each, "ID")).json());
+    }
+    state.roles.addAll(optional("/v1/acl/roles", 404));
+    for (Value each : list("/v1/acl/tokens")) {
+      try {
+        state.tokens.add(consul.get("/v1/acl/token/" + id(each, "AccessorID")).json());
+      } catch (ConsulFailure e) {
+        // That is Consul's status for a token that has expired since the list was read.
+        if (e.status() != 403) {
+          throw e;
+        }
+      }
+    }
+    for (Value each : optional("/v1/acl/auth-methods", 404)) {
+      state.unsupported(ConsulState.AUTH_METHODS, Json.text(each, "Name"));
+    }
+  }
+
+  private static String id(Value of, String key) {
+    return ConsulClient.encode(Json.text(of, key));
+  }
+
+  private List<Value> list(String path) throws ConsulFailure {
+    return Json.items(consul.get(path).json());
+  }
+
+  /** A list that is empty if Consul answers with one of these statuses. */
+  private List<Value> optional(String path, Integer... statuses) throws ConsulFailure {
+    try {
+      return list(path);
+    } catch (ConsulFailure e) {
+      if (List.of(statuses).contains(e.status())) {
+        return List.of();
+      }
+      throw e;
+    }
+  }
+}

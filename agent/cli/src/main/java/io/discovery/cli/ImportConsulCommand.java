@@ -1,0 +1,106 @@
+package io.discovery.cli;
+
+import io.discovery.agent.consul.ConsulFailure;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code import consul}: copies what only Consul's servers have. */
+@Command(
+    name = "consul",
+    description = {
+      "Copies keys, nodes without an agent, prepared queries, policies, roles and tokens from"
+          + " Consul, and lists what does not come along.",
+      "Writes only what differs, and deletes nothing. Exits with 1 if an entry was refused."
+    })
+final class ImportConsulCommand implements Callable<Integer> {
+  @Mixin private HttpOptions http;
+  @Mixin private ConsulAccess consul;
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "-from",
+      paramLabel = "<address>",
+      description = "Address of a Consul agent, such as http://127.0.0.1:8500.")
+  private @Nullable String from;
+
+  @Option(
+      names = "-snapshot",
+      paramLabel = "<file>",
+      description = "A file of `consul snapshot save`, instead of -from.")
+  private @Nullable Path snapshot;
+
+  @Option(names = "-dry-run", description = "Prints what would be copied, and writes nothing.")
+  private boolean dryRun;
+
+  @Option(
+      names = "-only",
+      paramLabel = "<part>",
+      split = ",",
+      description = "Some of keys, nodes, queries and acls, separated by commas. Default: all.")
+  private List<String> only = List.of();
+
+  @Option(names = "-detailed", description = "Names each entry that is written or left out.")
+  private boolean detailed;
+
+  @Override
+  public Integer call() {
+    Set<ConsulState.Part> parts = parts();
+    if ((from == null) == (snapshot == null)) {
+      throw new ParameterException(spec.commandLine(), "Give either -from or -snapshot.");
+    }
+    ApiClient ours = ConsulAccess.requireDiscovery(http.client());
+    ImportRun run = new ImportRun(ours, dryRun, detailed, spec.commandLine().getOut());
+    // Everything is read before anything is written.
+    ConsulState state = read(parts, run);
+    try {
+      for (ConsulState.Part part : parts) {
+        switch (part) {
+          case KEYS -> new KeyImport(run).copy(state);
+          case NODES -> new NodeImport(run).copy(state);
+          case ACLS -> new AclImport(run).copy(state, System.currentTimeMillis());
+          case QUERIES -> new QueryImport(run).copy(state);
+        }
+      }
+      state.unsupported.forEach(run::omitted);
+    } finally {
+      run.print();
+    }
+    return run.hasRefusals() ? Main.FAILED : 0;
+  }
+
+  private ConsulState read(Set<ConsulState.Part> parts, ImportRun run) {
+    if (snapshot != null) {
+      return ConsulSnapshot.read(snapshot);
+    }
+    try {
+      return new ConsulStateReader(consul.client(String.valueOf(from)), run).read(parts);
+    } catch (ConsulFailure e) {
+      throw new ApiException("Nothing was imported: " + e.getMessage() + ".");
+    }
+  }
+
+  private Set<ConsulState.Part> parts() {
+    Set<ConsulState.Part> parts = EnumSet.noneOf(ConsulState.Part.class);
+    for (String each : only) {
+      try {
+        parts.add(ConsulState.Part.valueOf(each.toUpperCase(Locale.ROOT)));
+      } catch (IllegalArgumentException e) {
+        throw new ParameterException(
+            spec.commandLine(),
+            "-only has the unknown part \"" + each + "\"; write keys, nodes, queries or acls.");
+      }
+    }
+    return parts.isEmpty() ? EnumSet.allOf(ConsulState.Part.class) : parts;
+  }
+}

@@ -1,0 +1,115 @@
+package io.discovery.cli;
+
+import io.discovery.catalog.Command;
+import io.discovery.cli.ImportRun.Outcome;
+import io.discovery.local.document.Value;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+
+/** Imports the keys as Consul would have them if all its sessions ended now. */
+final class KeyImport {
+  private static final String KIND = "keys";
+  private static final String TRANSACTION = "/v1/txn";
+
+  /** Largest body of a transaction, less room for its brackets and commas. */
+  private static final int MAX_BATCH_BYTES = (512 << 10) - 128;
+
+  private record Write(Value entry, Outcome outcome, String operation) {
+    String key() {
+      return Json.text(entry, "Key");
+    }
+  }
+
+  private final ImportRun run;
+  private final List<Write> batch = new ArrayList<>();
+  private int batchBytes;
+
+  KeyImport(ImportRun run) {
+    this.run = run;
+  }
+
+  void copy(ConsulState state) {
+    run.kinds(KIND);
+    Map<String, Value> sessions = Entries.by("ID", state.sessions);
+    for (Value each : state.sessions) {
+      run.omitted(
+          "sessions: their clients renew them in Consul; here they create new ones, and all keys"
+              + " are unlocked",
+          Json.text(each, "Name"));
+    }
+    Map<String, Value> existing = existing();
+    for (Value each : state.keys) {
+      String key = Json.text(each, "Key");
+      Value holder = sessions.get(Json.text(each, "Session"));
+      Value entry = content(each);
+      Value ours = existing.get(key);
+      Outcome outcome = Outcome.of(entry, ours == null ? null : content(ours));
+      if (holder != null && Json.text(holder, "Behavior").equals("delete")) {
+        run.omitted("keys that are deleted when their session ends", key);
+      } else if (key.indexOf('\ufffd') >= 0) {
+        run.count(KIND, key, outcome, "the name is not valid UTF-8; rename the key in Consul");
+      } else if (outcome == Outcome.EQUAL) {
+        run.count(KIND, key, outcome, "");
+      } else if (ours != null && !Json.text(ours, "Session").isEmpty()) {
+        run.omitted("keys that a session of discovery holds", key);
+      } else {
+        Value set = Entries.with(entry, "Verb", Entries.text("set"));
+        add(new Write(entry, outcome, Json.write(Entries.with(Entries.EMPTY, "KV", set))));
+      }
+    }
+    flush();
+  }
+
+  private static Value content(Value entry) {
+    return Entries.only(entry, "Key", "Flags", "Value");
+  }
+
+  private Map<String, Value> existing() {
+    ApiClient.Answer answer = run.ours.send("GET", "/v1/kv/?recurse", null);
+    if (answer.status() != 200 && answer.status() != 404) {
+      throw ApiClient.refused(answer);
+    }
+    return answer.status() == 404
+        ? Map.of()
+        : Entries.by("Key", Json.items(ApiClient.parse(answer)));
+  }
+
+  private void add(Write write) {
+    int bytes = write.operation().getBytes(StandardCharsets.UTF_8).length;
+    if (bytes > MAX_BATCH_BYTES) {
+      // In Base64, a value of the largest size does not fit into a transaction.
+      String flags = Json.text(write.entry(), "Flags");
+      String path =
+          "/v1/kv/"
+              + ApiClient.encodePath(write.key())
+              + (flags.isEmpty() ? "" : "?flags=" + flags);
+      byte[] value = Base64.getDecoder().decode(Json.text(write.entry(), "Value"));
+      run.count(KIND, write.key(), write.outcome(), run.put(path, value));
+      return;
+    }
+    if (batch.size() == Command.Transaction.MAX_OPERATIONS
+        || batchBytes + bytes > MAX_BATCH_BYTES) {
+      flush();
+    }
+    batch.add(write);
+    batchBytes += bytes;
+  }
+
+  private void flush() {
+    boolean written = batch.isEmpty() || send(batch).isEmpty();
+    for (Write each : batch) {
+      // One key that is refused must not take the others along.
+      run.count(KIND, each.key(), each.outcome(), written ? "" : send(List.of(each)));
+    }
+    batch.clear();
+    batchBytes = 0;
+  }
+
+  private String send(List<Write> writes) {
+    String body = "[" + String.join(",", writes.stream().map(Write::operation).toList()) + "]";
+    return run.put(TRANSACTION, body.getBytes(StandardCharsets.UTF_8));
+  }
+}

@@ -1,0 +1,174 @@
+package io.discovery.cli;
+
+import io.discovery.catalog.Check;
+import io.discovery.catalog.Mirrored;
+import io.discovery.cli.ImportRun.Outcome;
+import io.discovery.local.document.Durations;
+import io.discovery.local.document.Position;
+import io.discovery.local.document.Value;
+import io.discovery.local.state.CheckOutput;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Imports the nodes that have no agent, with their services and checks. A node that is mirrored is
+ * taken over: it loses its markers, and so stays when the mirror ends.
+ */
+final class NodeImport {
+  private static final String NODES = "nodes";
+  private static final String SERVICES = "services";
+  private static final String REGISTER = "/v1/catalog/register";
+
+  private final ImportRun run;
+
+  NodeImport(ImportRun run) {
+    this.run = run;
+  }
+
+  static boolean hasAgent(List<Value> checks) {
+    return checks.stream().anyMatch(each -> Json.text(each, "CheckID").equals(Check.SERF_HEALTH));
+  }
+
+  void copy(ConsulState state) {
+    run.kinds(NODES, SERVICES);
+    state.nodes.forEach(
+        (name, machine) -> {
+          if (hasAgent(machine.checks())) {
+            omit(name, machine);
+          } else {
+            copy(name, machine);
+          }
+        });
+  }
+
+  private void omit(String name, ConsulState.Machine machine) {
+    run.omitted(
+        "nodes with a Consul agent: their own agents register them, and until then consul_mirror"
+            + " answers their services",
+        name);
+    for (Value check : machine.checks()) {
+      String id = Json.text(check, "CheckID");
+      if (id.equals("_node_maintenance") || id.startsWith("_service_maintenance:")) {
+        run.omitted(
+            "maintenances: they end with Consul's agent; repeat them with `discovery maint`",
+            (name + " " + Json.text(check, "ServiceID")).strip());
+      }
+    }
+  }
+
+  private void copy(String name, ConsulState.Machine theirs) {
+    Value entry = run.ours.json("/v1/catalog/node/" + ApiClient.encode(name));
+    List<Value> checks = Json.items(run.ours.json("/v1/health/node/" + ApiClient.encode(name)));
+    if (hasAgent(checks)) {
+      run.omitted("nodes that have an agent of discovery: define their services there", name);
+      return;
+    }
+    Value node = node(theirs.node());
+    Value found = Json.member(entry, "Node");
+    Map<String, Value> ourChecks = Entries.by("CheckID", checks);
+    Value registration =
+        Entries.with(Entries.with(node, "Meta", null), "NodeMeta", Json.member(node, "Meta"));
+    Part whole =
+        new Part("", registration, Outcome.of(node, found == null ? null : node(found)), theirs);
+    // A new node comes first, with the checks that apply to its services. A mirrored one comes
+    // last: once it has no marker, the mirror removes the services that still have one.
+    if (found == null && !write(NODES, name, whole, ourChecks)) {
+      return;
+    }
+    Map<String, Value> ourServices = Json.members(Json.member(entry, "Services"));
+    Value on = Entries.only(node, "Node", "Address");
+    on = Entries.with(on, "SkipNodeUpdate", new Value.Bool(Position.START, true));
+    for (Value each : theirs.services()) {
+      String id = Json.text(each, "ID");
+      if (Json.text(each, "Kind").isEmpty()) {
+        Value ours = ourServices.get(id);
+        Outcome outcome = Outcome.of(service(each), ours == null ? null : service(ours));
+        Part part = new Part(id, Entries.with(on, "Service", service(each)), outcome, theirs);
+        write(SERVICES, name + "/" + id, part, ourChecks);
+      } else {
+        run.omitted("proxies and gateways: there is no service mesh", name + "/" + id);
+      }
+    }
+    if (found != null) {
+      write(NODES, name, whole, ourChecks);
+    }
+  }
+
+  /**
+   * A node or one of its services.
+   *
+   * @param serviceId empty for the node
+   * @param outcome without regard to its checks
+   */
+  private record Part(
+      String serviceId, Value registration, Outcome outcome, ConsulState.Machine machine) {}
+
+  private boolean write(String kind, String name, Part part, Map<String, Value> ourChecks) {
+    List<Value> checks =
+        part.machine().checks().stream()
+            .filter(each -> Json.text(each, "ServiceID").equals(part.serviceId()))
+            .map(NodeImport::check)
+            .toList();
+    String marker = Mirrored.markerId(part.serviceId());
+    boolean differs = ourChecks.containsKey(marker);
+    if (differs) {
+      Value node = Entries.only(part.registration(), "Node");
+      String refusal =
+          run.put("/v1/catalog/deregister", Entries.with(node, "CheckID", Entries.text(marker)));
+      if (!refusal.isEmpty()) {
+        return run.count(kind, name, Outcome.CHANGED, refusal);
+      }
+    }
+    for (Value each : checks) {
+      Value ours = ourChecks.get(Json.text(each, "CheckID"));
+      differs |= ours == null || !Entries.isSame(each, check(ours));
+    }
+    Outcome outcome = differs && part.outcome() == Outcome.EQUAL ? Outcome.CHANGED : part.outcome();
+    Value body = Entries.with(part.registration(), "Checks", Entries.list(checks));
+    return run.write(kind, name, outcome, REGISTER, body);
+  }
+
+  private static Value node(Value of) {
+    return Entries.only(of, "ID", "Node", "Address", "TaggedAddresses", "Meta");
+  }
+
+  private static Value service(Value of) {
+    return Entries.only(
+        of,
+        "ID",
+        "Service",
+        "Tags",
+        "Address",
+        "Port",
+        "TaggedAddresses",
+        "Meta",
+        "Weights",
+        "EnableTagOverride");
+  }
+
+  /** The check as our catalog stores it. */
+  private static Value check(Value of) {
+    String name = Json.text(of, "Name").isEmpty() ? "CheckID" : "Name";
+    Value check = Entries.with(of, "Name", Json.member(of, name));
+    check = Entries.with(check, "Output", Entries.text(CheckOutput.head(Json.text(of, "Output"))));
+    if (Json.member(of, "Definition") instanceof Value.Obj given) {
+      Value definition = given;
+      for (String key : List.of("Interval", "Timeout", "DeregisterCriticalServiceAfter")) {
+        // The API writes a duration as text, a snapshot in nanoseconds.
+        if (Json.member(given, key) instanceof Value.Text text) {
+          definition = Entries.with(definition, key, nanoseconds(text));
+        }
+      }
+      check = Entries.with(check, "Definition", definition);
+    }
+    return Entries.only(
+        check, "CheckID", "Name", "Status", "Notes", "Output", "ServiceID", "Type", "Definition");
+  }
+
+  /** What is no duration stays, so that the agent refuses it with the reason. */
+  private static Value nanoseconds(Value.Text text) {
+    return Durations.parse(text.text())
+        .<Value>map(time -> new Value.Num(text.at(), Long.toString(time.toNanos())))
+        .orElse(text);
+  }
+}

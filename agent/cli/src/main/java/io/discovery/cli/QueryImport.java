@@ -1,0 +1,50 @@
+package io.discovery.cli;
+
+import io.discovery.cli.ImportRun.Outcome;
+import io.discovery.local.document.Value;
+import java.util.Map;
+
+/** Imports prepared queries with their ids, which clients and DNS names may contain. */
+final class QueryImport {
+  private static final String KIND = "queries";
+  private static final String HIDDEN = "<hidden>";
+
+  private final ImportRun run;
+
+  QueryImport(ImportRun run) {
+    this.run = run;
+  }
+
+  void copy(ConsulState state) {
+    run.kinds(KIND);
+    if (state.queries.isEmpty()) {
+      return;
+    }
+    Map<String, Value> existing = Entries.by("ID", Json.items(run.ours.json("/v1/query")));
+    for (Value each : state.queries) {
+      String id = Json.text(each, "ID");
+      String name = Json.text(each, "Name").isEmpty() ? id : Json.text(each, "Name");
+      Value ours = existing.get(id);
+      Outcome outcome = Outcome.of(compared(each), ours == null ? null : compared(ours));
+      if (!Json.text(each, "Session").isEmpty()) {
+        run.omitted("prepared queries that end with their session", name);
+      } else if (outcome != Outcome.EQUAL && Json.text(each, "Token").equals(HIDDEN)) {
+        String why = "Consul hides its token; give a management token with -consul-token-file";
+        run.count(KIND, name, outcome, why);
+      } else {
+        String path = "/v1/query/" + ApiClient.encode(id) + "?create";
+        run.write(KIND, name, outcome, path, content(each));
+      }
+    }
+  }
+
+  private static Value content(Value of) {
+    return Entries.only(of, "Name", "Token", "Service", "DNS", "Template");
+  }
+
+  /** Only a hash of a query's token is stored here, so only its presence can be compared. */
+  private static Value compared(Value of) {
+    boolean hasToken = !Json.text(of, "Token").isEmpty();
+    return content(Entries.with(of, "Token", Entries.text(hasToken ? HIDDEN : "")));
+  }
+}
