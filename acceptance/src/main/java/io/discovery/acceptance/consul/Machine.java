@@ -63,9 +63,7 @@ public final class Machine implements AutoCloseable {
       Path commands = directory.resolve("bin");
       Files.createSymbolicLink(commands.resolve("consul"), consul);
       Files.createSymbolicLink(commands.resolve("discovery"), Distribution.BUILT.launcher());
-      for (String each : List.of("systemctl", "systemd-run")) {
-        write("/usr/local/sbin/" + each, resource(each));
-      }
+      write("/usr/local/sbin/systemctl", resource("systemctl"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -33,8 +33,8 @@ public final class Prober implements AutoCloseable {
   /** How long to wait for answers after the last query; resolvers retry after this time. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  /** Each query has its own 16-bit id. */
-  private static final int MAX_QUESTIONS = 0xFFFF;
+  /** The id of a query is its number in 16 bits; an answer is for the last query with its id. */
+  private static final int ID = 0xFFFF;
 
   private static final int HEADER = 12;
   private static final int FLAGS = 2;
@@ -64,7 +64,7 @@ public final class Prober implements AutoCloseable {
    *
    * @param socket of the querying machine; closed at the end
    * @param resolver an address of that machine
-   * @param expected the addresses that every answer for a name must contain
+   * @param expected the addresses that every answer for a name must have
    */
   public Prober(DatagramSocket socket, String resolver, Map<String, Set<String>> expected) {
     this.socket = socket;
@@ -79,7 +79,7 @@ public final class Prober implements AutoCloseable {
   }
 
   private void ask() {
-    while (!over && questions.size() + expected.size() < MAX_QUESTIONS) {
+    while (!over) {
       for (Map.Entry<String, Set<String>> each : expected.entrySet()) {
         byte[] question;
         synchronized (answers) {
@@ -118,8 +118,9 @@ public final class Prober implements AutoCloseable {
         DatagramPacket packet = new DatagramPacket(bytes, LONGEST);
         socket.receive(packet);
         ByteBuffer answer = ByteBuffer.wrap(bytes, 0, packet.getLength());
-        int id = answer.getShort(0) & MAX_QUESTIONS;
         synchronized (answers) {
+          int last = questions.size() - 1;
+          int id = last - ((last - answer.getShort(0)) & ID);
           answers.set(id, evaluated(answer, questions.get(id).expected()));
         }
       } catch (SocketException e) {
@@ -130,7 +131,7 @@ public final class Prober implements AutoCloseable {
     }
   }
 
-  /** Returns an empty text if all addresses are present. */
+  /** Returns an empty text if the answer has exactly these addresses. */
   private static String evaluated(ByteBuffer answer, Set<String> expected) throws IOException {
     int code = answer.getShort(FLAGS) & CODE;
     if (code != 0) {
@@ -141,15 +142,15 @@ public final class Prober implements AutoCloseable {
       at += 1 + answer.get(at);
     }
     at += 1 + 2 * Short.BYTES;
-    Set<String> missing = new TreeSet<>(expected);
+    Set<String> found = new TreeSet<>();
     for (int left = answer.getShort(ANSWERS); left > 0; left--) {
       int length = answer.getShort(at + RECORD - Short.BYTES);
       byte[] data = new byte[length];
       answer.get(at + RECORD, data);
       at += RECORD + length;
-      missing.remove(InetAddress.getByAddress(data).getHostAddress());
+      found.add(InetAddress.getByAddress(data).getHostAddress());
     }
-    return missing.isEmpty() ? "" : "without " + missing;
+    return found.equals(expected) ? "" : "has " + found;
   }
 
   /** Returns the faults so far: wrong answers, and names with two lost queries in a row. */

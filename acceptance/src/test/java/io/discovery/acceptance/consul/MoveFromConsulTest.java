@@ -1,15 +1,20 @@
 package io.discovery.acceptance.consul;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.faults.Namespaces;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -18,24 +23,30 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Migrates a site of four machines as described in {@code docs/consul.md}. Machines {@code a},
- * {@code b} and {@code c} get discovery first; {@code d} has only Consul while {@code b} and {@code
- * c} have only discovery.
+ * Moves a site as described in {@code docs/consul.md}: the servers {@code a}, {@code b} and {@code
+ * c}, and two clients, in random order. With {@code -Dmove.long=true} there are five clients, and
+ * minutes pass; {@code -Dmove.seed} repeats an order.
  */
 @Tag("system")
 class MoveFromConsulTest {
   private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
+  private static final boolean LONG = Boolean.getBoolean("move.long");
+  private static final int SERVERS = 3;
+  private static final int MACHINES = SERVERS + (LONG ? 5 : 2);
 
-  private static final String SERVER = "/etc/discovery/conf.d/server.json";
-  private static final String COPY = "/usr/local/sbin/copy-from-consul";
-  private static final List<String> DIFFERS = List.of("consul differs");
+  /** Rounds of the probers between two machines; a round takes a tenth of a second. */
+  private static final int ROUNDS_BETWEEN = LONG ? 250 : 5;
+
+  private static final String FILES = "/etc/discovery/conf.d/";
+  private static final String BESIDE = " -http-addr=127.0.0.1:9500";
 
   private final Page page = new Page(PROJECT.resolve("docs/consul.md"));
+  private final long seed = Long.getLong("move.seed", System.nanoTime());
   private final List<Machine> site = new ArrayList<>();
   private final List<Prober> probers = new ArrayList<>();
 
-  /** The probers whose faults are expected. */
-  private final List<Prober> controls = new ArrayList<>();
+  /** The expected answer for each name, at every moment and on every machine. */
+  private final Map<String, Set<String>> names = new TreeMap<>();
 
   private @Nullable Namespaces network;
 
@@ -43,41 +54,56 @@ class MoveFromConsulTest {
   void aSiteHasConsul() {
     Assumptions.assumeTrue(Namespaces.ALLOWED, "only root can make networks");
     Path command = Consul.command();
-    Namespaces network = new Namespaces(4);
+    Namespaces network = new Namespaces(MACHINES);
     this.network = network;
     StringBuilder hosts = new StringBuilder("127.0.0.1 localhost\n");
-    for (int slot = 1; slot <= 4; slot++) {
+    for (int slot = 1; slot <= MACHINES; slot++) {
       String name = name(slot);
       hosts.append("%s %s.example.lan %s%n".formatted(network.address(slot), name, name));
     }
-    for (int slot = 1; slot <= 4; slot++) {
-      site.add(new Machine(network, slot, name(slot), hosts.toString(), command));
-    }
-    for (Machine each : site) {
-      String role =
-          each == site.getFirst()
-              ? "\"server\": true, \"bootstrap_expect\": 1"
-              : "\"retry_join\": [\"10.0.0.1\"]";
+    for (int slot = 1; slot <= MACHINES; slot++) {
+      Machine each = new Machine(network, slot, name(slot), hosts.toString(), command);
+      site.add(each);
+      String role = slot <= SERVERS ? ", \"server\": true, \"bootstrap_expect\": 3" : "";
       each.write("/etc/consul/agent.json", configuration(each.address(), role));
-      if (each != site.getFirst()) {
-        declare(each, "web");
-      }
       declare(each, "only-" + each.name());
+      names.put("only-" + each.name() + ".service.consul", Set.of(each.address()));
+      names.put(each.name() + ".node.home.consul", Set.of(each.address()));
     }
+    // Without EDNS Consul returns at most three addresses. The fourth instance is always down.
+    site.subList(1, 5).forEach(each -> declare(each, "web"));
+    site.get(3).run("touch /run/web-is-down").requireSuccess();
+    names.put("web.service.consul", Set.of("10.0.0.2", "10.0.0.3", "10.0.0.5"));
     declare(site.getLast(), "frail");
     site.forEach(each -> each.run("systemctl start consul").requireSuccess());
+    put(
+        "catalog/register",
+        "{'Node': 'nas', 'Address': '10.0.9.9', 'Service': {'Service': 'nfs'}}");
+    names.put("nfs.service.consul", Set.of("10.0.9.9"));
+    put("kv/color", "green");
+  }
+
+  private void put(String path, String body) {
+    String command =
+        "curl -sSf -X PUT -d '%s' 127.0.0.1:8500/v1/%s".formatted(body.replace('\'', '"'), path);
+    Eventually.await(
+        "Consul accepts " + path,
+        () -> site.getFirst().run(command),
+        finished -> finished.status() == 0);
   }
 
   private static String name(int slot) {
     return String.valueOf((char) ('a' + slot - 1));
   }
 
+  /** The timing of gossip keeps a busy machine from being declared failed. */
   private static String configuration(String address, String role) {
     return """
     {
       "datacenter": "home", "data_dir": "/var/lib/consul", "enable_local_script_checks": true,
-      "performance": {"raft_multiplier": 1, "leave_drain_time": "100ms"}, "retry_interval": "1s",
-      "bind_addr": "%s", %s
+      "performance": {"raft_multiplier": 2, "leave_drain_time": "100ms"}, "retry_interval": "1s",
+      "gossip_lan": {"suspicion_mult": 10}, "disable_update_check": true,
+      "retry_join": ["10.0.0.1"], "bind_addr": "%s"%s
     }
     """
         .formatted(address, role);
@@ -102,7 +128,6 @@ class MoveFromConsulTest {
   @AfterEach
   void nothingIsLeft() {
     probers.forEach(Prober::close);
-    controls.forEach(Prober::close);
     site.forEach(Machine::close);
     if (network != null) {
       network.close();
@@ -110,131 +135,106 @@ class MoveFromConsulTest {
   }
 
   @Test
-  void everyNameIsAnsweredThroughoutTheMigration() {
-    Machine a = site.get(0);
-    Machine b = site.get(1);
-    Machine c = site.get(2);
-    Machine d = site.get(3);
-    site.forEach(each -> each.run(page.commands("servers-file")).requireSuccess());
-    site.forEach(each -> answers(each, "127.0.0.1", 53));
-    site.forEach(each -> probers.add(new Prober(each.datagrams(), "127.0.0.1", names())));
-
-    a.run("consul kv put color green").requireSuccess();
-    for (Machine each : List.of(a, b, c)) {
-      each.write(SERVER, page.file(SERVER));
-      install(each);
+  void everyNameIsAnsweredThroughoutTheMove() {
+    Machine a = site.getFirst();
+    Machine last = site.getLast();
+    site.forEach(each -> run(each, "servers-file"));
+    for (Machine each : List.of(a, last)) {
+      int addresses = names.values().stream().mapToInt(Set::size).sum();
+      String all = String.join(" ", names.keySet());
+      Eventually.await("all names resolve", () -> ask(each, all), got -> got.size() == addresses);
+      probers.add(new Prober(each.datagrams(), "127.0.0.1", names));
     }
-    answers(a, "127.0.0.1", 9600, List.of("only-a", "only-b", "only-c"), 3);
-    a.run(page.commands("kv")).requireSuccess();
-    a.write(COPY, page.file(COPY));
-    a.run(page.commands("copy")).requireSuccess();
+
+    startServers(a);
+    run(a, "import");
     Eventually.await(
-        "only the servers' own service differs",
-        () -> a.run(page.commands("compare")).requireSuccess().out().lines().toList(),
-        output ->
-            output.stream().filter(line -> line.endsWith("differs")).toList().equals(DIFFERS));
+        "compare finds no difference", () -> a.run(page.commands("compare")), f -> f.status() == 0);
+    site.forEach(each -> run(each, "resolver"));
+    a.run("discovery operator raft transfer-leader" + BESIDE).requireSuccess();
+    aCheckOfConsulCounts(last, a);
 
-    List.of(a, b, c).forEach(each -> each.run(page.commands("resolver")).requireSuccess());
-    d.run(page.commands("resolver-without-agent")).requireSuccess();
-    Prober both = withBothServers(a);
-    replace(b, "away");
-    replace(c, "away");
-    aCheckOfConsulCounts(d, b);
-    Eventually.awaitTrue(
-        "a resolver with both servers misses an answer", () -> answersNegatively(both, "only-b"));
+    String order = replaceAll();
+    site.subList(0, SERVERS).forEach(each -> run(each, "off"));
+    Eventually.await(
+        "nothing is mirrored",
+        () -> last.run("curl -sSf 127.0.0.1:8500/v1/health/state/any").requireSuccess().out(),
+        checks -> !checks.contains("consulMirror"));
+    rounds(ROUNDS_BETWEEN);
 
-    install(d);
-    d.run(page.commands("resolver")).requireSuccess();
-    replace(d, "away");
-    a.run(page.commands("copied")).requireSuccess();
-    replace(a, "away-from-a");
-    answers(a, "127.0.0.1", 8600);
-
-    probers.forEach(each -> assertTrue(each.asked() > 500, each.asked() + " questions"));
-    assertEquals(List.of(), probers.stream().flatMap(each -> each.end().stream()).toList());
-    assertEquals("green\n", d.run("discovery kv get color").requireSuccess().out());
+    System.out.println(order + ", queries " + probers.stream().mapToInt(Prober::asked).sum());
+    assertEquals(List.of(), probers.stream().flatMap(p -> p.end().stream()).toList(), order);
+    assertEquals("green\n", last.run("discovery kv get color").requireSuccess().out());
+    String catalog = last.run("curl -sSf 127.0.0.1:8500/v1/catalog/nodes").requireSuccess().out();
+    assertFalse(catalog.contains("\"source\""), catalog);
     assertEquals(Set.of(), page.unused());
   }
 
-  private void install(Machine each) {
-    for (String path : List.of("/etc/discovery/agent.json", "/etc/discovery/conf.d/ports.json")) {
-      each.write(path, page.file(path));
+  private void startServers(Machine a) {
+    site.forEach(each -> write(each, "/etc/discovery/agent.json"));
+    List<Machine> servers = site.subList(0, SERVERS);
+    for (String file : List.of("server.json", "beside.json", "mirror.json")) {
+      servers.forEach(each -> write(each, FILES + file));
     }
-    each.run(page.commands("install")).requireSuccess();
-  }
-
-  private void replace(Machine each, String away) {
-    each.run(page.commands(away)).requireSuccess();
-    each.run(page.commands("replace")).requireSuccess();
-  }
-
-  private static boolean answersNegatively(Prober prober, String service) {
-    return prober.faults().stream()
-        .anyMatch(fault -> fault.endsWith(service + ".service.consul: rcode 3"));
-  }
-
-  /**
-   * The expected answer for each name, at every moment and on every machine. Without EDNS Consul
-   * returns at most three addresses.
-   */
-  private Map<String, Set<String>> names() {
-    return Map.of(
-        "web.service.consul", Set.of("10.0.0.2", "10.0.0.3", "10.0.0.4"),
-        "only-a.service.consul", Set.of("10.0.0.1"),
-        "only-b.service.consul", Set.of("10.0.0.2"),
-        "only-c.service.home.consul", Set.of("10.0.0.3"),
-        "only-d.service.consul", Set.of("10.0.0.4"),
-        "b.node.consul", Set.of("10.0.0.2"),
-        "d.node.home.consul", Set.of("10.0.0.4"));
-  }
-
-  /** Waits until all services are healthy on that server. */
-  private static void answers(Machine at, String server, int port) {
-    answers(at, server, port, List.of("web", "only-a", "only-b", "only-c", "only-d", "frail"), 8);
-  }
-
-  private static void answers(
-      Machine at, String server, int port, List<String> services, int instances) {
+    String install = page.commands("install");
+    servers.parallelStream().forEach(each -> each.run(install).requireSuccess());
     Eventually.await(
-        at.name() + " resolves " + services,
-        () -> ask(at, server, port, services),
-        actual -> actual.size() == instances);
+        "discovery has a leader",
+        () -> a.run("curl -sSf 127.0.0.1:9500/v1/catalog/service/only-d").out(),
+        instances -> instances.contains("\"source\""));
   }
 
-  private static List<String> ask(Machine at, String server, int port, List<String> services) {
-    StringBuilder question = new StringBuilder("dig +short @%s -p %d".formatted(server, port));
-    for (String service : services) {
-      question.append(' ').append(service).append(".service.consul");
+  /** Returns the order. */
+  private String replaceAll() {
+    List<Machine> order = new ArrayList<>(site);
+    Collections.shuffle(order, new Random(seed));
+    boolean imported = false;
+    for (Machine each : order) {
+      boolean server = site.indexOf(each) < SERVERS;
+      if (server && !imported) {
+        run(each, "import-nodes");
+        imported = true;
+      }
+      run(each, server ? "replace-server" : "replace-client");
+      Eventually.await(
+          each.name() + " has announced its service",
+          () -> each.run("curl -sSf 127.0.0.1:8500/v1/health/service/only-" + each.name()).out(),
+          instances -> instances.contains("serfHealth") && !instances.contains("consulMirror"));
+      rounds(ROUNDS_BETWEEN);
     }
-    return at.run(question.toString()).out().lines().toList();
+    return "seed " + seed + ", order " + order.stream().map(Machine::name).toList();
   }
 
-  /** A critical service of a Consul agent is not in DNS, even on machines without Consul. */
+  private void rounds(int count) {
+    Prober prober = probers.getFirst();
+    int wanted = prober.asked() + count * names.size();
+    Eventually.await(
+        "the prober goes on", Duration.ofMinutes(5), prober::asked, asked -> asked >= wanted);
+  }
+
+  private void write(Machine at, String path) {
+    at.write(path, page.file(path));
+  }
+
+  private void run(Machine at, String block) {
+    at.run(page.commands(block)).requireSuccess();
+  }
+
+  private static List<String> ask(Machine at, String names) {
+    return at.run("dig +short @127.0.0.1 " + names).out().lines().toList();
+  }
+
+  /** A critical service of a Consul agent is not in DNS, also after a change of leader. */
   private static void aCheckOfConsulCounts(Machine unhealthy, Machine asking) {
+    String name = "frail.service.consul";
     unhealthy.run("touch /run/frail-is-down").requireSuccess();
-    Eventually.await(
-        "the service is gone", () -> ask(asking, "127.0.0.1", 53, List.of("frail")), List::isEmpty);
+    Eventually.await("the service is gone", () -> ask(asking, name), List::isEmpty);
+    String why = asking.run("discovery why frail" + BESIDE).output();
+    assertTrue(why.contains("it comes from Consul") && why.contains("frail_works"), why);
     unhealthy.run("rm /run/frail-is-down").requireSuccess();
     Eventually.await(
         "the service is in DNS again",
-        () -> ask(asking, "127.0.0.1", 53, List.of("frail")),
+        () -> ask(asking, name),
         actual -> actual.equals(List.of(unhealthy.address())));
-  }
-
-  /**
-   * Starts a second resolver on that machine that uses both Consul and discovery for the domain.
-   */
-  private Prober withBothServers(Machine at) {
-    at.run(
-            """
-            systemd-run --unit=both dnsmasq --keep-in-foreground --user=root --conf-file=/dev/null \\
-              --no-resolv --listen-address=127.0.0.2 --bind-interfaces --pid-file=/run/both.pid \\
-              --server=/consul/127.0.0.1#8600 --server=/consul/127.0.0.1#9600
-            """)
-        .requireSuccess();
-    answers(at, "127.0.0.2", 53);
-    Prober both = new Prober(at.datagrams(), "127.0.0.2", names());
-    controls.add(both);
-    return both;
   }
 }
