@@ -41,6 +41,14 @@ public final class Fleet {
   }
 
   /**
+   * Boots another Puppet server, with a certificate of the same authority. The caller closes its
+   * node.
+   */
+  public PuppetServer secondServer(String name) {
+    return PuppetServer.second(network, images.server(), products, name);
+  }
+
+  /**
    * Boots a bare machine that Puppet has never managed. Its package source contains this project's
    * package.
    *

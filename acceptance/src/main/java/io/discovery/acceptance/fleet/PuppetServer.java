@@ -13,8 +13,7 @@ public final class PuppetServer {
   /** Its JVM compiles Ruby for a minute of CPU time; the other processor is left to other tests. */
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-  private static final String STATUS =
-      "https://puppet." + Machine.DOMAIN + ":8140/status/v1/simple";
+  private static final String STATUS = "https://localhost:8140/status/v1/simple";
 
   private final Machine machine;
   private final Node node;
@@ -25,7 +24,26 @@ public final class PuppetServer {
   }
 
   static PuppetServer booted(Network network, String image, Products products) {
-    Machine machine = Machine.of(network, image, "puppet");
+    return started(Machine.of(network, image, "puppet"), products);
+  }
+
+  /** The image contains the authority, so this server can issue its own certificate. */
+  static PuppetServer second(Network network, String image, Products products, String name) {
+    Machine machine = Machine.of(network, image, name);
+    machine
+        .shell(
+            """
+            puppetserver ca generate --certname %1$s --ca-client --force
+            puppet config set certname %1$s --section main
+            puppet config delete dns_alt_names --section server
+            chown -R puppet:puppet "$(puppet config print ssldir)"
+            """
+                .formatted(machine.fqdn()))
+        .requireSuccess();
+    return started(machine, products);
+  }
+
+  private static PuppetServer started(Machine machine, Products products) {
     machine.copy(products.modules(), "/etc/puppet/code/modules");
     machine.offer(products.agent());
     PuppetServer server = new PuppetServer(machine, Node.of(machine));

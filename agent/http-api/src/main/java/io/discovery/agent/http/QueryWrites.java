@@ -16,8 +16,8 @@ import io.discovery.local.document.Problems;
 import io.discovery.local.query.QueryReader;
 import io.discovery.raft.ReadConsistency;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /** Creates, replaces and deletes prepared queries. */
 final class QueryWrites {
@@ -62,9 +62,9 @@ final class QueryWrites {
               exchange,
               id,
               stored -> {
-                if (stored != null) {
+                if (stored.isPresent()) {
                   Command update =
-                      new QueryCommands.Update(replacing(exchange, read, stored.value()));
+                      new QueryCommands.Update(replacing(exchange, read, stored.get().value()));
                   submit(exchange, update, ResponseContent.EMPTY);
                 } else if (create) {
                   // An id is resolved before all names, so it could take over any of them.
@@ -101,7 +101,7 @@ final class QueryWrites {
         exchange,
         id,
         stored -> {
-          if (stored == null) {
+          if (stored.isEmpty()) {
             throw HttpProblem.asConsul(QueryChange.missing(id));
           }
           submit(exchange, new QueryCommands.Delete(id), ResponseContent.EMPTY);
@@ -112,10 +112,10 @@ final class QueryWrites {
   private void withStored(
       HttpExchange exchange,
       String id,
-      HttpExchange.Callback<@Nullable Versioned<PreparedQuery>> then) {
+      HttpExchange.Callback<Optional<Versioned<PreparedQuery>>> then) {
     exchange.after(
         catalog.current(ReadConsistency.LEASE),
-        _ -> then.accept(catalog.published().snapshot().queries().withId(id)));
+        _ -> then.accept(Optional.ofNullable(catalog.published().snapshot().queries().withId(id))));
   }
 
   private void submit(HttpExchange exchange, Command command, ResponseContent done) {
@@ -134,7 +134,7 @@ final class QueryWrites {
     try {
       Fields fields = Fields.of(JsonDocument.readObject(BodyProblems.SOURCE, body), problems);
       QueryReader.Result read = QueryReader.ofRequest(fields);
-      fields.finishLeniently();
+      fields.finish();
       if (!problems.none()) {
         throw undecoded(problems.all());
       }

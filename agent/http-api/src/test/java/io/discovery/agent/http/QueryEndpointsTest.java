@@ -153,6 +153,17 @@ class QueryEndpointsTest {
   }
 
   @Test
+  void keysOfNewerVersionsAreAcceptedIfTheyAreEmpty() {
+    String body =
+        "{'Name': 'q', 'Service': {'Service': 'db', 'Peer': '', 'Failover': {'Targets': %s}}}";
+    expect(400, send(ADMIN, "POST", "query", body.formatted("[{'Peer': 'other'}]")));
+    expect(200, send(ADMIN, "POST", "query", body.formatted("null")));
+    expect(
+        400,
+        send(ADMIN, "POST", "query", "{'Name': 'r', 'Service': {'Service': 'db', 'Tag': 'a'}}"));
+  }
+
+  @Test
   void mergeAtTheWrongPlaceIsNotIgnored() {
     String body = "{'Name': 'q', 'Merge': true, 'Service': {'Service': 'db'}}";
     assertTrue(expect(400, send(ADMIN, "POST", "query", body)).contains("service.failover"));

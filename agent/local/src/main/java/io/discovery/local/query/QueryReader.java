@@ -57,7 +57,7 @@ public final class QueryReader {
 
   /** Reads the body of a request. The result has the id that is written in it. */
   public static Result ofRequest(Fields fields) {
-    fields.known(List.of("CreateIndex", "ModifyIndex"));
+    fields.known(List.of("CreateIndex", "ModifyIndex", "File"));
     return new QueryReader().read(fields, fields.text("ID", ""), fields.text("Session", ""), "");
   }
 
@@ -152,6 +152,7 @@ public final class QueryReader {
           "Bad NearestN '" + nearest + "', must be >= 0",
           "write the number of datacenters to try");
     }
+    refuseNewer(fields, failover);
     SortedMap<String, String> nodeMeta = map(fields, "node_meta", "NodeMeta");
     checkMeta(fields, nodeMeta);
     return new QuerySelection(
@@ -167,6 +168,19 @@ public final class QueryReader {
         map(fields, "service_meta", "ServiceMeta"),
         fields.bool("connect", false),
         given);
+  }
+
+  /** Clients of newer versions of Consul send these keys even if they are not used. */
+  private static void refuseNewer(Fields service, Fields failover) {
+    for (String key : List.of("namespace", "partition", "peer", "sameness_group")) {
+      String value = service.text(key, "");
+      if (!value.isEmpty() && !value.equals("default")) {
+        service.refuse(key, "is not supported", "leave it out");
+      }
+    }
+    if (!failover.children("targets").isEmpty()) {
+      failover.refuse("targets", "is not supported", "list the datacenters in datacenters");
+    }
   }
 
   private List<String> list(Fields fields, String key, String consulName) {

@@ -1,0 +1,186 @@
+package io.discovery.acceptance.consul;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.acceptance.Agent;
+import io.discovery.acceptance.Distribution;
+import io.discovery.acceptance.Eventually;
+import io.discovery.acceptance.Http;
+import io.discovery.acceptance.Json;
+import io.discovery.acceptance.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Consul and discovery answer the requests of {@code queries.txt} alike: the same status, the same
+ * JSON field by field, and errors that begin with Consul's text.
+ */
+@Tag("system")
+class PreparedQueriesTest {
+  private static final Path REQUESTS = Path.of("src/test/resources/queries.txt");
+
+  /** Positions in the log, of which only the presence is compared. */
+  private static final Set<String> INDEXES = Set.of("CreateIndex", "ModifyIndex");
+
+  /** Consul's errors continue after these texts with details of Go's libraries. */
+  private static final String DETAILS =
+      "(?s)(Request decode failed|Bad limit|Bad (format|evaluation for) '.*' in [^:]*): .*";
+
+  private final Path home = Distribution.directory("prepared-queries");
+  private final List<AutoCloseable> running = new ArrayList<>();
+
+  @AfterEach
+  void stop() throws Exception {
+    for (AutoCloseable each : running) {
+      each.close();
+    }
+  }
+
+  @Test
+  void bothAnswerAlike() throws IOException {
+    Side consul = new Side(startConsul());
+    Side ours = new Side(startDiscovery());
+    List<String> requests =
+        Files.readAllLines(REQUESTS).stream().filter(line -> line.matches("[A-Z].*")).toList();
+    assertTrue(requests.stream().filter(line -> line.startsWith("POST")).count() >= 30);
+    List<String> differences = new ArrayList<>();
+    for (String request : requests) {
+      Map<String, String> expected = consul.send(request);
+      Map<String, String> actual = ours.send(request);
+      Set<String> paths = new TreeSet<>(expected.keySet());
+      paths.addAll(actual.keySet());
+      for (String path : paths) {
+        String theirs = expected.getOrDefault(path, "(absent)");
+        String mine = actual.getOrDefault(path, "(absent)");
+        if (!(path.equals("error") ? mine.startsWith(theirs) : mine.equals(theirs))) {
+          differences.add("%s%n  %s: Consul %s, here %s".formatted(request, path, theirs, mine));
+        }
+      }
+    }
+    assertEquals("", String.join("\n", differences));
+  }
+
+  private Http startDiscovery() {
+    Agent agent = Agent.server("prepared-queries-server");
+    running.add(agent);
+    return agent.http();
+  }
+
+  private Http startConsul() throws IOException {
+    int http = Ports.free();
+    Process process =
+        new ProcessBuilder(
+                Consul.command().toString(),
+                "agent",
+                "-dev",
+                "-node=nodea",
+                "-datacenter=home",
+                "-hcl=disable_update_check = true, connect { enabled = false }",
+                "-hcl=ports { http = %d, dns = -1, grpc = -1, server = %d, serf_lan = %d, serf_wan = %d }"
+                    .formatted(http, Ports.free(), Ports.free(), Ports.free()))
+            .redirectErrorStream(true)
+            .redirectOutput(home.resolve("consul.log").toFile())
+            .start();
+    running.add(process::destroyForcibly);
+    return Http.at("127.0.0.1", http);
+  }
+
+  /** One of the two products, with the same catalog as the other one. */
+  private static final class Side {
+    private final Http http;
+    private final Map<String, String> ids = new HashMap<>();
+
+    Side(Http http) throws IOException {
+      this.http = http;
+      register(http, "a", "10.0.0.1", "r1", "web", "[\"v1\", \"Primary\"]", "blue", "passing");
+      register(http, "b", "10.0.0.2", "r1", "web", "[\"v1\"]", "green", "warning");
+      register(http, "c", "127.0.0.1", "r2", "web", "[\"v2\"]", "blue", "passing");
+      register(http, "d", "10.0.0.4", "r2", "web", "[\"v2\"]", "blue", "critical");
+      String session = "{\"Node\": \"a\", \"NodeChecks\": []}";
+      Json created = http.put("/v1/session/create", session).requireSuccess().json();
+      ids.put("session", created.get("ID").text());
+    }
+
+    /** Returns the values of the answer by path. */
+    Map<String, String> send(String request) throws IOException {
+      String line = request;
+      for (Map.Entry<String, String> id : ids.entrySet()) {
+        line = line.replace("{" + id.getKey() + "}", id.getValue());
+      }
+      String[] words = line.split(" ", 3);
+      Http.Reply reply = http.send(words[0], words[1], words.length > 2 ? words[2] : "");
+      Map<String, String> values = new TreeMap<>(Map.of("status", "" + reply.status()));
+      if (reply.status() != 200) {
+        values.put("error", named(reply.body()).replaceFirst(DETAILS, "$1"));
+      } else if (!reply.body().isEmpty()) {
+        if (words[0].equals("POST")) {
+          Json sent = Json.of(words[2]);
+          Object name = sent.get(sent.names().contains("name") ? "name" : "Name").value();
+          String key = name == null || name.equals("") ? "-" : name.toString();
+          ids.put(key, reply.json().get("ID").text());
+        }
+        flatten("", Json.of(named(reply.body())), values);
+      }
+      return values;
+    }
+
+    private String named(String text) {
+      String named = text;
+      for (Map.Entry<String, String> id : ids.entrySet()) {
+        named = named.replace(id.getValue(), "{" + id.getKey() + "}");
+      }
+      return named;
+    }
+
+    private static void flatten(String path, Json json, Map<String, String> into) {
+      if (!json.names().isEmpty()) {
+        for (String name : json.names()) {
+          flatten(path + "/" + name, INDEXES.contains(name) ? new Json(0) : json.get(name), into);
+        }
+      } else if (!json.elements().isEmpty()) {
+        // Instances are in random order, and queries in the order of their random ids.
+        List<Json> sorted = new ArrayList<>(json.elements());
+        sorted.sort(
+            Comparator.comparing(each -> each.get("Node").get("Node").text() + each.get("ID")));
+        for (int i = 0; i < sorted.size(); i++) {
+          flatten(path + "/" + i, sorted.get(i), into);
+        }
+      } else {
+        into.put(path, json.value() instanceof String text ? '"' + text + '"' : json.text());
+      }
+    }
+  }
+
+  private static void register(
+      Http http,
+      String node,
+      String address,
+      String rack,
+      String service,
+      String tags,
+      String color,
+      String status) {
+    String body =
+        """
+        {"Node": "%s", "Address": "%s", "NodeMeta": {"rack": "%s"},
+         "Service": {"ID": "i", "Service": "%s", "Port": 80, "Tags": %s, "Meta": {"color": "%s"}},
+         "Check": {"CheckID": "disk", "Name": "disk", "ServiceID": "i", "Status": "%s"}}
+        """
+            .formatted(node, address, rack, service, tags, color, status);
+    Eventually.awaitTrue(
+        "the node is registered", () -> http.put("/v1/catalog/register", body).status() == 200);
+  }
+}
