@@ -25,14 +25,16 @@ Facter.add(:discovery_puppet) do
   setcode do
     next unless defined?(Puppet) && Puppet.respond_to?(:settings)
 
-    explicit = %i[ca_server srv_domain use_srv_records].select { |name| Puppet.settings.set_by_config?(name) }
-    listed = explicit.include?(:ca_server) ? nil : Puppet[:server_list].first&.first
-    authority = (listed || Puppet[:ca_server]).to_s
+    # The settings of `puppet agent`, also while `puppet apply` runs.
+    agent = Puppet.settings.values(nil, :agent)
+    explicit = %i[ca_server srv_domain use_srv_records].select { |name| Puppet.settings.set_by_config?(name, nil, :agent) }
+    listed = explicit.include?(:ca_server) ? nil : agent.interpolate(:server_list).first&.first
+    authority = (listed || agent.interpolate(:ca_server)).to_s
     {
       'names' => names.call,
       'authority' => authority.empty? ? nil : authority,
       'config' => Puppet[:config],
-      'settings' => explicit.to_h { |name| [name.to_s, Puppet[name].to_s] },
+      'settings' => explicit.to_h { |name| [name.to_s, agent.interpolate(name).to_s] },
     }.compact
   end
 end

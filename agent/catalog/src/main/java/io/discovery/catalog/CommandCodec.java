@@ -170,11 +170,7 @@ public final class CommandCodec {
         yield new Command.KvRelease(
             m.getKey(), m.getValue().toByteArray(), m.getFlags(), m.getSession());
       }
-      case AUTOPILOT_SET -> {
-        var m = entry.getAutopilotSet();
-        yield new Command.AutopilotSet(
-            ModelCodec.decode(m.getSettings()), cas(m.hasCas(), m.getCas()));
-      }
+      case AUTOPILOT_SET -> autopilot(entry.getAutopilotSet());
       case GOSSIP_KEYS_SET -> gossipKeys(entry.getGossipKeysSet());
       case ACL -> AclCodec.decode(entry.getAcl());
       case ALERT -> AlertCodec.decode(entry.getAlert());
@@ -233,6 +229,11 @@ public final class CommandCodec {
         .setFlags(flags)
         .setSession(session)
         .build();
+  }
+
+  private static Command autopilot(io.discovery.catalog.wire.AutopilotSet m) {
+    return new Command.AutopilotSet(
+        ModelCodec.decode(m.getSettings()), cas(m.hasCas(), m.getCas()));
   }
 
   private static OptionalLong cas(boolean present, long value) {
