@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The fact {@code discovery_host}, with a directory that replaces the root of the host. */
+/** The facts about a host, with a directory that replaces the root of the host. */
 @Tag("puppet")
 @Tag("system")
 class HostFactTest {
@@ -31,13 +31,18 @@ class HostFactTest {
 
   private Map<?, ?> fact(PuppetVersion version, String certificate, String settings)
       throws IOException {
+    return fact("discovery_host", version, certificate, settings);
+  }
+
+  private Map<?, ?> fact(String name, PuppetVersion version, String certificate, String settings)
+      throws IOException {
     write("conf/puppet.conf", "[main]\ncertname = a.lan\nserver = p.lan\n" + settings + "\n");
     write(
         "fact.rb",
-        SpecPaths.read(SpecPaths.MODULE.resolve("lib/facter/discovery_host.rb"))
+        SpecPaths.read(SpecPaths.MODULE.resolve("lib/facter/" + name + ".rb"))
             .replaceAll("'/(etc|usr|var)/", "'" + home + "/$1/"));
     String output =
-        Ruby.script(version, home, "host_fact.rb", home.toString(), certificate)
+        Ruby.script(version, home, "host_fact.rb", home.toString(), certificate, name)
             .run()
             .expectSuccess()
             .output();
@@ -64,6 +69,20 @@ class HostFactTest {
     Map<?, ?> fact = fact(PuppetVersion.PUPPET_8, certificate, setting);
     assertFalse(fact.containsKey("certname"));
     assertEquals(authority.isEmpty() ? null : authority + CRL, fact.get("crl_url"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void thePuppetFactHasTheSettingsOfTheAgentInAnyRunMode(PuppetVersion version) throws IOException {
+    Map<?, ?> fact =
+        fact(
+            "discovery_puppet",
+            version,
+            "valid",
+            "[agent]\nserver_list = b.lan:8141,c.lan\nuse_srv_records = true");
+    assertEquals(List.of("a.lan"), fact.get("names"));
+    assertEquals("b.lan", fact.get("authority"));
+    assertEquals(Map.of("use_srv_records", "true"), fact.get("settings"));
   }
 
   @Test

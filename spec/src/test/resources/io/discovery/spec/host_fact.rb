@@ -1,17 +1,18 @@
 # frozen_string_literal: true
 
-# Prints the fact discovery_host as JSON. No other fact than the kernel is resolved.
+# Prints a fact of the module as JSON. No other fact than the kernel is resolved.
 #
-# usage: ruby host_fact.rb HOME CERTIFICATE
+# usage: ruby host_fact.rb HOME CERTIFICATE FACT
 #   HOME          the directory with fact.rb and conf/puppet.conf
 #   CERTIFICATE   the certificate to create: valid, expired or missing
+#   FACT          the name of the fact in fact.rb
 
 require 'facter'
 require 'fileutils'
 require 'json'
 require 'puppet'
 
-home, state = ARGV
+home, state, name = ARGV
 ssl = "#{home}/var/lib/puppet/ssl"
 Puppet.initialize_settings(['--confdir', "#{home}/conf", '--vardir', "#{home}/var", '--ssldir', ssl])
 
@@ -30,4 +31,4 @@ unless state == 'missing'
 end
 
 load "#{home}/fact.rb"
-puts JSON.generate(Facter.value(:discovery_host))
+puts JSON.generate(Facter.value(name))

@@ -44,6 +44,7 @@ final class RestoreSource {
             .at(1, 1)
             .withFeatureLevel(0)
             .with(ReindexedState.at(1, state.registry()))
+            .with(state.queries().restored(1, state.sessions()))
             .with(
                 ReindexedState.at(1, keys),
                 ReindexedState.at(1, state.sessions()),
