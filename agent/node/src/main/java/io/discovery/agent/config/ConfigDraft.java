@@ -277,6 +277,17 @@ final class ConfigDraft {
             ports.serfWan());
   }
 
+  /** Replaces templates such as <code>{{ GetPrivateIP }}</code> by addresses of this host. */
+  void expandAddressTemplates() throws ConfigException {
+    bindAddress = AddressTemplate.expand("bind_addr", bindAddress);
+    advertiseAddress = AddressTemplate.expand("advertise_addr", advertiseAddress);
+    clientAddress = AddressTemplate.expand("client_addr", clientAddress);
+    httpAddress = AddressTemplate.expand("addresses.http", httpAddress);
+    httpsAddress = AddressTemplate.expand("addresses.https", httpsAddress);
+    dnsAddress = AddressTemplate.expand("addresses.dns", dnsAddress);
+    gossip.bindAddress = AddressTemplate.expand("serf_lan", gossip.bindAddress);
+  }
+
   /** Turns HTTPS off if it has no certificate, and returns the notice; Consul starts then, too. */
   List<Problem> closeHttpsWithoutCertificate() throws ConfigException {
     if (ports.https() < 0 || tls.https() != null) {

@@ -216,6 +216,15 @@ public final class ConfigKeys {
     return key == null || key.use() != Use.ACTED_ON ? "" : key.doc();
   }
 
+  /**
+   * Whether a file with this key is configuration, so that an error in it stops a start. Files of
+   * any other program may have the key {@code version}.
+   */
+  static boolean marksConfiguration(String name) {
+    Key key = find(name);
+    return key != null && !key.name().equals("version");
+  }
+
   /** The row of a key, in any spelling, or null. */
   public static @Nullable Key find(String name) {
     return BY_NAME.get(Keys.fold(name));

@@ -201,7 +201,7 @@ public final class ConfigReader {
   /** Whether an object has a configuration key other than those that never stop a start. */
   public static boolean isConfiguration(Value.Obj object) {
     return object.members().keySet().stream()
-        .anyMatch(key -> ConfigKeys.find(key) != null && !isReadWithDefinitions(key));
+        .anyMatch(key -> ConfigKeys.marksConfiguration(key) && !isReadWithDefinitions(key));
   }
 
   private static boolean isReadWithDefinitions(String key) {
@@ -345,6 +345,7 @@ public final class ConfigReader {
   }
 
   private void checkAddresses() throws ConfigException {
+    draft.expandAddressTemplates();
     Addresses.checked("bind_addr", draft.bindAddress);
     for (String address : ConfigDraft.words(draft.clientAddress)) {
       Addresses.checked("client_addr", address);

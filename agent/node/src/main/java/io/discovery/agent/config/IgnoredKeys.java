@@ -100,8 +100,8 @@ final class IgnoredKeys {
               "restrict them with encrypt or a firewall"),
           new Row(
               "unix_sockets",
-              "owner and mode of a socket are not set",
-              "restrict access to the socket's directory"),
+              "only root and the agent's user and group can open a socket",
+              "add other users to that group"),
           new Row(
               "disable_http_unprintable_char_filter",
               "paths with unprintable characters are always refused",
