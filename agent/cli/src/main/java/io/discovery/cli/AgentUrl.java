@@ -12,6 +12,9 @@ import java.util.regex.Pattern;
  * @param user {@code name:password} for a proxy in front of the agent; empty for none
  */
 record AgentUrl(String base, String user) {
+  /** Prefix of the path of a Unix domain socket, which is the whole base then. */
+  static final String UNIX = "unix://";
+
   private static final Pattern SCHEME = Pattern.compile("([^:/?#\\[\\]@]+)://.*");
 
   /**
@@ -20,11 +23,16 @@ record AgentUrl(String base, String user) {
    * @param tls whether to use HTTPS, even if the scheme is http
    */
   static AgentUrl of(String address, boolean tls) {
+    if (address.startsWith(UNIX) && address.length() > UNIX.length()) {
+      return new AgentUrl(address, "");
+    }
     Matcher scheme = SCHEME.matcher(address);
     boolean any = scheme.matches();
     if (any && !scheme.group(1).strip().matches("(?i)https?")) {
       throw new ApiException(
-          "The scheme of address " + address + " is not supported; use http://host:port");
+          "The scheme of address "
+              + address
+              + " is not supported; use http://host:port or unix:///path");
     }
     String rest = any ? address.substring(scheme.end(1) + "://".length()) : address.strip();
     try {

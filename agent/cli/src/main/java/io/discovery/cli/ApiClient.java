@@ -16,6 +16,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.function.Predicate;
@@ -102,7 +103,7 @@ final class ApiClient {
 
   /** Sends all further requests to another address, {@code host:port}. */
   void moveTo(String address) {
-    base = base.substring(0, base.indexOf("://") + "://".length()) + address;
+    base = (base.startsWith("https://") ? "https://" : "http://") + address;
   }
 
   /** A response of the agent. */
@@ -278,11 +279,11 @@ final class ApiClient {
 
   private HttpURLConnection open(String method, String path) throws IOException {
     String query = common.isEmpty() ? "" : (path.contains("?") ? "" : "?") + common;
+    String target = path + query.replace("?&", "?");
     HttpURLConnection connection =
-        (HttpURLConnection)
-            URI.create(base + path + query.replace("?&", "?"))
-                .toURL()
-                .openConnection(Proxy.NO_PROXY);
+        base.startsWith(AgentUrl.UNIX)
+            ? new UnixConnection(Path.of(base.substring(AgentUrl.UNIX.length())), target)
+            : (HttpURLConnection) URI.create(base + target).toURL().openConnection(Proxy.NO_PROXY);
     if (tls != null && connection instanceof HttpsURLConnection secure) {
       secure.setSSLSocketFactory(tls);
     }

@@ -1,8 +1,10 @@
 package io.discovery.cli;
 
 import io.discovery.local.document.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -33,6 +35,12 @@ final class CatalogServicesCommand implements Callable<Integer> {
       description = "Prints the tags of each service.")
   private boolean tags;
 
+  @Option(
+      names = "-node-meta",
+      paramLabel = "<key=value>",
+      description = "Only services on nodes with this metadata; may be repeated.")
+  private List<String> meta = new ArrayList<>();
+
   @Override
   public Integer call() {
     Map<String, List<String>> services = node.isEmpty() ? all() : onNode();
@@ -54,7 +62,9 @@ final class CatalogServicesCommand implements Callable<Integer> {
 
   private Map<String, List<String>> all() {
     Map<String, List<String>> found = new TreeMap<>();
-    Json.members(http.client().json("/v1/catalog/services"))
+    StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+    meta.forEach(pair -> query.add("node-meta=" + ApiClient.encode(pair.replaceFirst("=", ":"))));
+    Json.members(http.client().json("/v1/catalog/services" + query))
         .forEach((name, itsTags) -> found.put(name, sorted(itsTags)));
     return found;
   }

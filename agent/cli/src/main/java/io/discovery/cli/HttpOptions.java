@@ -27,7 +27,7 @@ final class HttpOptions {
             + DEFAULT_ADDRESS
             + ". Environment: DISCOVERY_HTTP_ADDR or CONSUL_HTTP_ADDR.",
         "https://host:port uses TLS, as does DISCOVERY_HTTP_SSL=true or CONSUL_HTTP_SSL=true in the"
-            + " environment."
+            + " environment. unix:///path names a Unix domain socket."
       })
   private @Nullable String address;
 

@@ -93,9 +93,16 @@ final class KeyringCommand implements Callable<Integer> {
       description = "Number of members that relay a copy of each response, 0 to 5.")
   private int relayFactor;
 
+  @Option(
+      names = "-local-only",
+      arity = "0..1",
+      fallbackValue = "true",
+      description = "With -list: only the keys of this datacenter, which is always the case.")
+  private boolean localOnly;
+
   @Override
   public Integer call() {
-    String query = "?relay-factor=" + relayFactor;
+    String query = "?relay-factor=" + relayFactor + (localOnly ? "&local-only=true" : "");
     if (action.rotate) {
       return rotate();
     }

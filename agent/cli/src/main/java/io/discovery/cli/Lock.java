@@ -38,6 +38,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
   private final long flags;
   private volatile boolean acquired;
   private long index;
+  private int monitorRetries = Integer.MAX_VALUE;
   private long renewedAt = System.nanoTime();
 
   /**
@@ -107,6 +108,11 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
     }
   }
 
+  /** Limits how often a failed query is repeated while the lock is held; time limits it, too. */
+  final void limitMonitorRetries(int retries) {
+    monitorRetries = retries;
+  }
+
   /** Blocks until the lock is lost, or until that cannot be ruled out; returns the reason. */
   final String awaitLoss() {
     try {
@@ -128,7 +134,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
   }
 
   private List<Value> query(Duration longest) {
-    while (true) {
+    for (int retries = 0; ; retries++) {
       try {
         renew();
         long millis = Math.max(1, longest.toMillis());
@@ -143,7 +149,9 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
         index = now.index();
         return status == 404 ? List.of() : checkFlags(Json.items(ApiClient.parse(now.answer())));
       } catch (ApiException e) {
-        if (e instanceof PermanentFailure || System.nanoTime() - renewedAt > TIMEOUT.toNanos()) {
+        if (e instanceof PermanentFailure
+            || (acquired && retries >= monitorRetries)
+            || System.nanoTime() - renewedAt > TIMEOUT.toNanos()) {
           throw e;
         }
         index = 0;

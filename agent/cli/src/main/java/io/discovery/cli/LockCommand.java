@@ -57,6 +57,14 @@ final class LockCommand implements Callable<Integer> {
       description = "How long to wait for the lock; default without limit.")
   private @Nullable Duration timeout;
 
+  @Option(
+      names = "-monitor-retry",
+      paramLabel = "<n>",
+      description =
+          "Failed queries in a row that are repeated before the lock counts as lost. Default: as"
+              + " many as fit into 11 seconds.")
+  private int monitorRetries = Integer.MAX_VALUE;
+
   @Option(names = "-name", defaultValue = "", description = "Name of the lock's session.")
   private String name;
 
@@ -95,6 +103,7 @@ final class LockCommand implements Callable<Integer> {
         limit == 1
             ? new ExclusiveLock(http.client(), path, sessionName)
             : new Semaphore(http.client(), path, sessionName, limit);
+    lock.limitMonitorRetries(monitorRetries);
     PrintWriter err = spec.commandLine().getErr();
     LockedProcess run = new LockedProcess(lock, err);
     // On SIGTERM the lock is released, so that others need not wait for the session to expire.

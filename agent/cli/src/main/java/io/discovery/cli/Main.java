@@ -105,6 +105,11 @@ public final class Main implements Runnable {
       about[args.length - 1] = "-help";
       return run(out, err, about);
     }
+    String absent = AbsentCommands.explanation(first);
+    if (absent != null) {
+      err.println(absent);
+      return CommandLine.ExitCode.USAGE;
+    }
     CommandLine line = new CommandLine(new Main());
     addCommands(line, first);
     line.setHelpFactory(Usage::new);

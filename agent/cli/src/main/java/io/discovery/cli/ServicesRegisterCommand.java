@@ -1,6 +1,9 @@
 package io.discovery.cli;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.discovery.agent.host.HostPort;
 import io.discovery.local.document.Value;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,6 +52,12 @@ final class ServicesRegisterCommand implements Callable<Integer> {
   @Option(names = "-meta", paramLabel = "<key=value>", description = "Metadata; may be repeated.")
   private Map<String, String> meta = new LinkedHashMap<>();
 
+  @Option(
+      names = "-tagged-address",
+      paramLabel = "<role=host[:port]>",
+      description = "A further address, such as wan=198.51.100.7:80; may be repeated.")
+  private Map<String, String> taggedAddresses = new LinkedHashMap<>();
+
   @Override
   public Integer call() {
     if (files.isEmpty() == name.isEmpty()) {
@@ -72,6 +81,20 @@ final class ServicesRegisterCommand implements Callable<Integer> {
     spec.commandLine().getOut().println("Registered service: " + service);
   }
 
+  private void writeTaggedAddresses(JsonGenerator out) throws IOException {
+    out.writeObjectFieldStart("TaggedAddresses");
+    for (Map.Entry<String, String> each : taggedAddresses.entrySet()) {
+      String given = each.getValue();
+      HostPort at =
+          given.matches("([^:]+|\\[.+]):[0-9]{1,5}") ? HostPort.of(given) : new HostPort(given, 0);
+      out.writeObjectFieldStart(each.getKey());
+      out.writeStringField("Address", at.host());
+      out.writeNumberField("Port", at.port());
+      out.writeEndObject();
+    }
+    out.writeEndObject();
+  }
+
   private String definition() {
     return Json.text(
         out -> {
@@ -85,6 +108,9 @@ final class ServicesRegisterCommand implements Callable<Integer> {
             out.writeString(tag);
           }
           out.writeEndArray();
+          if (!taggedAddresses.isEmpty()) {
+            writeTaggedAddresses(out);
+          }
           out.writeObjectFieldStart("Meta");
           for (Map.Entry<String, String> each : meta.entrySet()) {
             out.writeStringField(each.getKey(), each.getValue());

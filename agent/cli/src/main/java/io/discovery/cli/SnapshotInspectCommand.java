@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Spec;
     })
 final class SnapshotInspectCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
+  @Mixin private FormatOption format;
 
   @Parameters(
       arity = "0..*",
@@ -49,19 +51,38 @@ final class SnapshotInspectCommand implements Callable<Integer> {
     }
     PrintWriter out = spec.commandLine().getOut();
     ArchiveMeta meta = archive.meta();
-    // The format is that of Consul, with its empty line at the end.
-    out.println("ID           " + meta.id());
-    out.println("Size         " + meta.size());
-    out.println("Index        " + Long.toUnsignedString(meta.index()));
-    out.println("Term         " + Long.toUnsignedString(meta.term()));
-    out.println("Version      " + meta.version());
-    out.println();
+    if (format.isJson()) {
+      out.println(json(meta));
+    } else {
+      // The format is that of Consul, with its empty line at the end.
+      out.println("ID           " + meta.id());
+      out.println("Size         " + meta.size());
+      out.println("Index        " + Long.toUnsignedString(meta.index()));
+      out.println("Term         " + Long.toUnsignedString(meta.term()));
+      out.println("Version      " + meta.version());
+      out.println();
+    }
     if (archive.origin() != ArchiveOrigin.DISCOVERY) {
       spec.commandLine()
           .getErr()
           .println("This snapshot cannot be restored here: " + archive.origin().refusal());
     }
     return 0;
+  }
+
+  private static String json(ArchiveMeta meta) {
+    return Json.text(
+        out -> {
+          out.writeStartObject();
+          out.writeObjectFieldStart("Meta");
+          out.writeStringField("ID", meta.id());
+          out.writeNumberField("Size", meta.size());
+          out.writeNumberField("Index", meta.index());
+          out.writeNumberField("Term", meta.term());
+          out.writeNumberField("Version", meta.version());
+          out.writeEndObject();
+          out.writeEndObject();
+        });
   }
 
   /** The file does not exist or cannot be read. */

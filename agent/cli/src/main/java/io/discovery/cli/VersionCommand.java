@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -16,6 +17,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "version", description = "Prints the version.")
 final class VersionCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
+  @Mixin private FormatOption format;
 
   @Option(
       names = "-v",
@@ -25,6 +27,18 @@ final class VersionCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     PrintWriter out = spec.commandLine().getOut();
+    if (format.isJson()) {
+      out.println(
+          Json.text(
+              json -> {
+                json.writeStartObject();
+                json.writeStringField("Version", Version.CURRENT);
+                json.writeStringField("Revision", "");
+                json.writeStringField("Prerelease", "");
+                json.writeEndObject();
+              }));
+      return 0;
+    }
     out.println("discovery v" + Version.CURRENT);
     if (verbose) {
       out.println("Runtime    " + Runtime.version());

@@ -59,11 +59,11 @@ class AgentUrlTest extends FakeAgent {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"unix:///run/x", "htps://h:8500", "h:85000", "h:8500\r\nX: y", "a b", ""})
+  @ValueSource(strings = {"unix://", "htps://h:8500", "h:85000", "h:8500\r\nX: y", "a b", ""})
   void invalidAddressesAreRefused(String address) {
     ApiException refused =
         assertThrows(ApiException.class, () -> AgentUrl.of(address, /* tls= */ false));
-    assertTrue(String.valueOf(refused.getMessage()).endsWith("use http://host:port"));
+    assertTrue(String.valueOf(refused.getMessage()).contains("use http://host:port"));
   }
 
   @Test

@@ -1,0 +1,28 @@
+package io.discovery.cli;
+
+import org.jspecify.annotations.Nullable;
+
+/** The commands of Consul that do not exist here, each with the reason and an alternative. */
+final class AbsentCommands {
+  private AbsentCommands() {}
+
+  /** Returns the explanation, or null if the name is not one of these commands. */
+  static @Nullable String explanation(String name) {
+    String why =
+        switch (name) {
+          case "exec" ->
+              "an agent never runs a command that another machine sends, because one stolen token"
+                  + " would then open every machine. Use Bolt or SSH; or declare a watch of the"
+                  + " type event with a fixed handler, and start it with \"discovery event\".";
+          case "connect", "intention", "config", "peering", "troubleshoot" ->
+              "there is no service mesh.";
+          case "login", "logout" ->
+              "there are no auth methods. Nodes are identified by their certificates,"
+                  + " other clients by tokens: see \"discovery acl\".";
+          case "tls" -> "agents use Puppet's certificates, or those of any authority: docs/tls.md.";
+          case "debug" -> "use \"discovery info\", \"discovery monitor\" and \"discovery why\".";
+          default -> null;
+        };
+    return why == null ? null : "There is no command \"" + name + "\": " + why;
+  }
+}

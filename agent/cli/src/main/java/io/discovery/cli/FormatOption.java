@@ -1,0 +1,20 @@
+package io.discovery.cli;
+
+import picocli.CommandLine.Option;
+
+/** The option {@code -format} of a command that prints text or JSON. */
+final class FormatOption {
+  @Option(
+      names = "-format",
+      paramLabel = "<format>",
+      defaultValue = "pretty",
+      description = "pretty (default) or json.")
+  private String format = "pretty";
+
+  boolean isJson() {
+    if (!format.equals("json") && !format.equals("pretty")) {
+      throw new ApiException("Unknown format: " + format + "; use pretty or json.");
+    }
+    return format.equals("json");
+  }
+}
