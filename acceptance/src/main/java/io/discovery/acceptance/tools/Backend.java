@@ -1,0 +1,64 @@
+package io.discovery.acceptance.tools;
+
+import com.sun.net.httpserver.HttpServer;
+import io.discovery.acceptance.Http;
+import io.discovery.acceptance.Ports;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+
+/** An instance of a service that answers every request with its id. */
+public final class Backend implements AutoCloseable {
+  private final String id;
+  private final HttpServer server;
+
+  public Backend(String id) throws IOException {
+    this.id = id;
+    server =
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), Ports.free()), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          byte[] body = id.getBytes(StandardCharsets.UTF_8);
+          exchange.sendResponseHeaders(200, body.length);
+          exchange.getResponseBody().write(body);
+          exchange.close();
+        });
+    server.start();
+  }
+
+  /** Returns the port on 127.0.0.1. */
+  public int port() {
+    return server.getAddress().getPort();
+  }
+
+  /** Registers the instance with a passing check, which {@link #fail} changes. */
+  public void register(Http agent, String service, String tag) throws IOException {
+    agent
+        .put(
+            "/v1/agent/service/register",
+            """
+            {"ID": "%s", "Name": "%s", "Tags": ["%s"], "Address": "127.0.0.1", "Port": %d,
+             "Check": {"TTL": "1h", "Status": "passing"}}\
+            """
+                .formatted(id, service, tag, port()))
+        .requireSuccess();
+  }
+
+  /** Makes the check critical. The instance still answers, so only the catalog can remove it. */
+  public void fail(Http agent) throws IOException {
+    agent.put("/v1/agent/check/fail/service:" + id, "").requireSuccess();
+  }
+
+  /** Closes the port. */
+  public void stop() {
+    server.stop(0);
+  }
+
+  @Override
+  public void close() {
+    stop();
+  }
+}
