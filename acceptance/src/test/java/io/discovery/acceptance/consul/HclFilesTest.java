@@ -79,9 +79,7 @@ class HclFilesTest {
   }
 
   private void compareWithDiscovery(View consul, Path files) throws IOException {
-    // Two differences that do not depend on the format: Consul copies the address of a service into
-    // its tagged addresses, and shows no type for a check that is declared outside of a service.
-    consul.services().keySet().removeIf(path -> path.matches(".*/[lw]an_ipv4/.*"));
+    // Whatever the format, Consul shows no type for a check that is declared outside of a service.
     consul.checks().entrySet().removeIf(each -> each.toString().endsWith("/Type="));
     int http = Ports.free();
     int dns = Ports.free();

@@ -54,7 +54,9 @@ final class RegistryChange {
     String unknown = unknownService(c);
     if (unknown != null) {
       return new Command.Result.Refused(
-          "check refers to service id \"" + unknown + "\", which is not registered on this node");
+          "Missing service registration: check refers to service id \""
+              + unknown
+              + "\", which is not registered on this node");
     }
     NodeEntry entry = putNode(c.node(), c.keepNode());
     for (Service service : c.services()) {

@@ -35,6 +35,7 @@ final class TrainingRequests {
           "/v1/status/leader",
           "/v1/status/peers",
           "/v1/agent/self",
+          "/v1/agent/host",
           "/v1/agent/definitions",
           "/v1/agent/members",
           "/v1/agent/metrics",

@@ -67,6 +67,16 @@ public final class RaftCore {
     return server.finish(dueAt());
   }
 
+  /** The index of the last entry of this server's log, which need not be committed. */
+  public long lastIndex() {
+    return server.log.lastIndex();
+  }
+
+  /** The highest index that this server knows to be committed. */
+  public long commitIndex() {
+    return server.commitIndex;
+  }
+
   /**
    * The last index that is durable at each member, as far as this server knows; empty unless it
    * leads.

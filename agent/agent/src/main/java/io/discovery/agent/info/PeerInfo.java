@@ -4,6 +4,7 @@ import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.CommandFailure;
 import io.discovery.agent.cluster.MemberHealth;
 import io.discovery.agent.cluster.ServerCluster;
+import io.discovery.agent.consensus.LogIndexes;
 import io.discovery.agent.forwarding.ForwardedRequest;
 import io.discovery.agent.forwarding.ForwardedResponse;
 import io.discovery.agent.host.HostPort;
@@ -57,6 +58,11 @@ public final class PeerInfo implements ServerView {
   @Override
   public String self() {
     return cluster.self().toString();
+  }
+
+  @Override
+  public LogIndexes indexes() {
+    return cluster.indexes();
   }
 
   @Override

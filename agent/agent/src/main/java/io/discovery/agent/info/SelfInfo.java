@@ -4,6 +4,7 @@ import io.discovery.agent.Version;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.PublishedState;
 import io.discovery.agent.config.AgentConfig;
+import io.discovery.agent.consensus.LogIndexes;
 import io.discovery.agent.files.ConfigDirectories;
 import io.discovery.agent.host.HostPort;
 import io.discovery.agent.http.AgentInfo;
@@ -80,27 +81,7 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
 
   @Override
   public SortedMap<String, Setting> settings() {
-    SortedMap<String, Setting> settings = new TreeMap<>();
-    settings.put("AdvertiseAddrLAN", new Setting.Text(config.advertiseAddress()));
-    settings.put("BindAddr", new Setting.Text(config.bindAddress()));
-    settings.put("ClientAddrs", new Setting.Texts(config.dnsAddresses()));
-    settings.put("DNSAltDomain", new Setting.Text(config.dns().altDomain()));
-    settings.put("DNSDomain", new Setting.Text(config.dns().domain()));
-    settings.put("DNSOnlyPassing", new Setting.Flag(config.dns().onlyPassing()));
-    settings.put("DNSPort", new Setting.Int(config.ports().dns()));
-    settings.put("DataDir", new Setting.Text(config.dataDirectory().toString()));
-    settings.put("Datacenter", new Setting.Text(config.datacenter()));
-    settings.put("EnableDebug", new Setting.Flag(false));
-    settings.put("EnableRemoteScriptChecks", new Setting.Flag(config.scriptChecksOverHttp()));
-    settings.put("HTTPAddrs", new Setting.Texts(config.httpAddresses()));
-    settings.put("HTTPPort", new Setting.Int(config.ports().http()));
-    settings.put("LogLevel", new Setting.Text(config.logLevel()));
-    settings.put("NodeID", new Setting.Text(nodeId));
-    settings.put("NodeName", new Setting.Text(config.nodeName()));
-    settings.put("ServerMode", new Setting.Flag(config.server()));
-    settings.put("ServerPort", new Setting.Int(config.ports().server()));
-    settings.put("Version", new Setting.Text(Version.CURRENT));
-    return settings;
+    return DebugConfig.of(config, nodeId);
   }
 
   @Override
@@ -118,6 +99,7 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
             view.checks().values().stream().filter(check -> check.type().equals("ttl")).count()));
     stats.put("build", statsOf("version", Version.CURRENT));
     stats.put("runtime", runtime());
+    stats.put("serf_lan", statsOf("encrypted", !config.gossip().encryption().key().isEmpty()));
     if (!config.refused().isEmpty()) {
       stats.put("config", statsOf("in_force", "last good", "refused", config.refused()));
     }
@@ -132,7 +114,8 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
   private void addServerStats(SortedMap<String, SortedMap<String, String>> stats) {
     PublishedState published = catalog.published();
     boolean leads = published.leader().equals(serverAddress(config));
-    String index = Long.toString(published.snapshot().index());
+    // Read after the applied index, so that they are not behind it.
+    LogIndexes log = servers.indexes();
     stats.put(
         "consul",
         statsOf(
@@ -150,11 +133,11 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
         "raft",
         statsOf(
             "applied_index",
-            index,
+            published.snapshot().index(),
             "commit_index",
-            index,
+            log.committed(),
             "last_log_index",
-            index,
+            log.last(),
             "num_peers",
             Math.max(0, voters().count() - 1),
             "state",

@@ -5,6 +5,7 @@ import io.discovery.agent.catalog.ReplicatedCatalog;
 import io.discovery.agent.clientrpc.ClientRpcHandler;
 import io.discovery.agent.consensus.Consensus;
 import io.discovery.agent.consensus.InitialState;
+import io.discovery.agent.consensus.LogIndexes;
 import io.discovery.agent.consensus.Transport;
 import io.discovery.agent.metrics.MetricValues;
 import io.discovery.agent.rpc.PeerConnections;
@@ -229,6 +230,12 @@ public final class ServerCluster
   public @Nullable Status status() {
     Consensus<Command.Result> opened = log;
     return opened == null ? null : opened.status();
+  }
+
+  /** Returns how far the log of this server reaches. */
+  public LogIndexes indexes() {
+    Consensus<Command.Result> opened = log;
+    return opened == null ? LogIndexes.NONE : opened.indexes();
   }
 
   PeerIdentity identity() {

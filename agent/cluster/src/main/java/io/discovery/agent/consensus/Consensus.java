@@ -222,6 +222,11 @@ public final class Consensus<R> implements AutoCloseable {
     return raft.status();
   }
 
+  /** Returns how far the log of this server reaches. */
+  public LogIndexes indexes() {
+    return raft.indexes();
+  }
+
   /** Returns the durations of writes to the log, including their waiting time. */
   public DurationHistogram writes() {
     return raft.writes();

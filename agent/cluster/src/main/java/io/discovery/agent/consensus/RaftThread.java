@@ -45,6 +45,7 @@ final class RaftThread<R> {
   private volatile Map<UUID, Long> matched = Map.of();
 
   private volatile boolean matchedWanted;
+  private volatile LogIndexes indexes = LogIndexes.NONE;
 
   /**
    * Time of the last message from the leader, or at which this server last was the leader. Read by
@@ -82,6 +83,11 @@ final class RaftThread<R> {
    */
   void begin() {
     step(new Input.TimePassed());
+  }
+
+  /** Returns how far the log reaches. Any thread. */
+  LogIndexes indexes() {
+    return indexes;
   }
 
   /** Returns the status of the server. Any thread. */
@@ -172,6 +178,9 @@ final class RaftThread<R> {
     release(input);
     Output output = core.step(clock.now(), input);
     wakeAt = output.wakeAt();
+    if (indexes.last() != core.lastIndex() || indexes.committed() != core.commitIndex()) {
+      indexes = new LogIndexes(core.lastIndex(), core.commitIndex());
+    }
     if (matchedWanted) {
       matchedWanted = false;
       matched = core.matched();

@@ -21,6 +21,8 @@ final class AgentMetrics {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss '+0000 UTC'").withZone(ZoneOffset.UTC);
 
+  private static final double NANOS = 1e9;
+
   private final MetricsCollector collector;
 
   AgentMetrics(MetricsCollector collector) {
@@ -57,6 +59,9 @@ final class AgentMetrics {
   private static void list(JsonText out, String name, Set<Metric.Kind> kinds, MetricValues metrics)
       throws IOException {
     out.name(name).list();
+    if (kinds.contains(Metric.Kind.GAUGE)) {
+      runtime(out, metrics);
+    }
     for (Metric metric : Metric.values()) {
       if (kinds.contains(metric.kind())) {
         for (MetricValues.Value value : metrics.of(metric)) {
@@ -67,6 +72,37 @@ final class AgentMetrics {
       }
     }
     out.endList();
+  }
+
+  /** The gauges of Consul's runtime that have an equivalent in the JVM; monitors look for them. */
+  private static void runtime(JsonText out, MetricValues metrics) throws IOException {
+    for (MetricValues.Value each : metrics.of(Metric.MEMORY_USED)) {
+      if (each.labels().containsValue("heap")) {
+        gauge(out, "alloc_bytes", each.value());
+      }
+    }
+    for (MetricValues.Value each : metrics.of(Metric.THREADS)) {
+      gauge(out, "num_goroutines", each.value());
+    }
+    for (MetricValues.Value each : metrics.of(Metric.RESIDENT)) {
+      gauge(out, "sys_bytes", each.value());
+    }
+    double seconds = 0;
+    double runs = 0;
+    for (MetricValues.Value each : metrics.of(Metric.GC)) {
+      DurationHistogram.Counted counted = each.counted();
+      if (counted != null) {
+        seconds += counted.seconds();
+        runs += (double) counted.count();
+      }
+    }
+    gauge(out, "total_gc_pause_ns", Math.rint(seconds * NANOS));
+    gauge(out, "total_gc_runs", runs);
+  }
+
+  private static void gauge(JsonText out, String name, double value) throws IOException {
+    out.object().text("Name", "consul.runtime." + name).name("Value").real(value);
+    out.name("Labels").object().end().end();
   }
 
   private static void value(JsonText out, Metric.Kind kind, MetricValues.Value value)

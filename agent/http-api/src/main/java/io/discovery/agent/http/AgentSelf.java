@@ -1,11 +1,16 @@
 package io.discovery.agent.http;
 
 import io.discovery.access.Requirement;
+import io.discovery.agent.gossip.Gossip;
 import io.discovery.catalog.AclRule.Resource;
+import io.discovery.gossip.message.Coordinate;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /** {@code /v1/agent}: the agent itself, its members, and its lifecycle. */
 final class AgentSelf {
@@ -18,20 +23,38 @@ final class AgentSelf {
   /** Number of problems listed for one file; the others are counted. */
   private static final int PROBLEMS_LISTED = 5;
 
+  /**
+   * Longest wait for the own coordinate, ms: the agent must also describe itself while it stops.
+   */
+  private static final long COORDINATE_MILLIS = 1_000;
+
   /** Value of the tag {@code role} of servers. */
   private static final String SERVER = "consul";
 
   private final AgentInfo info;
   private final MemberView members;
   private final Lifecycle lifecycle;
+  private final Gossip gossip;
 
-  AgentSelf(AgentInfo info, MemberView members, Lifecycle lifecycle) {
+  AgentSelf(AgentInfo info, MemberView members, Lifecycle lifecycle, Gossip gossip) {
+    this.gossip = gossip;
     this.info = info;
     this.members = members;
     this.lifecycle = lifecycle;
   }
 
-  void self(HttpExchange exchange) throws IOException {
+  void self(HttpExchange exchange) {
+    exchange.after(
+        gossip
+            .coordinate()
+            .thenApply(Optional::of)
+            .exceptionally(_ -> Optional.empty())
+            .toCompletableFuture()
+            .completeOnTimeout(Optional.empty(), COORDINATE_MILLIS, TimeUnit.MILLISECONDS),
+        coordinate -> self(exchange, coordinate));
+  }
+
+  private void self(HttpExchange exchange, Optional<Coordinate> coordinate) throws IOException {
     AgentInfo.Identity identity = info.identity();
     JsonText out = exchange.json().object();
     out.name("Config")
@@ -48,15 +71,37 @@ final class AgentSelf {
       out.name(setting.getKey());
       setting(out, setting.getValue());
     }
-    // Null, as in Consul with disable_coordinates: /v1/coordinate/node has the coordinates.
-    out.end().name("Coord").none().name("Member");
-    member(out, members.self());
+    out.end().name("Coord");
+    if (coordinate.isPresent()) {
+      Coordinates.write(out, coordinate.get());
+    } else {
+      out.none();
+    }
+    member(out.name("Member"), members.self());
     out.name("Stats").object();
-    for (Map.Entry<String, SortedMap<String, String>> group : info.stats().entrySet()) {
+    for (Map.Entry<String, SortedMap<String, String>> group : stats().entrySet()) {
       out.texts(group.getKey(), group.getValue());
     }
     out.end().texts("Meta", identity.meta()).end();
     exchange.answer(ResponseContent.json(out));
+  }
+
+  private SortedMap<String, SortedMap<String, String>> stats() {
+    SortedMap<String, SortedMap<String, String>> stats = new TreeMap<>(info.stats());
+    SortedMap<String, String> serf = new TreeMap<>(stats.getOrDefault("serf_lan", new TreeMap<>()));
+    List<MemberView.Member> all = members.members();
+    serf.put("members", Integer.toString(all.size()));
+    serf.put("failed", count(all, MemberView.Status.FAILED));
+    serf.put("left", count(all, MemberView.Status.LEFT));
+    if (gossip.encryption().keys().version() > 0) {
+      serf.put("encrypted", "true");
+    }
+    stats.put("serf_lan", serf);
+    return stats;
+  }
+
+  private static String count(List<MemberView.Member> all, MemberView.Status status) {
+    return Long.toString(all.stream().filter(each -> each.status() == status).count());
   }
 
   private static void setting(JsonText out, AgentInfo.Setting setting) throws IOException {

@@ -103,7 +103,7 @@ final class AgentServices {
                   done -> exchange.answer(ResponseContent.EMPTY));
             }
             case ParseResult.Refused<ServiceDefinition> refused ->
-                throw BodyProblems.of(refused.problems());
+                throw ConsulWords.refusal(refused.problems(), ConsulWords::ofService);
           }
         });
   }

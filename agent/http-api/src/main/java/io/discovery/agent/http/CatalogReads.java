@@ -197,6 +197,8 @@ final class CatalogReads {
     Permissions permissions = exchange.grant().effective();
     String target = AnswerCache.target(exchange.request().uri());
     EncodedAnswer answer = cache.find(target, permissions);
+    // A server has all data, so its first answer to a request counts as the miss.
+    boolean hit = cached && (answer != null || cachesCatalog());
     if (answer == null || !answer.isValidFor(published.snapshot())) {
       answer = encode(exchange, read, options, published);
       cache.put(target, permissions, answer);
@@ -205,7 +207,7 @@ final class CatalogReads {
       throw new HttpProblem(
           429, "read refused: too many large answers are being sent; retry later");
     }
-    send(exchange, answer, published, cached);
+    send(exchange, answer, published, hit);
   }
 
   /** Whether an answer of that size fits into the memory for answers. */
@@ -223,9 +225,8 @@ final class CatalogReads {
     }
     int size = answer.content().bytes().length;
     if (answer.consistency() == ReadOptions.Consistency.CACHED) {
-      catalog
-          .ageMillis()
-          .ifPresent(age -> ResponseWriter.describeCached(request.response(), cached, age));
+      long age = catalog.ageMillis().orElseGet(catalog::lastContactMillis);
+      ResponseWriter.describeCached(request.response(), cached, age);
     }
     Future<Void> received =
         ResponseWriter.send(request, answer, published, catalog.lastContactMillis());

@@ -50,7 +50,7 @@ final class CoordinateBody {
       }
       return command;
     } catch (DocumentException e) {
-      throw BodyProblems.of(List.of(e.problem()));
+      throw ConsulWords.refusal(List.of(e.problem()), _ -> ConsulWords.UNDECODED);
     }
   }
 
@@ -62,7 +62,9 @@ final class CoordinateBody {
     if (vector.size() != CoordinateSpace.DIMENSIONS
         || !vector.stream().allMatch(Double::isFinite)) {
       coordinate.refuse(
-          "Vec", "is not a coordinate", "write " + CoordinateSpace.DIMENSIONS + " finite numbers");
+          "Vec",
+          "is an incompatible coordinate",
+          "write " + CoordinateSpace.DIMENSIONS + " finite numbers");
     }
     return vector;
   }

@@ -112,16 +112,20 @@ final class Coordinates {
       throws IOException {
     out.list();
     for (Map.Entry<String, Coordinate> each : coordinates.entrySet()) {
-      Coordinate coordinate = each.getValue();
-      out.object().text("Node", each.getKey()).text("Segment", "").name("Coord").object();
-      out.name("Vec").list();
-      for (double dimension : coordinate.vector()) {
-        out.real(dimension);
-      }
-      out.endList().name("Error").real(coordinate.error());
-      out.name("Adjustment").real(coordinate.adjustment());
-      out.name("Height").real(coordinate.height()).end().end();
+      out.object().text("Node", each.getKey()).text("Segment", "").name("Coord");
+      write(out, each.getValue());
+      out.end();
     }
     out.endList();
+  }
+
+  static void write(JsonText out, Coordinate coordinate) throws IOException {
+    out.object().name("Vec").list();
+    for (double dimension : coordinate.vector()) {
+      out.real(dimension);
+    }
+    out.endList().name("Error").real(coordinate.error());
+    out.name("Adjustment").real(coordinate.adjustment());
+    out.name("Height").real(coordinate.height()).end();
   }
 }

@@ -163,7 +163,7 @@ final class KeyringEndpoint {
       }
       return new Key(key);
     } catch (DocumentException e) {
-      throw BodyProblems.of(List.of(e.problem()));
+      throw ConsulWords.refusal(List.of(e.problem()), _ -> ConsulWords.UNDECODED);
     } catch (IllegalArgumentException e) {
       throw HttpProblem.bad(String.valueOf(e.getMessage()));
     }

@@ -115,7 +115,11 @@ final class Query {
     return switch (value) {
       case "", "1", "t", "T", "true", "TRUE", "True" -> true;
       case "0", "f", "F", "false", "FALSE", "False" -> false;
-      default -> throw HttpProblem.bad("Invalid value for ?" + name + ": write true or false");
+      default ->
+          throw HttpProblem.bad(
+              (name.equals("enable") ? "Invalid value for " : "Invalid value for ?")
+                  + name
+                  + ": write true or false");
     };
   }
 }

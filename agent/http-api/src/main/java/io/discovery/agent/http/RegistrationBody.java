@@ -56,11 +56,11 @@ final class RegistrationBody {
       @Nullable Command command = reading.read(fields);
       fields.finishLeniently();
       if (command == null || !problems.none()) {
-        throw BodyProblems.of(problems.all());
+        throw ConsulWords.refusal(problems.all(), ConsulWords::ofRegistration);
       }
       return command;
     } catch (DocumentException e) {
-      throw BodyProblems.of(List.of(e.problem()));
+      throw ConsulWords.refusal(List.of(e.problem()), _ -> ConsulWords.UNDECODED);
     }
   }
 

@@ -9,7 +9,6 @@ import java.util.function.Supplier;
  * names the methods of a pattern in the order of their rows.
  */
 final class Routes {
-  private static final String MESH = "service mesh is not supported: disable it in the client";
   private static final String LATER =
       "not available in this version: docs/routes.md lists the available endpoints";
 
@@ -20,7 +19,7 @@ final class Routes {
   static List<Route> table(HttpApi.Dependencies of, Supplier<Recorder> recorder) {
     Routes routes = new Routes();
     routes.status(new Status(of.catalog(), of.info(), of.page().enabled()));
-    routes.agent(new AgentSelf(of.info(), of.members(), of.lifecycle()));
+    routes.agent(new AgentSelf(of.info(), of.members(), of.lifecycle(), of.gossip()));
     routes.metrics(new AgentMetrics(of.metrics()));
     routes.agentServices(
         new AgentServices(of.local(), of.info(), of.scriptChecks()),
@@ -55,6 +54,7 @@ final class Routes {
     routes.rows.addAll(QueryRoutes.table(of));
     routes.rows.addAll(AclRoutes.table(of.catalog()));
     routes.rows.addAll(PageRoutes.table(of, remoteAgents, recorder));
+    routes.rows.addAll(MeshRoutes.table());
     routes.absent();
     return List.copyOf(routes.rows);
   }
@@ -80,6 +80,7 @@ final class Routes {
         scope,
         agent::definitions,
         "Problems of definition files.");
+    call("GET", "/v1/agent/host", files, scope, HostInfo::answer, "Memory, CPUs, system, disk.");
     call("GET", "/v1/agent/members", nodes, scope, agent::members, "Gossip members.");
     call("GET", "/v1/agent/monitor", files, scope, new Monitor()::monitor, "Streams the log.");
     call("PUT", "/v1/agent/reload", write, scope, agent::reload, "Reads all files again.");
@@ -330,24 +331,7 @@ final class Routes {
 
   /** Endpoints of Consul that do not exist in this product; the answer gives the reason. */
   private void absent() {
-    for (String pattern :
-        List.of(
-            "/v1/agent/connect/",
-            "/v1/catalog/connect/",
-            "/v1/catalog/gateway-services/",
-            "/v1/health/connect/",
-            "/v1/health/ingress/",
-            "/v1/connect/",
-            "/v1/config/",
-            "/v1/config",
-            "/v1/discovery-chain/",
-            "/v1/internal/federation-state/",
-            "/v1/internal/federation-states",
-            "/v1/internal/federation-states/mesh-gateways")) {
-      absent(pattern, 404, MESH);
-    }
-    for (String pattern :
-        List.of("/v1/agent/host", "/v1/coordinate/", "/v1/operator/", "/v1/internal/ui/")) {
+    for (String pattern : List.of("/v1/coordinate/", "/v1/operator/", "/v1/internal/ui/")) {
       absent(pattern, 404, LATER);
     }
     absent("/v1/internal/acl/authorize", 401, RouteGuard.NO_ACL);

@@ -1,5 +1,6 @@
 package io.discovery.agent.http;
 
+import io.discovery.agent.consensus.LogIndexes;
 import io.discovery.agent.forwarding.ForwardedRequest;
 import io.discovery.agent.forwarding.ForwardedResponse;
 import io.discovery.catalog.AutopilotSettings;
@@ -18,6 +19,11 @@ public interface ServerView {
 
   /** UUID of the servers' cluster; empty while it is unknown. */
   String cluster();
+
+  /** How far the log of this agent reaches, if it is a server. */
+  default LogIndexes indexes() {
+    return LogIndexes.NONE;
+  }
 
   /**
    * Sends an HTTP request to one server, which answers for itself; fails with {@link

@@ -124,7 +124,7 @@ final class SessionBody {
             .orElseThrow(
                 () ->
                     HttpProblem.asConsul(
-                        "Session TTL '" + text + "' invalid: write a duration such as 15s or 5m"));
+                        "Session TTL '" + text + "' invalid: invalid duration; write 15s or 5m"));
     if (!ttl.isZero() && (ttl.compareTo(shortestTtl) < 0 || ttl.compareTo(Session.MAX_TTL) > 0)) {
       throw HttpProblem.asConsul(
           "Invalid Session TTL '%d', must be between [%s=%s]"

@@ -40,7 +40,7 @@ final class TransactionBody {
       }
       return new TransactionBody().operations(list);
     } catch (DocumentException e) {
-      throw BodyProblems.of(List.of(e.problem()));
+      throw ConsulWords.refusal(List.of(e.problem()), _ -> "Failed to parse body");
     }
   }
 

@@ -57,7 +57,6 @@ class ErrorsTest {
           """
           GET    | /v1/nope                                | 404 | no endpoint "/v1/nope"
           GET    | /v1/connect/ca/roots                    | 404 | service mesh is not supported
-          GET    | /v1/health/connect/web                  | 404 | service mesh is not supported
           GET    | /v1/internal/ui/absent                  | 404 | not available in this version
           GET    | /v1/acl/tokens                          | 401 | ACL support disabled
           PUT    | /v1/acl/bootstrap                       | 401 | ACL support disabled

@@ -61,7 +61,9 @@ final class ServiceKeys {
           "tagged_addresses",
           new ValueForm.Named(List.of(ADDRESS, PORT)),
           "",
-          "Additional addresses by role, each with `address` and `port`.");
+          "Additional addresses by role, each with `address` and `port`. An IP address of the"
+              + " service is the default of `lan_ipv4` and `wan_ipv4`, or `lan_ipv6` and"
+              + " `wan_ipv6`.");
 
   static final DefinitionKey META =
       DefinitionKey.of(

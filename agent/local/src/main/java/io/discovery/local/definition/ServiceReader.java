@@ -1,5 +1,6 @@
 package io.discovery.local.definition;
 
+import io.discovery.catalog.Addresses;
 import io.discovery.catalog.Contacts;
 import io.discovery.catalog.InstanceSelection;
 import io.discovery.catalog.Service;
@@ -43,14 +44,17 @@ final class ServiceReader {
     ids.claim(DeclaredId.service(id), fields);
     CheckReader.noticeWithoutEffect(
         fields, ServiceKeys.TOKEN.name(), "tokens have no effect in this version");
+    List<String> tags = tags(fields);
+    String address = address(fields);
+    int port = port(fields, overApi);
     Service service =
         new Service(
             id,
             name,
-            tags(fields),
-            address(fields),
-            port(fields, overApi),
-            taggedAddresses(fields),
+            tags,
+            address,
+            port,
+            taggedAddresses(fields, new ServiceAddress(address, port)),
             meta(fields),
             weights(fields),
             ServiceKeys.ENABLE_TAG_OVERRIDE.bool(fields));
@@ -189,8 +193,15 @@ final class ServiceReader {
     }
   }
 
-  private static SortedMap<String, ServiceAddress> taggedAddresses(Fields fields) {
+  private static SortedMap<String, ServiceAddress> taggedAddresses(
+      Fields fields, ServiceAddress own) {
     SortedMap<String, ServiceAddress> addresses = new TreeMap<>();
+    // As in Consul, an IP address is the default of the two roles of its family.
+    if (Addresses.literal(own.address()) != null) {
+      String family = own.address().contains(":") ? "ipv6" : "ipv4";
+      addresses.put("lan_" + family, own);
+      addresses.put("wan_" + family, own);
+    }
     fields
         .childrenByName(ServiceKeys.TAGGED_ADDRESSES.name())
         .forEach(

@@ -189,11 +189,11 @@ public final class LocalState {
     if (!id.isEmpty() && !services.has(id)) {
       step.refuse(
           true,
-          "check \""
-              + check.id()
-              + "\" refers to service id \""
+          "ServiceID \""
               + id
-              + "\", which is not registered on this agent; register the service first");
+              + "\" does not exist: check \""
+              + check.id()
+              + "\" refers to a service that is not registered on this agent; register it first");
     }
   }
 

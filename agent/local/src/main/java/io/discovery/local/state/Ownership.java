@@ -289,7 +289,11 @@ final class Ownership {
   }
 
   static String unknownService(String id) {
-    return "Unknown service \"" + id + "\"; /v1/agent/services lists the known ids";
+    return "Unknown service \""
+        + id
+        + "\": No service registered with ID \""
+        + id
+        + "\"; /v1/agent/services lists the known ids";
   }
 
   private static String hidden(String what, String id, String path) {

@@ -67,7 +67,14 @@ class DefinitionParserTest {
             List.of(),
             "10.0.0.1",
             80,
-            new TreeMap<>(Map.of("wan", new ServiceAddress("192.0.2.1", 8080))),
+            new TreeMap<>(
+                Map.of(
+                    "wan",
+                    new ServiceAddress("192.0.2.1", 8080),
+                    "lan_ipv4",
+                    new ServiceAddress("10.0.0.1", 80),
+                    "wan_ipv4",
+                    new ServiceAddress("10.0.0.1", 80))),
             new TreeMap<>(Map.of("version", "3", "protect_threshold", "50")),
             new Weights(10, 1),
             true),

@@ -219,7 +219,10 @@ class InterventionsTest {
             m.ticket(),
             maintenance(new Intervention.Key(Intervention.Kind.MAINTENANCE, "wbe"), 30)));
     assertEquals(
-        new Output.Refusal(true, "Unknown service \"wbe\"; /v1/agent/services lists the known ids"),
+        new Output.Refusal(
+            true,
+            "Unknown service \"wbe\": No service registered with ID \"wbe\";"
+                + " /v1/agent/services lists the known ids"),
         m.refusal);
     begin(m, maintenance(WEB, 30));
     m.take(new Input.DeregisterCheck(m.ticket(), WEB.checkId()));

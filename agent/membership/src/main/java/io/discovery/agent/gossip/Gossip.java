@@ -210,6 +210,12 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
         });
   }
 
+  /** The coordinate of this member. */
+  public CompletionStage<Coordinate> coordinate() {
+    GossipThread running = thread;
+    return running == null ? failed(OFF) : running.ask(core -> core.coordinate());
+  }
+
   /** Sends an event to all members. Completes when this one has processed it as well. */
   public CompletionStage<@Nullable Void> fire(UserEvent event) {
     GossipThread running = thread;
