@@ -30,7 +30,8 @@ sealed interface ValueForm {
     }
 
     boolean fits(String text) {
-      return equals(ANY) || pattern.matcher(text).find();
+      // Not find(): in Java, $ also matches before a line break at the end.
+      return equals(ANY) || pattern.matcher(text).matches();
     }
   }
 

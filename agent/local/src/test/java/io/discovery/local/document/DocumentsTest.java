@@ -90,6 +90,13 @@ class DocumentsTest {
   }
 
   @Test
+  void aTargetThatEndsWithALineBreakIsRefused() {
+    String heredoc = "check { name = \"c\", interval = \"1s\", tcp = <<EOF\nlocalhost:80\nEOF\n}";
+    assertTrue(
+        parse(heredoc).toString().contains("is not host:port"), () -> parse(heredoc).toString());
+  }
+
+  @Test
   void modifiedHclIsAcceptedOrRefusedWithAReason() {
     assertTrue(parse(SERVICE) instanceof ParseResult.Accepted, () -> parse(SERVICE).toString());
     for (long seed = 0; seed < MUTATIONS; seed++) {
