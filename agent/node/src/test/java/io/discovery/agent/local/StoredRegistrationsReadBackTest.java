@@ -64,7 +64,14 @@ class StoredRegistrationsReadBackTest {
             List.of("a", "b"),
             "10.0.0.9",
             8080,
-            new TreeMap<>(Map.of("lan", new ServiceAddress("10.0.0.10", 81))),
+            new TreeMap<>(
+                Map.of(
+                    "lan",
+                    new ServiceAddress("10.0.0.10", 81),
+                    "lan_ipv4",
+                    new ServiceAddress("10.0.0.9", 8080),
+                    "wan_ipv4",
+                    new ServiceAddress("192.0.2.9", 80))),
             new TreeMap<>(Map.of("version", "1")),
             new Weights(3, 0),
             true);
