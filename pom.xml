@@ -110,6 +110,11 @@
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
+        <artifactId>discovery-federation</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
         <artifactId>discovery-notify</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -18,6 +18,7 @@
     <module>access</module>
     <module>local</module>
     <module>dns</module>
+    <module>federation</module>
     <module>notify</module>
     <module>platform</module>
     <module>membership</module>

@@ -65,6 +65,11 @@ class DependencyTest {
   }
 
   @Test
+  void federationDependsOnlyOnTheCatalog() {
+    dependsOnlyOn(ModuleClasses.FEDERATION, ModuleClasses.CATALOG);
+  }
+
+  @Test
   void historyDependsOnNoOtherModule() {
     dependsOnlyOn(ModuleClasses.HISTORY);
   }
@@ -76,6 +81,7 @@ class DependencyTest {
         ModuleClasses.RAFT,
         ModuleClasses.LOCAL,
         ModuleClasses.CATALOG,
+        ModuleClasses.FEDERATION,
         ModuleClasses.HISTORY);
   }
 

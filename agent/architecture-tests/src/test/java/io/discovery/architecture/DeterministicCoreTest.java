@@ -25,6 +25,7 @@ class DeterministicCoreTest {
     ModuleClasses.LOCAL,
     ModuleClasses.DNS,
     ModuleClasses.ACCESS,
+    ModuleClasses.FEDERATION,
     ModuleClasses.NOTIFY,
     ModuleClasses.HISTORY,
     ModuleClasses.SIMULATOR

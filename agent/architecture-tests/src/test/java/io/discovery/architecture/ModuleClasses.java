@@ -12,6 +12,7 @@ final class ModuleClasses {
   static final String ACCESS = "io.discovery.access..";
   static final String LOCAL = "io.discovery.local..";
   static final String DNS = "io.discovery.dns..";
+  static final String FEDERATION = "io.discovery.federation..";
   static final String NOTIFY = "io.discovery.notify..";
   static final String AGENT = "io.discovery.agent..";
   static final String CLI = "io.discovery.cli..";
@@ -28,6 +29,7 @@ final class ModuleClasses {
               "io.discovery.access",
               "io.discovery.local",
               "io.discovery.dns",
+              "io.discovery.federation",
               "io.discovery.notify",
               "io.discovery.agent",
               "io.discovery.cli",

@@ -1,0 +1,64 @@
+package io.discovery.federation;
+
+import io.discovery.catalog.Registry;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Topic;
+import org.jspecify.annotations.Nullable;
+
+/** A topic in a {@link TopicCache}. Its public methods may be called by any thread. */
+public final class CachedTopic {
+  /**
+   * The content of a topic.
+   *
+   * @param view has the same registry object until the version changes
+   * @param encoded the view as it has arrived, for client agents; must not be changed
+   * @param currentAt the view contains every change that was committed until then
+   */
+  public record Content(Snapshot view, byte[] encoded, Version version, long currentAt) {}
+
+  final Topic.Subscribable topic;
+  volatile @Nullable Content content;
+  volatile boolean used;
+
+  /** When a use was last noticed. */
+  long usedAt;
+
+  /** Size of the encoded content, bytes. */
+  int bytes;
+
+  /** Whether a poll has named the topic. */
+  boolean polled;
+
+  CachedTopic(Topic.Subscribable topic, long now) {
+    this.topic = topic;
+    usedAt = now;
+  }
+
+  /** Returns the content, or null if it has not arrived yet, and records the use. */
+  public @Nullable Content read() {
+    // Most reads need no write, which would make the threads of DNS and HTTP wait for each other.
+    if (!used) {
+      used = true;
+    }
+    return content;
+  }
+
+  /** Returns the content without recording a use. */
+  public @Nullable Content peek() {
+    return content;
+  }
+
+  /** Whether the topic is about something that exists. Clients can invent any number of names. */
+  boolean exists() {
+    Content now = content;
+    if (now == null) {
+      return false;
+    }
+    Registry registry = now.view().registry();
+    return switch (topic) {
+      case Topic.OfService service -> registry.services().containsKey(service.name());
+      case Topic.OfNode node -> registry.nodes().containsKey(node.name());
+      default -> true;
+    };
+  }
+}

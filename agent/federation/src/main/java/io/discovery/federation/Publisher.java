@@ -1,0 +1,98 @@
+package io.discovery.federation;
+
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.StateStream;
+import io.discovery.catalog.Topic;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Answers a {@link Poll}. */
+public final class Publisher {
+  /** Most bytes of contents in one answer: a service with some thousand instances. */
+  public static final int MAX_BYTES = 3 << 20;
+
+  private static final long NANOS_PER_MILLI = 1_000_000;
+
+  /** What a publisher has of a topic. */
+  public sealed interface Found {}
+
+  /**
+   * A topic with its content.
+   *
+   * @param currentAt the content contains every change until then
+   * @param encoded returns what the subscriber may read, from {@link #encode}; called only if that
+   *     is sent
+   */
+  public record Content(Version version, long currentAt, Supplier<byte[]> encoded)
+      implements Found {}
+
+  /** A topic without content, and the answer for it. */
+  public record Missing(Update update) implements Found {}
+
+  private Publisher() {}
+
+  /**
+   * Returns the answer, or null if it has no news and may wait.
+   *
+   * @param arrivedAt when the poll arrived
+   * @param mayWait false once the poll has waited for {@link Poll#HOLD_MILLIS}
+   */
+  public static @Nullable List<Update> answer(
+      Poll poll, Function<Topic.Subscribable, Found> source, long arrivedAt, boolean mayWait) {
+    List<Update> updates = new ArrayList<>(poll.topics().size());
+    int room = MAX_BYTES;
+    boolean news = false;
+    for (Poll.Wanted wanted : poll.topics()) {
+      Update update =
+          switch (source.apply(wanted.topic())) {
+            case Missing missing -> missing.update();
+            case Content content -> update(content, wanted.seen(), arrivedAt, room > 0);
+          };
+      if (update instanceof Update.Changed changed) {
+        room -= changed.content().length;
+        update = room < 0 ? new Update.Postponed() : update;
+      }
+      news |= isNews(update, wanted);
+      updates.add(update);
+    }
+    return news || !mayWait ? updates : null;
+  }
+
+  private static Update update(Content content, Version seen, long arrivedAt, boolean hasRoom) {
+    long current = Math.floorDiv(content.currentAt() - arrivedAt, NANOS_PER_MILLI);
+    if (!content.version().replaces(seen)) {
+      return new Update.Unchanged(current);
+    }
+    if (!hasRoom) {
+      return new Update.Postponed();
+    }
+    byte[] bytes = content.encoded().get();
+    return bytes.length > MAX_BYTES
+        ? new Update.TooLarge()
+        : new Update.Changed(content.version(), bytes, current);
+  }
+
+  /** Encodes the view of a topic. Of one that is too large, it returns only enough to show that. */
+  public static byte[] encode(Snapshot view) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    Iterator<byte[]> records = StateStream.encode(view);
+    while (records.hasNext() && bytes.size() <= MAX_BYTES) {
+      bytes.writeBytes(records.next());
+    }
+    return bytes.toByteArray();
+  }
+
+  private static boolean isNews(Update update, Poll.Wanted wanted) {
+    return switch (update) {
+      case Update.Changed _, Update.TooLarge _ -> true;
+      // A client waits for a topic without content.
+      case Update.Unavailable _ -> wanted.seen().equals(Version.NONE);
+      case Update.Unchanged _, Update.Postponed _ -> false;
+    };
+  }
+}

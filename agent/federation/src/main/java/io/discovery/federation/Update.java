@@ -1,0 +1,28 @@
+package io.discovery.federation;
+
+/**
+ * The answer to a {@link Poll} for one topic.
+ *
+ * <p>{@code currentMillis} is the time until which the content contains every change, counted from
+ * the arrival of the poll. It is negative if the publisher has been outdated since before that.
+ */
+public sealed interface Update {
+  /** The subscriber's content is still valid. */
+  record Unchanged(long currentMillis) implements Update {}
+
+  /**
+   * A new content.
+   *
+   * @param content the topic's view as a {@link io.discovery.catalog.StateStream}
+   */
+  record Changed(Version version, byte[] content, long currentMillis) implements Update {}
+
+  /** A later answer will have the topic: it is being fetched, or this answer is full. */
+  record Postponed() implements Update {}
+
+  /** The publisher cannot get the topic now. The subscriber keeps the content that it has. */
+  record Unavailable(String why) implements Update {}
+
+  /** The content is larger than an answer may be. */
+  record TooLarge() implements Update {}
+}

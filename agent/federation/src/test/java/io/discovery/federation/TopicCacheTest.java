@@ -1,0 +1,145 @@
+package io.discovery.federation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+import io.discovery.catalog.Apply;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.Node;
+import io.discovery.catalog.Service;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Topic;
+import io.discovery.catalog.TopicView;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class TopicCacheTest {
+  private static final long SECOND = 1_000_000_000L;
+  private static final Topic.Subscribable WEB = new Topic.OfService("web");
+  private static final Topic.Subscribable DB = new Topic.OfService("db");
+
+  private final TopicCache cache = new TopicCache(0);
+  private Snapshot state = Snapshot.EMPTY;
+
+  private void register(String name, String... tags) {
+    Command command =
+        new Command.Register(
+            Node.ofAgent("a", "", "10.0.0.1"),
+            false,
+            List.of(Service.of(name, name, 80, tags)),
+            List.of());
+    state = Apply.apply(state, state.index() + 1, 0, command).next();
+  }
+
+  private Poll poll(long now) {
+    return Objects.requireNonNull(cache.nextPoll(now));
+  }
+
+  /** The publisher's clock is 100 s ahead, and its state was current so long after the arrival. */
+  private @Nullable List<Update> answer(
+      Poll poll, Snapshot from, long epoch, long current, boolean mayWait) {
+    return Publisher.answer(
+        poll,
+        topic ->
+            new Publisher.Content(
+                new Version(epoch, TopicView.mark(from, topic)),
+                100 * SECOND + current,
+                () -> Publisher.encode(TopicView.of(from, topic))),
+        100 * SECOND,
+        mayWait);
+  }
+
+  private TopicCache.Outcome exchange(long now, Snapshot from, long epoch, long current) {
+    Poll poll = poll(now);
+    return cache.answered(
+        poll, Objects.requireNonNull(answer(poll, from, epoch, current, false)), now + 9 * SECOND);
+  }
+
+  private CachedTopic.Content content(Topic topic) {
+    return Objects.requireNonNull(Objects.requireNonNull(cache.find(topic)).read());
+  }
+
+  @Test
+  void theAgeCountsFromTheRequestHoweverLateTheAnswerArrives() {
+    register("web");
+    cache.add(WEB, 0);
+    assertEquals(List.of(WEB), exchange(SECOND, state, 1, 2 * SECOND).changed());
+    assertEquals(3 * SECOND, content(WEB).currentAt());
+    assertNull(answer(poll(10 * SECOND), state, 1, 0, true));
+  }
+
+  @Test
+  void anOutdatedServerChangesNothingButAnotherClusterDoes() {
+    register("web");
+    Snapshot older = state;
+    register("web", "new");
+    cache.add(WEB, 0);
+    var _ = exchange(0, state, 1, 0);
+    CachedTopic.Content before = content(WEB);
+    assertEquals(List.of(), exchange(10 * SECOND, older, 1, -60 * SECOND).changed());
+    assertSame(before, content(WEB));
+    assertEquals(List.of(WEB), exchange(20 * SECOND, older, 2, 0).changed());
+    assertEquals(1, content(WEB).version().index());
+  }
+
+  @Test
+  void aNewTopicReplacesAWaitingPollButNotOneThatFetches() {
+    cache.add(WEB, 0);
+    Poll first = poll(0);
+    cache.add(DB, 0);
+    assertNull(cache.nextPoll(0));
+    var _ = cache.answered(first, Objects.requireNonNull(answer(first, state, 1, 0, true)), 0);
+    var _ = exchange(0, state, 1, 0);
+    Poll waiting = poll(SECOND);
+    cache.add(new Topic.Nodes(), SECOND);
+    assertEquals(3, poll(SECOND).topics().size());
+    assertEquals(TopicCache.Outcome.NOTHING, cache.failed(waiting, "cancelled", SECOND));
+  }
+
+  @Test
+  void aFailureKeepsContentsAndEndsTheWaitForOthers() {
+    cache.add(WEB, 0);
+    var _ = exchange(0, state, 1, 0);
+    cache.add(DB, SECOND);
+    assertEquals(Map.of(DB, "no path"), cache.failed(poll(SECOND), "no path", SECOND).removed());
+    assertEquals(Set.of(WEB), cache.topics());
+    assertEquals(SECOND + TopicCache.RETRY_NANOS, cache.wakeAt(SECOND));
+  }
+
+  @Test
+  void aFullAnswerPostponesTopicsAndEachGetsItsTurn() {
+    String third = "x".repeat(Publisher.MAX_BYTES / 3);
+    register("web", third, third);
+    register("db", third, third);
+    register("huge", third, third, third, third);
+    Topic.Subscribable huge = new Topic.OfService("huge");
+    List.of(huge, WEB, DB).forEach(each -> cache.add(each, 0));
+    assertEquals(
+        new TopicCache.Outcome(List.of(WEB), Map.of(huge, TopicCache.TOO_LARGE)),
+        exchange(0, state, 1, 0));
+    register("web", third, third, "again");
+    assertEquals(List.of(DB), exchange(SECOND, state, 1, 0).changed());
+    assertEquals(0, content(WEB).currentAt());
+  }
+
+  @Test
+  void inventedNamesDisplaceNoOthersAndNothingExpiresWhileTheLineIsCut() {
+    register("web");
+    cache.add(WEB, 0);
+    var _ = exchange(0, state, 1, 0);
+    for (int i = 0; !cache.isFull(); i++) {
+      cache.add(new Topic.OfService("invented" + i), SECOND);
+    }
+    var _ = cache.evict(2 * TopicCache.KEEP_NANOS, false);
+    assertEquals(TopicCache.MAX_UNKNOWN, cache.topics().size());
+    assertNotNull(cache.find(WEB));
+    var _ = cache.evict(2 * TopicCache.KEEP_NANOS, true);
+    assertEquals(Set.of(), cache.topics());
+  }
+}

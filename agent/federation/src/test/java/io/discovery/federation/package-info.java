@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.federation;
+
+import org.jspecify.annotations.NullMarked;
