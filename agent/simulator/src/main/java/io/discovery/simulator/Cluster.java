@@ -162,9 +162,9 @@ final class Cluster implements CommittedHistory.Watcher {
     whenTorn = what;
   }
 
-  /** Sets a listener for each applied command and the state after it, in runs with forwarding. */
+  /** Adds a listener for each applied command and the state after it, in runs with forwarding. */
   void whenApplied(BiConsumer<Command, Snapshot> what) {
-    whenApplied = what;
+    whenApplied = whenApplied.andThen(what);
   }
 
   void torn() {

@@ -76,8 +76,13 @@ final class SimulationRun {
   private long values;
 
   SimulationRun(long seed, BugSeams seams, boolean traced) {
-    kind = Kind.of(seed);
-    world = new World(seed, traced);
+    this(Kind.of(seed), new World(seed, traced), seams);
+  }
+
+  /** Creates a run in a world that it may share with another one. */
+  SimulationRun(Kind kind, World world, BugSeams seams) {
+    this.kind = kind;
+    this.world = world;
     RandomSource random = world.random();
     int voters = VOTERS[random.below(VOTERS.length)];
     cluster = new Cluster(kind, world, seams, coverage, voters);
@@ -111,6 +116,18 @@ final class SimulationRun {
    * @throws Violation if an invariant was violated
    */
   Coverage run() {
+    begin();
+    world.runUntil(kind.faultNanos());
+    endFaults();
+    return finish();
+  }
+
+  Cluster cluster() {
+    return cluster;
+  }
+
+  /** Starts servers, clients and faults. */
+  void begin() {
     coverage.add(Coverage.Counter.RUNS);
     cluster.servers().forEach(Server::start);
     clients.forEach(Client::scheduleNext);
@@ -125,7 +142,9 @@ final class SimulationRun {
       cluster.whenTorn(recoveryChecker::check);
       save(recoveryChecker, world.random());
     }
-    world.runUntil(kind.faultNanos());
+  }
+
+  void endFaults() {
     lockClients.forEach(LockClient::stop);
     faults.stop();
     operator.stop();
@@ -133,6 +152,10 @@ final class SimulationRun {
       agents.stopChanges();
     }
     world.log(() -> "faults ended");
+  }
+
+  /** Checks that the cluster recovers, and the histories of its clients. */
+  Coverage finish() {
     awaitRecovery();
     awaitAgreement(MAX_AGREEMENT_NANOS, false);
     if (agents != null && world.random().oneIn(ONE_IN_RUNS_COMPARES)) {

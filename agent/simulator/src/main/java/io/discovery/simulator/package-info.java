@@ -31,6 +31,9 @@
  * recovers the cluster from copies of some servers' disks. The seed determines the kind, because
  * the many commands of sessions would hide bugs that other runs find.
  *
+ * <p><b>Two datacenters</b> ({@code DatacenterRun}) are two runs with agents in one world, and a
+ * lossy line between them.
+ *
  * <p><b>Clients and operator.</b> A {@code Client} writes, replaces, deletes and reads registers,
  * registers services and sometimes restores a whole state ({@code RestoreScript}). It follows hints
  * to the leader, gives up after a timeout, and records all answers. The {@code Operator} adds and

@@ -1,0 +1,56 @@
+package io.discovery.simulator;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Locale;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Two clusters and a lossy line. {@code -Dsimulator.runs=N} sets the number of runs, {@code
+ * -Dsimulator.first=N} the first seed.
+ */
+class DatacenterSimulationTest {
+  private static final long RUNS = Long.getLong("simulator.runs", 60);
+  private static final long FIRST = Long.getLong("simulator.first", 1);
+  private static final double MILLIS_PER_HOUR = 3.6e6;
+
+  /** A planted bug must be found within so many runs. */
+  private static final int MAX_SEARCH = 50;
+
+  @Test
+  void noWriteCrossesWronglyAndNoAnswerIsOlderThanItSays() {
+    DatacenterRun.Counts all = new DatacenterRun.Counts(0, 0, 0, 0, 0);
+    for (long seed = FIRST; seed < FIRST + RUNS; seed++) {
+      try {
+        all = all.plus(DatacenterRun.run(seed, DatacenterRun.Bug.NONE));
+      } catch (Violation e) {
+        throw new Violation("seed " + seed + ": " + e.getMessage(), e);
+      }
+    }
+    System.out.printf(
+        Locale.ROOT, "%.1f cluster-hours: %s%n", all.clusterMillis() / MILLIS_PER_HOUR, all);
+    assertTrue(
+        RUNS < MAX_SEARCH
+            || (all.staleReads() > 10 * RUNS
+                && all.writes() > 10 * RUNS
+                && all.unknownWrites() > RUNS),
+        all.toString());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+  void aPlantedBugIsFound(DatacenterRun.Bug bug) {
+    Violation found =
+        assertThrows(
+            Violation.class,
+            () ->
+                LongStream.rangeClosed(1, MAX_SEARCH)
+                    .forEach(seed -> DatacenterRun.run(seed, bug)));
+    String expected = bug == DatacenterRun.Bug.REPEATS_WRITES ? "write " : "older than the stated";
+    assertTrue(String.valueOf(found.getMessage()).contains(expected), found.getMessage());
+  }
+}
