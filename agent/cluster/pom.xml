@@ -24,6 +24,10 @@
       <artifactId>discovery-access</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-federation</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-javalite</artifactId>
     </dependency>

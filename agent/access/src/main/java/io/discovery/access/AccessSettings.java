@@ -11,6 +11,11 @@ package io.discovery.access;
  */
 public record AccessSettings(
     boolean enforcing, boolean certnames, boolean acls, boolean defaultAllow) {
+  /** The same settings if no token counts. */
+  public AccessSettings withoutAcls() {
+    return new AccessSettings(enforcing, certnames, false, defaultAllow);
+  }
+
   /** The same settings in that mode. */
   public AccessSettings withEnforcing(boolean mode) {
     return mode == enforcing ? this : new AccessSettings(mode, certnames, acls, defaultAllow);

@@ -54,4 +54,20 @@ public sealed interface Caller {
       return "host " + address;
     }
   }
+
+  /**
+   * A client in another datacenter. Its certificate and its user mean nothing here, where a node of
+   * the same name is another machine.
+   *
+   * @param client how that datacenter names it
+   * @param permissions what it may do everywhere in that datacenter, and no more than that
+   *     datacenter may do here
+   */
+  record Remote(String datacenter, String client, Permissions.BuiltIn permissions)
+      implements Caller {
+    @Override
+    public String toString() {
+      return client + " in datacenter " + datacenter;
+    }
+  }
 }

@@ -21,6 +21,7 @@ public final class Grants {
       case Caller.Agent _ -> Identity.TRUSTED;
       case Caller.LocalUser user -> user.privileged() ? Identity.TRUSTED : LOCAL_USER;
       case Caller.Host host -> host.trusted() ? Identity.TRUSTED : OTHER_HOST;
+      case Caller.Remote remote -> Identity.of(remote.permissions(), BuiltIn.NONE);
       case Caller.Certificate _ ->
           settings.certnames() || settings.acls() ? null : Identity.TRUSTED;
     };

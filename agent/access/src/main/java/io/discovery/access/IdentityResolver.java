@@ -87,6 +87,7 @@ public final class IdentityResolver {
     Identity machine =
         switch (agent.caller()) {
           case Caller.Certificate holder -> certificate(holder, state);
+          case Caller.Remote _ -> Identity.UNKNOWN;
           case Caller.Agent _ -> Identity.SERVER;
           case Caller.LocalUser user -> user.privileged() ? Identity.TRUSTED : Identity.UNKNOWN;
           case Caller.Host host -> host.trusted() ? Identity.TRUSTED : Identity.UNKNOWN;

@@ -3,7 +3,7 @@ package io.discovery.agent;
 import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.Datacenters;
-import io.discovery.agent.consul.ConsulMirror;
+import io.discovery.agent.config.Sections;
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.forwarding.RequestForwarder;
 import io.discovery.agent.git.GitSync;
@@ -32,9 +32,7 @@ interface AgentBackend {
   CatalogAccess catalog();
 
   /** The other datacenters. */
-  default Datacenters datacenters() {
-    return Datacenters.NONE;
-  }
+  Datacenters datacenters();
 
   /** Who may do what on this agent. */
   AccessControl access();
@@ -80,8 +78,8 @@ interface AgentBackend {
   /** The notifications about failures; null on a client agent. */
   @Nullable Notifications notifications();
 
-  /** The mirror of a Consul cluster; null on a client agent. */
-  @Nullable ConsulMirror mirror();
+  /** Takes the keys of the configuration that only servers use. Called by one thread. */
+  void use(Sections.InForce sections);
 
   /** The services that this agent registers for itself. */
   Declaration ownServices();

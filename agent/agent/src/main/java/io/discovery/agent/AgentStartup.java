@@ -4,12 +4,9 @@ import io.discovery.agent.checks.CheckRunners;
 import io.discovery.agent.config.AgentConfig;
 import io.discovery.agent.config.ConfigFile;
 import io.discovery.agent.config.ConfigKeys;
-import io.discovery.agent.config.Sections;
-import io.discovery.agent.consul.ConsulMirror;
 import io.discovery.agent.dns.DnsServer;
 import io.discovery.agent.explanation.ServiceExplainer;
 import io.discovery.agent.files.ConfigDirectories;
-import io.discovery.agent.git.GitSync;
 import io.discovery.agent.gossip.Gossip;
 import io.discovery.agent.host.HeapTrimmer;
 import io.discovery.agent.host.PidFile;
@@ -67,9 +64,6 @@ final class AgentStartup implements AutoCloseable {
   private final MetricsCollector metrics = new MetricsCollector();
   private final PidFile pid;
   private volatile @Nullable StatusReport report;
-
-  /** Used by the thread of the definition files. */
-  private boolean warnedOfSections;
 
   AgentStartup(AgentConfig config, ConfigReload reloading, ProcessExit exit) {
     this.config = config;
@@ -202,28 +196,11 @@ final class AgentStartup implements AutoCloseable {
               watches.use(definitions.watches());
               policies.use(definitions.policies());
               queries.use(definitions);
-              useSections(backend, definitions.sections());
+              backend.use(definitions.sections());
               status.definitionsChanged(definitions.quarantined().size());
             });
     parts.started(directories::close);
     return directories;
-  }
-
-  private void useSections(AgentBackend backend, Sections.InForce sections) {
-    GitSync git = backend.git();
-    Notifications notifications = backend.notifications();
-    ConsulMirror mirror = backend.mirror();
-    if (git != null && notifications != null && mirror != null) {
-      mirror.use(sections.mirror());
-      git.use(sections.gitSources());
-      notifications.use(sections.notifications());
-    } else if (!sections.equals(Sections.InForce.NOTHING) && !warnedOfSections) {
-      warnedOfSections = true;
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "consul_mirror, git_sync, notify and queries have no effect on a client agent; put them"
-              + " on the servers");
-    }
   }
 
   private Gossip gossip(

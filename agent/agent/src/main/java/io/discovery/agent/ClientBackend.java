@@ -3,8 +3,10 @@ package io.discovery.agent;
 import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.CommandFailure;
+import io.discovery.agent.catalog.Datacenters;
 import io.discovery.agent.config.AgentConfig;
-import io.discovery.agent.consul.ConsulMirror;
+import io.discovery.agent.config.Sections;
+import io.discovery.agent.datacenters.ClientDatacenters;
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.forwarding.LocalAgentHandler;
 import io.discovery.agent.forwarding.RequestForwarder;
@@ -61,6 +63,8 @@ final class ClientBackend implements AgentBackend {
   private final RemoteServerInfo servers;
   private final KnownServers directory;
   private final AccessControl access;
+  private final ClientDatacenters datacenters;
+  private boolean warnedOfSections;
 
   private ClientBackend(
       UUID id,
@@ -69,7 +73,9 @@ final class ClientBackend implements AgentBackend {
       RemoteCatalog catalog,
       RemoteServerInfo servers,
       KnownServers directory,
-      AccessControl access) {
+      AccessControl access,
+      ClientDatacenters datacenters) {
+    this.datacenters = datacenters;
     this.access = access;
     this.id = id;
     this.node = node;
@@ -108,6 +114,10 @@ final class ClientBackend implements AgentBackend {
             new RemoteCatalog.Access(
                 config.access().settings(true), access.mode(), access.tokens()));
     parts.started(catalog::close);
+    ClientDatacenters datacenters =
+        new ClientDatacenters(catalog::callAnyServer, config.dns().maxStale());
+    parts.started(datacenters::close);
+    catalog.onDatacenters(datacenters::reported);
     RemoteServerInfo servers = new RemoteServerInfo(catalog);
     return new ClientBackend(
         id,
@@ -116,7 +126,8 @@ final class ClientBackend implements AgentBackend {
         catalog,
         servers,
         directory,
-        access.control(catalog.identities()));
+        access.control(catalog.identities()),
+        datacenters);
   }
 
   private static UUID id(Path file) throws IOException {
@@ -136,6 +147,11 @@ final class ClientBackend implements AgentBackend {
   @Override
   public CatalogAccess catalog() {
     return catalog;
+  }
+
+  @Override
+  public Datacenters datacenters() {
+    return datacenters;
   }
 
   @Override
@@ -224,11 +240,6 @@ final class ClientBackend implements AgentBackend {
   }
 
   @Override
-  public @Nullable ConsulMirror mirror() {
-    return null;
-  }
-
-  @Override
   public @Nullable GitSync git() {
     return null;
   }
@@ -236,6 +247,17 @@ final class ClientBackend implements AgentBackend {
   @Override
   public @Nullable Notifications notifications() {
     return null;
+  }
+
+  @Override
+  public void use(Sections.InForce sections) {
+    if (!sections.equals(Sections.InForce.NOTHING) && !warnedOfSections) {
+      warnedOfSections = true;
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "consul_mirror, datacenters, git_sync, notify and queries have no effect on a client"
+              + " agent; put them on the servers");
+    }
   }
 
   @Override

@@ -17,7 +17,9 @@ import io.discovery.agent.cluster.ServerMember;
 import io.discovery.agent.cluster.ServerStatusReporter;
 import io.discovery.agent.cluster.SessionRenewals;
 import io.discovery.agent.config.AgentConfig;
+import io.discovery.agent.config.Sections;
 import io.discovery.agent.consul.ConsulMirror;
+import io.discovery.agent.datacenters.ServerDatacenters;
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.forwarding.RequestForwarder;
 import io.discovery.agent.git.GitLibrary;
@@ -75,6 +77,7 @@ final class ServerBackend implements AgentBackend {
   private final ReplicatedCatalog catalog;
   private final PeerInfo peers;
   private final ClientAuthorization authorization;
+  private final ServerDatacenters datacenters;
   private final GitSync git;
   private final ConsulMirror mirror;
   private final Notifications notifications;
@@ -89,6 +92,7 @@ final class ServerBackend implements AgentBackend {
       ShutdownStack parts,
       ServerCluster cluster,
       AccessFiles access,
+      ListenerTls tls,
       Path data) {
     this.config = config;
     this.parts = parts;
@@ -100,6 +104,8 @@ final class ServerBackend implements AgentBackend {
         new ServerIdentities(
             catalog, config.datacenter(), config.access(), access.mode(), access.tokens());
     authorization = new ClientAuthorization(access.control(identities), identities, catalog);
+    datacenters =
+        cluster.federate(datacenterSettings(config, tls, data), catalog, authorization.access());
     notifications =
         new Notifications(
             new Notifications.Server(
@@ -132,11 +138,12 @@ final class ServerBackend implements AgentBackend {
       throws IOException {
     AccessFiles access = AccessFiles.open(config.access(), data, parts);
     ServerCluster cluster = cluster(config, data, tls, parts, fatal);
-    ServerBackend opened = new ServerBackend(config, parts, cluster, access, data);
+    ServerBackend opened = new ServerBackend(config, parts, cluster, access, tls, data);
     parts.started(opened.catalog::close);
     parts.started(cluster.leader()::handOver);
     parts.started(opened.git::close);
     parts.started(opened.mirror::close);
+    parts.started(opened.datacenters::close);
     cluster.start(opened.catalog);
     AccessConfig.Acl acl = config.access().acl();
     if (acl.enabled() && !acl.initialManagement().isEmpty()) {
@@ -157,6 +164,20 @@ final class ServerBackend implements AgentBackend {
     long standard =
         Math.min(Runtime.getRuntime().maxMemory() / STATE_SHARE, PendingRestore.MAX_BYTES);
     return new StateSizeLimit(configuredMb > 0 ? (long) configuredMb << 20 : standard);
+  }
+
+  private static ServerDatacenters.Settings datacenterSettings(
+      AgentConfig config, ListenerTls tls, Path data) {
+    return new ServerDatacenters.Settings(
+        config.datacenter(),
+        SelfInfo.serverAddress(config),
+        config.bindAddress(),
+        config.cluster().wanAddresses(),
+        tls.servers(),
+        List.of(config.dns().domain(), config.dns().altDomain()),
+        config.serverService(),
+        config.dns().maxStale(),
+        data);
   }
 
   private static ServerCluster cluster(
@@ -196,6 +217,11 @@ final class ServerBackend implements AgentBackend {
   @Override
   public CatalogAccess catalog() {
     return catalog;
+  }
+
+  @Override
+  public ServerDatacenters datacenters() {
+    return datacenters;
   }
 
   @Override
@@ -243,6 +269,7 @@ final class ServerBackend implements AgentBackend {
   public void addTo(MetricsCollector metrics) {
     metrics.add(cluster);
     metrics.add(catalog);
+    metrics.add(datacenters);
     metrics.add(git);
     metrics.add(mirror);
     metrics.add(notifications);
@@ -278,11 +305,6 @@ final class ServerBackend implements AgentBackend {
   }
 
   @Override
-  public ConsulMirror mirror() {
-    return mirror;
-  }
-
-  @Override
   public GitSync git() {
     return git;
   }
@@ -290,6 +312,14 @@ final class ServerBackend implements AgentBackend {
   @Override
   public Notifications notifications() {
     return notifications;
+  }
+
+  @Override
+  public void use(Sections.InForce sections) {
+    mirror.use(sections.mirror());
+    git.use(sections.gitSources());
+    datacenters.declare(sections.datacenters());
+    notifications.use(sections.notifications());
   }
 
   /** A server registers itself as a service, so that clients find it through DNS. */
@@ -335,6 +365,7 @@ final class ServerBackend implements AgentBackend {
             catalog, authorization, status, api, agents::answer, members::connectionLost);
     distributor = new KeyDistributor(catalog, members);
     cluster.admitWith(distributor);
+    datacenters.start(clients);
     ClientListeners.servers(cluster, clients, config);
   }
 

@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -21,6 +22,15 @@ import picocli.CommandLine.Spec;
 final class JoinCommand implements Callable<Integer> {
   @Mixin private HttpOptions http;
   @Spec private CommandSpec spec;
+
+  @Option(
+      names = "-wan",
+      arity = "0..1",
+      fallbackValue = "true",
+      description =
+          "Connects this datacenter to another one. ADDRESS is one of its servers; run the command"
+              + " on a server of each.")
+  private boolean wan;
 
   @Parameters(
       arity = "0..*",
@@ -39,7 +49,8 @@ final class JoinCommand implements Callable<Integer> {
     int joined = 0;
     for (String address : addresses) {
       try {
-        client.put("/v1/agent/join/" + ApiClient.encode(address), new byte[0]);
+        client.put(
+            "/v1/agent/join/" + ApiClient.encode(address) + (wan ? "?wan=1" : ""), new byte[0]);
         joined++;
       } catch (ApiException e) {
         spec.commandLine()

@@ -33,7 +33,7 @@ final class MembersCommand implements Callable<Integer> {
       names = "-wan",
       arity = "0..1",
       fallbackValue = "true",
-      description = "Lists the servers of all datacenters (only one datacenter is supported).")
+      description = "Lists the servers of all datacenters.")
   private boolean wan;
 
   @Option(

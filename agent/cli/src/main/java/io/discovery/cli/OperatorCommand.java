@@ -11,6 +11,7 @@ import picocli.CommandLine.Spec;
     description = "Manages the servers of the cluster.",
     subcommands = {
       OperatorAutopilotCommand.class,
+      OperatorDatacentersCommand.class,
       OperatorRaftCommand.class,
       OperatorRecoverCommand.class,
       OperatorSnapshotsCommand.class
@@ -21,6 +22,7 @@ final class OperatorCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "Name a subcommand: autopilot, raft, recover or snapshots.");
+        spec.commandLine(),
+        "Name a subcommand: autopilot, datacenters, raft, recover or snapshots.");
   }
 }

@@ -67,7 +67,7 @@ final class WhyCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     out.println(summary(Json.text(explanation, "Service"), answered, instances.size()));
     commonCauses(out, explanation);
-    incidents(out, Json.text(explanation, "Service"));
+    incidents(out, Json.text(explanation, "Service"), Json.text(explanation, "Datacenter"));
     for (Value instance : instances) {
       out.println();
       print(out, instance, all || instances.size() == 1);
@@ -76,12 +76,15 @@ final class WhyCommand implements Callable<Integer> {
   }
 
   /** Only servers know them, and the explanation must not depend on a server. */
-  private void incidents(PrintWriter out, String name) {
+  private void incidents(PrintWriter out, String name, String datacenter) {
     try {
       NotifyCommand.print(
           http.client()
               .withReadTimeout(INCIDENTS_TIMEOUT)
-              .json("/v1/notify/status?name=" + ApiClient.encode(name)),
+              .json(
+                  "/v1/notify/status?name="
+                      + ApiClient.encode(name)
+                      + (datacenter.isEmpty() ? "" : "&dc=" + ApiClient.encode(datacenter))),
           out);
     } catch (ApiException e) {
       // No server answers, or it has a version without notifications.

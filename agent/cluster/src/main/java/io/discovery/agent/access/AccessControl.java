@@ -92,6 +92,7 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
     String client =
         switch (caller) {
           case Caller.Host host -> host.address();
+          case Caller.Remote remote -> remote.toString();
           case Caller.Certificate certificate -> certificate.certname();
           case Caller.LocalUser _, Caller.Agent _ -> "";
         };
@@ -149,6 +150,11 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
     Identity client = Grants.identity(caller, settings);
     if (settings.acls()) {
       return "use a token whose policies allow it";
+    }
+    if (caller instanceof Caller.Remote remote) {
+      return "run it as root on a server of "
+          + remote.datacenter()
+          + ", which must not be read_only here";
     }
     if (client != null && !client.withoutAcls().allows(requirement)) {
       return caller instanceof Caller.LocalUser

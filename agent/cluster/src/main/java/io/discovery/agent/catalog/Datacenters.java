@@ -1,6 +1,7 @@
 package io.discovery.agent.catalog;
 
 import io.discovery.catalog.KnownDatacenter;
+import io.discovery.federation.Reach;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,11 @@ public interface Datacenters {
         }
 
         @Override
+        public @Nullable Reach reach(String datacenter) {
+          return null;
+        }
+
+        @Override
         public @Nullable CatalogAccess catalog(String datacenter) {
           return null;
         }
@@ -22,6 +28,9 @@ public interface Datacenters {
 
   /** Returns them by round-trip time; the same object until something in it changes. */
   List<KnownDatacenter> nearestFirst();
+
+  /** Returns whether a datacenter is reachable, and why not; null if it is unknown. */
+  @Nullable Reach reach(String datacenter);
 
   /**
    * Returns the nodes and services of another datacenter, or null if it is unknown. This catalog

@@ -117,7 +117,7 @@ public final class ClientAuthorization {
   }
 
   /** What the agent may read of the catalog at this moment. */
-  Permissions permissions(PeerIdentity peer, Call call) {
+  public Permissions permissions(PeerIdentity peer, Call call) {
     return peer.client()
         ? Grants.ofAgent(access.settings(), identity(peer, call.token())).effective()
         : BuiltIn.ALL;

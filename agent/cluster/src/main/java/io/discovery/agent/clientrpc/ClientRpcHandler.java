@@ -109,7 +109,16 @@ public final class ClientRpcHandler {
                         nextPart -> pendingResponses.keep(from.server(), nextPart)),
                     Function.identity(),
                     _ -> {});
-        case BOOTSTRAP_STATUS, JOIN, SUBMIT, OPERATE, RENEW, INTRODUCE, GOSSIP_KEYS ->
+        case BOOTSTRAP_STATUS,
+            JOIN,
+            SUBMIT,
+            OPERATE,
+            RENEW,
+            INTRODUCE,
+            GOSSIP_KEYS,
+            POLL,
+            ANNOUNCE,
+            CHANGE_DATACENTERS ->
             throw new IllegalArgumentException("this method is not for client agents");
       };
     } catch (IllegalArgumentException e) {

@@ -73,7 +73,10 @@ final class LeaderOperations {
             SERVER_STATE,
             AUTHORIZE,
             INTRODUCE,
-            GOSSIP_KEYS ->
+            GOSSIP_KEYS,
+            POLL,
+            ANNOUNCE,
+            CHANGE_DATACENTERS ->
             throw new IllegalArgumentException("this method is not for the leader only");
       };
     } catch (IllegalArgumentException e) {

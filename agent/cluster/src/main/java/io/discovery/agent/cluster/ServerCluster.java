@@ -1,12 +1,16 @@
 package io.discovery.agent.cluster;
 
+import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.access.ServerIdentities;
+import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.ReplicatedCatalog;
 import io.discovery.agent.clientrpc.ClientRpcHandler;
 import io.discovery.agent.consensus.Consensus;
 import io.discovery.agent.consensus.InitialState;
 import io.discovery.agent.consensus.LogIndexes;
 import io.discovery.agent.consensus.Transport;
+import io.discovery.agent.datacenters.DatacenterService;
+import io.discovery.agent.datacenters.ServerDatacenters;
 import io.discovery.agent.metrics.MetricValues;
 import io.discovery.agent.rpc.PeerConnections;
 import io.discovery.agent.rpc.PeerIdentity;
@@ -66,6 +70,7 @@ public final class ServerCluster
   private final JoinRequest joinRequest;
   private final ConnectedAgents agents;
   private final ServerMembers serverMembers = new ServerMembers();
+  private volatile DatacenterService datacenters = DatacenterService.NONE;
   private volatile @Nullable Renewals renewals;
   private volatile @Nullable GossipAdmission admission;
   private volatile @Nullable ServerIdentities identities;
@@ -141,6 +146,7 @@ public final class ServerCluster
             settings.tls(),
             settings.connectionsPerClient(),
             settings.handshake());
+    listening.acceptDatacenters(datacenters::accept);
     server = listening;
     return listening.listen(
         new InetSocketAddress(InetAddress.ofLiteral(settings.bindAddress()), port));
@@ -187,6 +193,19 @@ public final class ServerCluster
   /** Returns the access to agents that are connected to this server or to another one. */
   public ConnectedAgents agents() {
     return agents;
+  }
+
+  /** Prepares the connections to other datacenters, before this server listens. Blocks. */
+  public ServerDatacenters federate(
+      ServerDatacenters.Settings with, CatalogAccess own, AccessControl access) {
+    ServerDatacenters made =
+        new ServerDatacenters(with, rpc, this::identity, connections, own, access);
+    datacenters = made;
+    return made;
+  }
+
+  DatacenterService datacenters() {
+    return datacenters;
   }
 
   /** Sets what admits agents to gossip. */

@@ -32,6 +32,7 @@ final class ServerRpcHandler implements RpcHandler {
           Call.Method.FORWARD_HTTP,
           Call.Method.NEXT_PART,
           Call.Method.FOLLOW,
+          Call.Method.POLL,
           Call.Method.SERVER_STATE,
           Call.Method.AUTHORIZE,
           Call.Method.INTRODUCE,
@@ -140,6 +141,7 @@ final class ServerRpcHandler implements RpcHandler {
       case SUBMIT -> from.client() ? forClient(from, call) : submitted(from, call.body());
       case FORWARD_HTTP, NEXT_PART, FOLLOW, SERVER_STATE, AUTHORIZE -> clients.called(from, call);
       case INTRODUCE, GOSSIP_KEYS -> gossipKeys(from, call);
+      case POLL, ANNOUNCE, CHANGE_DATACENTERS -> cluster.datacenters().called(from, call);
       case JOIN -> cluster.leader().call(call);
       case RENEW -> SessionRenewals.renewed(cluster.renewals(), call.body());
       case OPERATE ->

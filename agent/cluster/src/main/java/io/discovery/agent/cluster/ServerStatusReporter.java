@@ -27,6 +27,7 @@ public record ServerStatusReporter(ServerCluster cluster, CatalogAccess catalog)
         published.snapshot().index(),
         published.leader(),
         catalog.lastContactMillis(),
-        servers);
+        servers,
+        cluster.datacenters().reach());
   }
 }

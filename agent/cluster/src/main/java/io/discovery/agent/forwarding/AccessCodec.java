@@ -11,6 +11,7 @@ import io.discovery.agent.rpc.wire.AuthorizeRequest;
 import io.discovery.agent.rpc.wire.CallerMessage;
 import io.discovery.agent.rpc.wire.IdentityMessage;
 import io.discovery.agent.rpc.wire.PermissionsMessage;
+import io.discovery.agent.rpc.wire.RemoteCallerMessage;
 import io.discovery.catalog.AclRule;
 
 /**
@@ -102,6 +103,12 @@ public final class AccessCodec {
       case Caller.LocalUser c -> m.setLocalUser(c.name()).setTrusted(c.privileged());
       case Caller.Certificate c ->
           m.setCertname(c.certname()).setRole(c.role()).setAuthRole(c.authRole());
+      case Caller.Remote c ->
+          m.setRemote(
+              RemoteCallerMessage.newBuilder()
+                  .setDatacenter(c.datacenter())
+                  .setClient(c.client())
+                  .setPermissions(c.permissions().name()));
       case Caller.Host c -> m.setHost(c.address()).setTrusted(c.trusted());
     }
     return m.build();
@@ -148,6 +155,11 @@ public final class AccessCodec {
       case AGENT -> new Caller.Agent(m.getAgent());
       case LOCAL_USER -> new Caller.LocalUser(m.getLocalUser(), m.getTrusted());
       case CERTNAME -> certificate(m);
+      case REMOTE ->
+          new Caller.Remote(
+              m.getRemote().getDatacenter(),
+              m.getRemote().getClient(),
+              Permissions.BuiltIn.valueOf(m.getRemote().getPermissions()));
       case HOST -> new Caller.Host(m.getHost(), m.getTrusted());
       case KIND_NOT_SET -> new Caller.Host("unknown", false);
     };

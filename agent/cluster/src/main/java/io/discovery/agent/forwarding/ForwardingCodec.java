@@ -13,7 +13,9 @@ import io.discovery.agent.rpc.wire.HttpHeader;
 import io.discovery.agent.rpc.wire.HttpRequest;
 import io.discovery.agent.rpc.wire.HttpResponse;
 import io.discovery.agent.rpc.wire.NextPartRequest;
+import io.discovery.agent.rpc.wire.ReachMessage;
 import io.discovery.catalog.Topic;
+import io.discovery.federation.Reach;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
@@ -242,6 +244,7 @@ public final class ForwardingCodec {
         .setLeader(serverState.leader())
         .setContactMillis(serverState.contactMillis())
         .addAllServers(serverState.servers())
+        .addAllDatacenters(serverState.datacenters().stream().map(ForwardingCodec::wire).toList())
         .build()
         .toByteArray();
   }
@@ -254,7 +257,22 @@ public final class ForwardingCodec {
         m.getIndex(),
         m.getLeader(),
         m.getContactMillis(),
-        m.getServersList());
+        m.getServersList(),
+        m.getDatacentersList().stream()
+            .map(
+                each ->
+                    new Reach(
+                        each.getName(), each.getReachable(), each.getLeader(), each.getProblem()))
+            .toList());
+  }
+
+  private static ReachMessage wire(Reach reach) {
+    return ReachMessage.newBuilder()
+        .setName(reach.name())
+        .setReachable(reach.reachable())
+        .setLeader(reach.leader())
+        .setProblem(reach.problem())
+        .build();
   }
 
   private static ByteString cluster(@Nullable UUID id) {

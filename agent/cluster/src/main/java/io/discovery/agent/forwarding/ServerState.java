@@ -1,5 +1,6 @@
 package io.discovery.agent.forwarding;
 
+import io.discovery.federation.Reach;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -12,10 +13,17 @@ import org.jspecify.annotations.Nullable;
  * @param leader address of the leader, or empty if none is known
  * @param contactMillis time since the last message from the leader
  * @param servers addresses of all servers
+ * @param datacenters the other datacenters, the nearest first
  */
 public record ServerState(
-    @Nullable UUID cluster, long index, String leader, long contactMillis, List<String> servers) {
+    @Nullable UUID cluster,
+    long index,
+    String leader,
+    long contactMillis,
+    List<String> servers,
+    List<Reach> datacenters) {
   public ServerState {
     servers = List.copyOf(servers);
+    datacenters = List.copyOf(datacenters);
   }
 }

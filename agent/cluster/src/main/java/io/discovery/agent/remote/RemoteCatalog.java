@@ -17,12 +17,14 @@ import io.discovery.agent.forwarding.ServerState;
 import io.discovery.agent.rpc.Call;
 import io.discovery.agent.rpc.PeerConnections;
 import io.discovery.agent.rpc.Reply;
+import io.discovery.agent.watches.Watch;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.CommandCodec;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
+import io.discovery.federation.Reach;
 import io.discovery.raft.ReadConsistency;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -32,6 +34,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -57,12 +60,6 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   /** Timeout of a command, ms. It is longer than a server tries to add the command to the log. */
   private static final int COMMAND_MILLIS = 9_000;
 
-  /** Timeout of an HTTP request, ms. */
-  private static final int REQUEST_MILLIS = 30_000;
-
-  /** Timeout of a blocking query, ms: ten minutes and a sixteenth, and the time of the response. */
-  private static final int WAITING_MILLIS = 660_000;
-
   /**
    * The last state that a server sent, when it arrived, ns, and whether servers can still be
    * reached.
@@ -82,7 +79,8 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   private final long maxStaleNanos;
   private final CompletableFuture<@Nullable Void> ready;
   private volatile Contact contact =
-      new Contact(new ServerState(null, 0, "", 0, List.of()), System.nanoTime(), false);
+      new Contact(new ServerState(null, 0, "", 0, List.of(), List.of()), System.nanoTime(), false);
+  private volatile Consumer<@Nullable List<Reach>> datacenters = _ -> {};
   private String server = "";
   private volatile boolean closed;
   private volatile boolean left;
@@ -152,6 +150,13 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     return contact.serverState();
   }
 
+  /** Sets who is told of the other datacenters; it gets null while no server can be reached. */
+  public void onDatacenters(Consumer<@Nullable List<Reach>> listener) {
+    datacenters = listener;
+    // A server may have answered already.
+    loop.runOnContext(_ -> listener.accept(contact.serverState().datacenters()));
+  }
+
   /** Returns what the servers say about policies and tokens. */
   public IdentitySource identities() {
     return identities;
@@ -159,7 +164,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
 
   /** Sends a call that may be repeated to any server. */
   public CompletableFuture<Reply> callAnyServer(Call call) {
-    return servers.call(call, true, false).thenApply(ServerClient.Answer::reply);
+    return servers.callAny(call);
   }
 
   /** Requests the state of a server. */
@@ -195,6 +200,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
       directory.reached(which);
     }
     contact = new Contact(serverState, System.nanoTime(), true);
+    datacenters.accept(serverState.datacenters());
     servers.unreachable(false);
     servers.setMembers(serverState.servers());
     if (serverState.leader().isEmpty()) {
@@ -209,6 +215,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   }
 
   private void unreachable(String why) {
+    datacenters.accept(null);
     servers.unreachable(true);
     if (contact.reachable()) {
       LOG.log(
@@ -349,39 +356,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
 
   @Override
   public CompletableFuture<ForwardedResponse> ask(ForwardedRequest request) {
-    boolean waits = request.target().contains("index=");
-    Call forwarded =
-        new Call(
-            Call.Method.FORWARD_HTTP,
-            "",
-            waits ? WAITING_MILLIS : REQUEST_MILLIS,
-            ForwardingCodec.encode(request));
-    CompletableFuture<ServerClient.Answer> call =
-        servers.call(forwarded, request.method().equals("GET"), /* waitForServer= */ true);
-    CompletableFuture<ForwardedResponse> answer = new CompletableFuture<>();
-    var _ =
-        answer.whenComplete(
-            (_, _) -> {
-              if (answer.isCancelled()) {
-                call.cancel(false);
-              }
-            });
-    var _ =
-        call.whenComplete(
-            (last, failure) -> {
-              if (failure != null) {
-                answer.completeExceptionally(failure);
-              } else if (last.reply().status() == Reply.Status.DONE) {
-                answer.complete(
-                    ForwardingCodec.decodeResponse(
-                        last.reply().body(),
-                        ticket -> new RemoteResponse(servers, last.server(), ticket)));
-              } else {
-                answer.completeExceptionally(
-                    new CommandFailure(CommandFailure.Kind.BUSY, last.reply().text()));
-              }
-            });
-    return answer;
+    return servers.forward(request);
   }
 
   @Override

@@ -2,6 +2,9 @@ package io.discovery.agent.remote;
 
 import io.discovery.agent.access.AgentTokens;
 import io.discovery.agent.catalog.CommandFailure;
+import io.discovery.agent.forwarding.ForwardedRequest;
+import io.discovery.agent.forwarding.ForwardedResponse;
+import io.discovery.agent.forwarding.ForwardingCodec;
 import io.discovery.agent.rpc.Call;
 import io.discovery.agent.rpc.CallFailure;
 import io.discovery.agent.rpc.PeerConnections;
@@ -25,6 +28,12 @@ final class ServerClient {
 
   /** A call that every running server answers. */
   static final Call GET_STATE = new Call(Call.Method.SERVER_STATE, "", ANSWER_MILLIS, new byte[0]);
+
+  /** Timeout of an HTTP request, ms. */
+  private static final int REQUEST_MILLIS = 30_000;
+
+  /** Timeout of a blocking query, ms: ten minutes and a sixteenth, and the time of the response. */
+  private static final int WAITING_MILLIS = 660_000;
 
   /** Pause after all servers were tried in vain, ms. */
   private static final long PAUSE_MILLIS = 50;
@@ -138,6 +147,52 @@ final class ServerClient {
     } else {
       new Attempts(call, idempotent, waitForServer, answer).tryAll();
     }
+    return answer;
+  }
+
+  /** Sends a call that may be repeated to any server. Cancelling the result cancels the call. */
+  CompletableFuture<Reply> callAny(Call call) {
+    CompletableFuture<Answer> answer =
+        call(call, /* idempotent= */ true, /* waitForServer= */ false);
+    CompletableFuture<Reply> reply = answer.thenApply(Answer::reply);
+    var _ = reply.whenComplete((_, _) -> answer.cancel(false));
+    return reply;
+  }
+
+  /** Forwards an HTTP request. The caller cancels the result if it no longer waits for it. */
+  CompletableFuture<ForwardedResponse> forward(ForwardedRequest request) {
+    boolean waits = request.target().contains("index=");
+    Call forwarded =
+        new Call(
+            Call.Method.FORWARD_HTTP,
+            "",
+            waits ? WAITING_MILLIS : REQUEST_MILLIS,
+            ForwardingCodec.encode(request));
+    CompletableFuture<Answer> call =
+        call(forwarded, request.method().equals("GET"), /* waitForServer= */ true);
+    CompletableFuture<ForwardedResponse> answer = new CompletableFuture<>();
+    var _ =
+        answer.whenComplete(
+            (_, _) -> {
+              if (answer.isCancelled()) {
+                call.cancel(false);
+              }
+            });
+    var _ =
+        call.whenComplete(
+            (last, failure) -> {
+              if (failure != null) {
+                answer.completeExceptionally(failure);
+              } else if (last.reply().status() == Reply.Status.DONE) {
+                answer.complete(
+                    ForwardingCodec.decodeResponse(
+                        last.reply().body(),
+                        ticket -> new RemoteResponse(this, last.server(), ticket)));
+              } else {
+                answer.completeExceptionally(
+                    new CommandFailure(CommandFailure.Kind.BUSY, last.reply().text()));
+              }
+            });
     return answer;
   }
 

@@ -132,6 +132,11 @@ final class AcceptedConnection {
     var _ = answer.whenComplete((_, _) -> loop.runOnContext(_ -> reverseCalls.remove(id)));
   }
 
+  /** Gives up a connection before its hello, because it is one of another datacenter. */
+  void handedOver() {
+    loop.owner().cancelTimer(helloTimer);
+  }
+
   /** Called when the connection is closed. */
   void closed() {
     closed = true;

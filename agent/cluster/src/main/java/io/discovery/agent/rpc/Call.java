@@ -69,7 +69,13 @@ public record Call(Method method, String token, int timeoutMillis, byte[] body) 
     /** Proves the caller's identity before it joins by gossip. The reply may contain the keys. */
     INTRODUCE(11, "introduce"),
     /** Requests the gossip keys as soon as they differ from the version in the body. */
-    GOSSIP_KEYS(12, "gossip_keys");
+    GOSSIP_KEYS(12, "gossip_keys"),
+    /** Requests the changes of the topics that the caller follows in another datacenter. */
+    POLL(13, "poll"),
+    /** Asks a server of another datacenter for the servers that it knows. */
+    ANNOUNCE(14, "announce"),
+    /** Tells another server of the cluster to join or to forget a datacenter. */
+    CHANGE_DATACENTERS(15, "change_datacenters");
 
     final int code;
 

@@ -19,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,8 @@ public final class RpcServer implements MetricValues.Source {
   private final NetServer server;
   private final Duration handshake;
   private final ConnectionRegistry registry;
+  private volatile BiConsumer<NetSocket, Supplier<Caller>> datacenters =
+      (socket, _) -> socket.close().onComplete(_ -> {});
   private final RefusalLog refusals = new RefusalLog(LOG, "server connection refused");
 
   /**
@@ -89,9 +92,30 @@ public final class RpcServer implements MetricValues.Source {
         });
     // The close handler handles the consequences.
     socket.exceptionHandler(_ -> {});
-    if (tls != null) {
-      tls.answer(channel, why -> refusals.add(from, why));
-    }
+    channel
+        .pipeline()
+        .addFirst(
+            new DatacenterMarker(
+                () -> {
+                  registry.closed(connection);
+                  connection.handedOver();
+                  datacenters.accept(
+                      socket,
+                      () ->
+                          handler.identify(
+                              (InetSocketAddress) channel.remoteAddress(),
+                              (InetSocketAddress) channel.localAddress()));
+                },
+                () -> {
+                  if (tls != null) {
+                    tls.answer(channel, why -> refusals.add(from, why));
+                  }
+                }));
+  }
+
+  /** Sets what takes the connections of other datacenters, with what their addresses prove. */
+  public void acceptDatacenters(BiConsumer<NetSocket, Supplier<Caller>> taker) {
+    datacenters = taker;
   }
 
   private Caller caller(Channel channel) {

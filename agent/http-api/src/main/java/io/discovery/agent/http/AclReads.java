@@ -174,7 +174,7 @@ final class AclReads {
     return read((_, out) -> ResponseContent.json(out.list().endList()));
   }
 
-  /** There is one datacenter, so replication is always off. */
+  /** Tokens belong to one datacenter, so replication is always off. */
   static CatalogRead replication(HttpExchange exchange) {
     return read(
         (_, out) ->

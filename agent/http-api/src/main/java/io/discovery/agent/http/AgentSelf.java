@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** {@code /v1/agent}: the agent itself, its members, and its lifecycle. */
 final class AgentSelf {
@@ -35,8 +36,15 @@ final class AgentSelf {
   private final MemberView members;
   private final Lifecycle lifecycle;
   private final Gossip gossip;
+  private final DatacenterEndpoints datacenters;
 
-  AgentSelf(AgentInfo info, MemberView members, Lifecycle lifecycle, Gossip gossip) {
+  AgentSelf(
+      AgentInfo info,
+      MemberView members,
+      Lifecycle lifecycle,
+      Gossip gossip,
+      DatacenterEndpoints datacenters) {
+    this.datacenters = datacenters;
     this.gossip = gossip;
     this.info = info;
     this.members = members;
@@ -126,15 +134,17 @@ final class AgentSelf {
 
   /**
    * The servers of all datacenters, with names that include the datacenter, as in Consul's WAN
-   * pool. There is only one datacenter. Client agents know no members of other datacenters, so
-   * their list is empty.
+   * pool. Client agents know no members of other datacenters, so their list is empty.
    */
   private List<MemberView.Member> wanMembers(HttpExchange exchange) {
     return info.identity().server()
-        ? members.members().stream()
-            .filter(AgentSelf::isServer)
-            .filter(each -> exchange.shows(Requirement.read(Resource.NODE, each.name())))
-            .map(each -> each.named(each.name() + "." + info.identity().datacenter()))
+        ? Stream.concat(
+                members.members().stream()
+                    .filter(AgentSelf::isServer)
+                    .filter(each -> exchange.shows(Requirement.read(Resource.NODE, each.name())))
+                    .map(each -> each.named(each.name() + "." + info.identity().datacenter())),
+                datacenters.servers().stream()
+                    .filter(each -> exchange.shows(Requirement.read(Resource.NODE, each.name()))))
             .toList()
         : List.of();
   }

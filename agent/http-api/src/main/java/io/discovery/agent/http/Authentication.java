@@ -76,6 +76,19 @@ final class Authentication {
         : secret;
   }
 
+  /**
+   * The token for another datacenter. Tokens belong to one datacenter, so those of agents are not
+   * passed on.
+   */
+  static String clientSecret(HttpExchange exchange) {
+    String sent = sentSecret(exchange);
+    return sent.isEmpty()
+            || sent.equals(AclToken.LOCAL_SECRET)
+            || exchange.request().getHeader(AGENT_TOKEN) != null
+        ? AclToken.ANONYMOUS_SECRET
+        : sent;
+  }
+
   /** Whether the client itself has sent the token in effect. */
   static boolean isSentByClient(HttpExchange exchange) {
     return exchange.secret().equals(sentSecret(exchange))
@@ -94,7 +107,7 @@ final class Authentication {
       return AclToken.LOCAL_SECRET;
     }
     // The default token of a server is not for the clients of other agents.
-    return exchange.request().via() == null
+    return exchange.request().via() == null && !(caller instanceof Caller.Remote)
         ? access.tokens().forRequests()
         : AclToken.ANONYMOUS_SECRET;
   }
@@ -106,22 +119,37 @@ final class Authentication {
    */
   void authenticate(HttpExchange exchange, boolean needsUser, HttpExchange.Step then)
       throws IOException {
+    authenticate(exchange, needsUser, /* byToken= */ true, then);
+  }
+
+  /** Like {@link #authenticate}, but the token is ignored: another datacenter will check it. */
+  void authenticateConnection(HttpExchange exchange, HttpExchange.Step then) throws IOException {
+    authenticate(exchange, /* needsUser= */ true, /* byToken= */ false, then);
+  }
+
+  private void authenticate(
+      HttpExchange exchange, boolean needsUser, boolean byToken, HttpExchange.Step then)
+      throws IOException {
     ClientConnection connection = exchange.request().connection();
     boolean asks = needsUser || sentSecret(exchange).equals(AclToken.LOCAL_SECRET);
     if (asks
         && connection != null
         && connection.caller() instanceof Caller.LocalUser user
         && user.name().isEmpty()) {
-      exchange.afterPaused(connection.lookUpUser(), _ -> resolve(exchange, Map.of(), then));
+      exchange.afterPaused(
+          connection.lookUpUser(), _ -> resolve(exchange, byToken, Map.of(), then));
     } else {
-      resolve(exchange, Map.of(), then);
+      resolve(exchange, byToken, Map.of(), then);
     }
   }
 
   private void resolve(
-      HttpExchange exchange, Map<Credential, Identity> fetched, HttpExchange.Step then)
+      HttpExchange exchange,
+      boolean byToken,
+      Map<Credential, Identity> fetched,
+      HttpExchange.Step then)
       throws IOException {
-    Credential missing = tryAuthenticate(exchange, fetched);
+    Credential missing = tryAuthenticate(exchange, byToken, fetched);
     if (missing == null) {
       then.run();
       return;
@@ -134,21 +162,21 @@ final class Authentication {
         identity -> {
           Map<Credential, Identity> more = new HashMap<>(fetched);
           more.put(missing, identity);
-          resolve(exchange, more, then);
+          resolve(exchange, byToken, more, then);
         });
   }
 
   /** Gives the exchange its permissions if that needs no look-up; returns whether it did. */
   boolean authenticateAtOnce(HttpExchange exchange) {
     return !(access.settings().acls() && sentSecret(exchange).equals(AclToken.LOCAL_SECRET))
-        && tryAuthenticate(exchange, Map.of()) == null;
+        && tryAuthenticate(exchange, true, Map.of()) == null;
   }
 
   /** Gives the exchange its permissions, or returns the credential that must be fetched first. */
   private @Nullable Credential tryAuthenticate(
-      HttpExchange exchange, Map<Credential, Identity> fetched) {
+      HttpExchange exchange, boolean byToken, Map<Credential, Identity> fetched) {
     Request request = exchange.request();
-    AccessSettings settings = access.settings();
+    AccessSettings settings = byToken ? access.settings() : access.settings().withoutAcls();
     if (request.isFromRemoteAgent()) {
       // The agent that received the request has checked its client, and a server has checked that
       // agent. Servers pass on no write of a client agent.

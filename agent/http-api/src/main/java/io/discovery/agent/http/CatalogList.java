@@ -25,10 +25,6 @@ final class CatalogList {
     this.datacenter = datacenter;
   }
 
-  void datacenters(HttpExchange exchange) throws IOException {
-    exchange.answer(ResponseContent.json(exchange.json().texts(List.of(datacenter))));
-  }
-
   CatalogRead nodes(HttpExchange exchange) {
     NodeFilter filter = NodeFilter.of(exchange.query());
     NearSort near = exchange.nearSort();

@@ -26,6 +26,7 @@ final class Dispatcher {
   private final NodeCoordinates coordinates;
   private final String node;
   private final @Nullable RequestForwarding forwarding;
+  private final OtherDatacenters others;
   private final Connections connections;
   private final HttpCounters counters;
   private final Context loop;
@@ -45,6 +46,7 @@ final class Dispatcher {
       NodeCoordinates coordinates,
       String node,
       @Nullable RequestForwarding forwarding,
+      OtherDatacenters others,
       Connections connections,
       HttpCounters counters,
       Context loop,
@@ -57,6 +59,7 @@ final class Dispatcher {
     this.coordinates = coordinates;
     this.node = node;
     this.forwarding = forwarding;
+    this.others = others;
     this.connections = connections;
     this.counters = counters;
     this.loop = loop;
@@ -141,7 +144,16 @@ final class Dispatcher {
     }
     String tail = row.tail(path);
     HttpExchange exchange = bare.with(Query.parse(request.query()), tail);
-    exchange.guarded(() -> routeGuard.admit(row, exchange, () -> perform(row, exchange)));
+    exchange.guarded(() -> admit(row, exchange));
+  }
+
+  private void admit(Route row, HttpExchange exchange) throws IOException {
+    String other = others.target(row, exchange);
+    if (other == null) {
+      routeGuard.admit(row, exchange, () -> perform(row, exchange));
+    } else {
+      others.serve(row, exchange, other, routeGuard, authentication);
+    }
   }
 
   private void perform(Route row, HttpExchange exchange) throws IOException {
@@ -210,7 +222,7 @@ final class Dispatcher {
               + requested
               + "\": write \""
               + ours
-              + "\", the only datacenter, or none");
+              + "\" or none; another datacenter must be known, and named by ?dc=");
     }
   }
 

@@ -23,6 +23,9 @@ final class ExplanationJson {
     out.object()
         .text("Service", explanation.question().service())
         .flag("Answered", explanation.answered());
+    if (!explanation.question().datacenter().isEmpty()) {
+      out.text("Datacenter", explanation.question().datacenter());
+    }
     steps(out, explanation.steps());
     out.name("Instances").list();
     for (InstanceExplanation chain : explanation.chains()) {

@@ -151,6 +151,7 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
             new NodeCoordinates(dependencies.gossip(), dependencies.catalog()),
             node,
             forwarding,
+            new OtherDatacenters(dependencies, context),
             connections,
             counters,
             context,

@@ -14,23 +14,23 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/agent/join} and {@code force-leave}: changes the membership of the datacenter. */
 final class Membership {
-  private static final String NO_WAN =
-      "only one datacenter is supported: omit wan to join its members";
-
   private final Gossip gossip;
   private final CatalogAccess catalog;
+  private final DatacenterEndpoints datacenters;
 
-  Membership(Gossip gossip, CatalogAccess catalog) {
+  Membership(Gossip gossip, CatalogAccess catalog, DatacenterEndpoints datacenters) {
+    this.datacenters = datacenters;
     this.gossip = gossip;
     this.catalog = catalog;
   }
 
   void join(HttpExchange exchange) {
-    if (exchange.query().flag("wan")) {
-      throw HttpProblem.bad(NO_WAN);
-    }
     String address = exchange.tail("Missing address: write /v1/agent/join/HOST");
-    exchange.after(gossip.join(address), _ -> exchange.answer(ResponseContent.EMPTY));
+    if (exchange.query().flag("wan")) {
+      datacenters.join(exchange, address);
+    } else {
+      exchange.after(gossip.join(address), _ -> exchange.answer(ResponseContent.EMPTY));
+    }
   }
 
   void forceLeave(HttpExchange exchange) {

@@ -1,5 +1,6 @@
 package io.discovery.agent.http;
 
+import io.discovery.access.Caller;
 import io.discovery.agent.access.AccessControl;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.forwarding.ForwardedRequest;
@@ -10,6 +11,7 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -76,18 +78,38 @@ final class RequestForwarding {
   }
 
   void serve(Route row, HttpExchange exchange) {
+    boolean ofAgent =
+        exchange.access().settings().acls() && !Authentication.isSentByClient(exchange);
+    serve(
+        row,
+        exchange,
+        new Destination(forwarder, exchange.request().caller(), exchange.secret(), ofAgent));
+  }
+
+  /** Forwards a request for another datacenter, as that caller and with that token. */
+  void serve(Route row, HttpExchange exchange, RequestForwarder to, Caller caller, String secret) {
+    serve(row, exchange, new Destination(to, caller, secret, false));
+  }
+
+  /**
+   * @param ofAgent whether the token is that of the agent
+   */
+  private record Destination(
+      RequestForwarder forwarder, Caller caller, String secret, boolean ofAgent) {}
+
+  private void serve(Route row, HttpExchange exchange, Destination to) {
     if (exchange.request().hasBody()) {
       int limit =
           row.permission() == Permission.KEY_WRITE || row.permission() == Permission.TRANSACTION
               ? HttpLimits.KV_BODY
               : HttpLimits.BODY;
-      exchange.body(limit, body -> ask(exchange, body));
+      exchange.body(limit, body -> ask(exchange, body, to));
     } else {
-      ask(exchange, NOTHING);
+      ask(exchange, NOTHING, to);
     }
   }
 
-  private void ask(HttpExchange exchange, byte[] body) {
+  private void ask(HttpExchange exchange, byte[] body, Destination to) {
     Request request = exchange.request();
     List<ForwardedRequest.Header> headers = new ArrayList<>();
     for (String name : HEADERS) {
@@ -97,16 +119,24 @@ final class RequestForwarding {
       }
     }
     headers.add(new ForwardedRequest.Header(Request.FORWARDED_FOR, request.sourceAddress()));
-    headers.add(new ForwardedRequest.Header(Authentication.TOKEN.toString(), exchange.secret()));
-    if (exchange.access().settings().acls() && !Authentication.isSentByClient(exchange)) {
+    headers.add(new ForwardedRequest.Header(Authentication.TOKEN.toString(), to.secret()));
+    if (to.ofAgent()) {
       headers.add(new ForwardedRequest.Header(Authentication.AGENT_TOKEN, "true"));
     }
     // The server records the request.
     exchange.setAudited(false);
     CompletableFuture<ForwardedResponse> answer =
-        forwarder.ask(
-            new ForwardedRequest(
-                request.method(), request.uri(), headers, body, node, "", request.caller(), null));
+        to.forwarder()
+            .ask(
+                new ForwardedRequest(
+                    request.method(),
+                    request.uri(),
+                    headers,
+                    body,
+                    Objects.requireNonNullElse(request.originNode(), node),
+                    "",
+                    to.caller(),
+                    null));
     exchange.response().onClose(() -> answer.cancel(false));
     CompletableFuture<ForwardedResponse> received = new CompletableFuture<>();
     var _ =

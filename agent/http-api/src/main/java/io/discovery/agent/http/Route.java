@@ -56,7 +56,7 @@ record Route(
       this.namespaced = namespaced;
     }
 
-    /** Whether a request for another datacenter is refused. */
+    /** Whether a request may be for another datacenter. */
     boolean ofDatacenter() {
       return ofDatacenter;
     }

@@ -19,7 +19,8 @@ final class Routes {
   static List<Route> table(HttpApi.Dependencies of, Supplier<Recorder> recorder) {
     Routes routes = new Routes();
     routes.status(new Status(of.catalog(), of.info(), of.page().enabled()));
-    routes.agent(new AgentSelf(of.info(), of.members(), of.lifecycle(), of.gossip()));
+    DatacenterEndpoints datacenters = new DatacenterEndpoints(of);
+    routes.agent(new AgentSelf(of.info(), of.members(), of.lifecycle(), of.gossip(), datacenters));
     routes.metrics(new AgentMetrics(of.metrics()));
     routes.agentServices(
         new AgentServices(of.local(), of.info(), of.scriptChecks()),
@@ -28,7 +29,8 @@ final class Routes {
         new RemoteAgentRequests(of.agents(), of.info().identity().nodeName());
     routes.agentChecks(new AgentChecks(of.local(), of.info(), of.scriptChecks(), remoteAgents));
     routes.interventions(new Interventions(of.local()));
-    routes.why(new WhyEndpoint(of.explainer(), remoteAgents, of.git()));
+    routes.why(new WhyEndpoint(of.explainer(), remoteAgents, of.git(), of.datacenters()));
+    routes.rows.addAll(datacenters.table());
     routes.catalog(new CatalogList(of.datacenter()));
     CatalogWrites writes = new CatalogWrites(of.catalog(), of.info().identity().nodeName());
     routes.registration(new Registration(writes, of.datacenter()));
@@ -44,7 +46,7 @@ final class Routes {
             of.catalog(),
             of.renewals(),
             new SessionBody(of.datacenter(), of.info().identity().nodeName(), of.shortestTtl())));
-    routes.membership(new Membership(of.gossip(), of.catalog()));
+    routes.membership(new Membership(of.gossip(), of.catalog(), datacenters));
     routes.keyring(new KeyringEndpoint(of.gossip(), of.catalog(), of.datacenter()));
     routes.events(new EventEndpoints(of.gossip()));
     routes.coordinates(new Coordinates(of.gossip(), of.catalog(), of.datacenter()));
@@ -169,13 +171,6 @@ final class Routes {
     Permission nodes = Permission.NODE_READ;
     Permission services = Permission.SERVICE_READ;
     String at = "/v1/catalog/";
-    call(
-        "GET",
-        at + "datacenters",
-        Permission.NONE,
-        Route.Scope.AGENT,
-        catalog::datacenters,
-        "Known datacenters.");
     read(at + "nodes", nodes, Route.Scope.CLUSTER, catalog::nodes, "All nodes.");
     read(at + "services", services, objects, catalog::services, "Names of services, their tags.");
     read(at + "service/", services, objects, catalog::service, "Instances of a service.");

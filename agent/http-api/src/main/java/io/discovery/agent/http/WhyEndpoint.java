@@ -1,6 +1,7 @@
 package io.discovery.agent.http;
 
 import io.discovery.agent.access.AccessControl;
+import io.discovery.agent.catalog.Datacenters;
 import io.discovery.agent.explanation.ServiceExplainer;
 import io.discovery.agent.git.GitStatus;
 import io.discovery.agent.git.GitSync;
@@ -29,11 +30,17 @@ final class WhyEndpoint {
   private final ServiceExplainer explainer;
   private final RemoteAgentRequests remoteAgents;
   private final @Nullable GitSync git;
+  private final Datacenters datacenters;
 
   /**
    * @param git null on a client agent
    */
-  WhyEndpoint(ServiceExplainer explainer, RemoteAgentRequests remoteAgents, @Nullable GitSync git) {
+  WhyEndpoint(
+      ServiceExplainer explainer,
+      RemoteAgentRequests remoteAgents,
+      @Nullable GitSync git,
+      Datacenters datacenters) {
+    this.datacenters = datacenters;
     this.git = git;
     this.explainer = explainer;
     this.remoteAgents = remoteAgents;
@@ -56,6 +63,14 @@ final class WhyEndpoint {
         explainer
             .question(exchange.tail("Missing service name"), query.text("node"))
             .with(query.text("tag"), query.text("dc"));
+    CompletableFuture<Explanation> remote = explainer.explainRemote(question, datacenters);
+    if (remote != null) {
+      exchange.after(
+          remote,
+          found ->
+              exchange.answer(ResponseContent.json(ExplanationJson.write(exchange.json(), found))));
+      return;
+    }
     CompletableFuture<Explanation> known = explainer.explain(question);
     exchange.after(
         exchange.request().isFromRemoteAgent() ? known : known.thenCompose(this::withRemoteReports),

@@ -99,7 +99,7 @@ class GossipEndpointsTest {
         "/v1/event/fire/a?node=( | 400 | Invalid node filter",
         "/v1/agent/force-leave/nobody | 500 | agent: No node found with name 'nobody'",
         "/v1/agent/join/127.0.0.1:1 | 500 | 127.0.0.1:1",
-        "/v1/agent/join/a?wan=1 | 400 | only one datacenter is supported"
+        "/v1/agent/join/a?wan=1 | 400 | Must be a server to join WAN cluster"
       })
   void anInvalidRequestIsRefusedWithTheReason(String target, int status, String says) {
     HttpResponse<String> answer = api.put(target, "");

@@ -17,6 +17,7 @@ final class HclBlocks {
       Set.of(
           "checks",
           "configentries.bootstrap",
+          "datacenters",
           "gitsync",
           "policies",
           "queries",

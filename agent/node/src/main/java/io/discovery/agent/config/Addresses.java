@@ -133,7 +133,7 @@ final class Addresses {
   }
 
   /** The host of an address with or without a port; an IPv6 address is in brackets. */
-  private static String host(String key, String address) throws ConfigException {
+  static String host(String key, String address) throws ConfigException {
     if (isLiteral(address)) {
       return address.indexOf(':') >= 0 ? "[" + address + "]" : address;
     }

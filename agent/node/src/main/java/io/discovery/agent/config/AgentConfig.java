@@ -93,6 +93,7 @@ public record AgentConfig(
    *
    * @param expect number of servers that form a new cluster
    * @param addresses of other servers, {@code host:port}
+   * @param wanAddresses of servers in other datacenters, in the same format
    * @param raftMultiplier factor for the timeouts between servers
    * @param autopilot settings that apply until the cluster has stored its own
    * @param stateMaxMb largest size of the catalog, MiB; 0: determined by the available memory
@@ -100,6 +101,7 @@ public record AgentConfig(
   public record Cluster(
       int expect,
       List<String> addresses,
+      List<String> wanAddresses,
       int raftMultiplier,
       AutopilotSettings autopilot,
       int stateMaxMb) {}

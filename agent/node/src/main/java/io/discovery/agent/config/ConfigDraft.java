@@ -60,6 +60,7 @@ final class ConfigDraft {
   boolean bootstrap;
   int bootstrapExpect;
   final GossipDraft gossip = new GossipDraft();
+  final WanDraft wan = new WanDraft();
   final LimitsDraft limits = new LimitsDraft();
   final UiDraft ui = new UiDraft();
   int raftMultiplier = 1;
@@ -91,6 +92,7 @@ final class ConfigDraft {
     cluster(fields);
     snapshots.read(fields.child("snapshots"));
     gossip.read(fields);
+    wan.read(fields, taggedAddresses);
     tls.read(fields);
     access.read(fields);
     limits.read(fields);

@@ -54,6 +54,9 @@ public final class ConfigKeys {
     act(
         "advertise_addr",
         "Address of this node for other agents. Default: bind_addr, or the host's private one.");
+    act(
+        "advertise_addr_wan",
+        "Address of this node for other datacenters. Default: advertise_addr.");
     act("alt_domain", "Second DNS domain that the agent serves. Default: consul.");
     act(
         "audit",
@@ -77,6 +80,7 @@ public final class ConfigKeys {
     act("crl_url", "HTTPS address from which servers download such lists every 15 seconds.");
     act("data_dir", "Directory for data that must survive a restart; required.");
     act("datacenter", "Name of the datacenter, part of every DNS name. Default: dc1.");
+    live("datacenters", "Other datacenters, read by servers: docs/datacenters.md.");
     act(
         "dns_config",
         "node_ttl (5s), service_ttl by name or * (1s), soa.min_ttl (1s, for unknown names); "
@@ -124,6 +128,7 @@ public final class ConfigKeys {
         "Name servers for all other names, IP or IP:port, queried in this order. Default: none.");
     act("retry_interval", "Time between two attempts of retry_join. Default: 30s.");
     act("retry_join", "Members to join, host or host:port of their gossip; retried until joined.");
+    act("retry_join_wan", "Servers of other datacenters to connect to: docs/datacenters.md.");
     act("retry_max", "Failed attempts of retry_join before the agent stops. Default: 0, no limit.");
     act("serf_lan", "Address on which gossip listens. Default: bind_addr.");
     act("server", "Whether this agent is a server, which stores the catalog. Default: false.");
@@ -143,6 +148,7 @@ public final class ConfigKeys {
         "Backups that each server makes by itself: every (24h; 0: none), keep (7), directory"
             + " (data_dir-snapshots): docs/backups.md.");
     act("start_join", "Like retry_join, but attempts do not count for retry_max.");
+    act("start_join_wan", "The same as retry_join_wan.");
     act("state_max_mb", "Largest size of the catalog, MiB. Default: by memory, up to 256.");
     act("tagged_addresses", "Further addresses of this node, by role.");
     act("tls", "TLS settings by port: defaults, internal_rpc, https.");

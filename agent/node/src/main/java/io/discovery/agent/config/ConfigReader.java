@@ -3,7 +3,6 @@ package io.discovery.agent.config;
 import io.discovery.local.definition.DefinitionPermissions;
 import io.discovery.local.document.DocumentException;
 import io.discovery.local.document.Documents;
-import io.discovery.local.document.Keys;
 import io.discovery.local.document.Position;
 import io.discovery.local.document.Problem;
 import io.discovery.local.document.Problems;
@@ -205,11 +204,7 @@ public final class ConfigReader {
   }
 
   private static boolean isReadWithDefinitions(String key) {
-    return PolicyFiles.isKey(key)
-        || Keys.fold(key).equals(Keys.fold(GitSyncSection.KEY))
-        || Keys.fold(key).equals(QuerySection.KEY)
-        || Keys.fold(key).equals(Keys.fold(MirrorSection.KEY))
-        || Keys.fold(key).equals(NotifySection.KEY);
+    return PolicyFiles.isKey(key) || Sections.isKey(key);
   }
 
   private AgentConfig complete(String refused) throws ConfigException {
@@ -237,6 +232,7 @@ public final class ConfigReader {
         new AgentConfig.Cluster(
             draft.bootstrapExpect == 0 ? 1 : draft.bootstrapExpect,
             Addresses.servers(draft.joinAddresses(), draft.ports),
+            draft.wan.finish(draft.ports),
             draft.raftMultiplier,
             draft.autopilot,
             draft.stateMaxMb),

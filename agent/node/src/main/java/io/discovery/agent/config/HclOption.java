@@ -18,7 +18,7 @@ final class HclOption {
 
   /** Like definitions, these keys have an effect only in the files that the agent watches. */
   private static final Set<String> SECTIONS =
-      Set.of("consulmirror", "gitsync", "notify", "policies", "queries", "watches");
+      Set.of("consulmirror", "datacenters", "gitsync", "notify", "policies", "queries", "watches");
 
   private HclOption() {}
 

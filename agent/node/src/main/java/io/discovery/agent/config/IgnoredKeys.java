@@ -143,10 +143,13 @@ final class IgnoredKeys {
               "disable_host_node_id", "the id of a node is never derived from the host", HARMLESS),
           new Row("server_rejoin_age_max", "a server may return after any time", HARMLESS),
           new Row(
-              "advertise_addr_wan retry_interval_wan retry_join_wan retry_max_wan"
-                  + " start_join_wan translate_wan_addrs",
-              "there is one datacenter",
+              "retry_interval_wan retry_max_wan",
+              "other datacenters are dialed every few seconds, without an end",
               HARMLESS),
+          new Row(
+              "translate_wan_addrs",
+              "other datacenters get the same addresses as this one",
+              "register services with addresses that they can reach"),
           // Servers
           new Row(
               "protocol raft_protocol raft_prevote_disabled rpc use_streaming_backend"

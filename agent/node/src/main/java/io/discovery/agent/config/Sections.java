@@ -4,7 +4,9 @@ import io.discovery.agent.consul.MirrorSettings;
 import io.discovery.agent.git.GitSettings;
 import io.discovery.agent.notifications.NotifySettings;
 import io.discovery.catalog.PreparedQuery;
+import io.discovery.federation.DatacenterSettings;
 import io.discovery.local.definition.DefinitionSet.PathState;
+import io.discovery.local.document.Keys;
 import io.discovery.local.document.Problem;
 import java.util.List;
 import java.util.Set;
@@ -25,18 +27,34 @@ public final class Sections {
       @Nullable NotifySettings notifications,
       List<PreparedQuery> queries,
       Set<String> refusedQueryFiles,
-      @Nullable MirrorSettings mirror) {
-    public static final InForce NOTHING = new InForce(List.of(), null, List.of(), Set.of(), null);
+      @Nullable MirrorSettings mirror,
+      List<DatacenterSettings> datacenters) {
+    public static final InForce NOTHING =
+        new InForce(List.of(), null, List.of(), Set.of(), null, List.of());
   }
 
   private final SectionFiles<GitSettings> git = new SectionFiles<>(new GitSyncSection());
   private final SectionFiles<NotifySettings> notify = new SectionFiles<>(new NotifySection());
   private final SectionFiles<PreparedQuery> queries = new SectionFiles<>(new QuerySection());
   private final SectionFiles<MirrorSettings> mirror = new SectionFiles<>(new MirrorSection());
+  private final SectionFiles<DatacenterSettings> datacenters =
+      new SectionFiles<>(new DatacentersSection());
+
+  /** Whether a key of the top level, in any spelling, is one of these. */
+  static boolean isKey(String key) {
+    return Stream.of(
+            GitSyncSection.KEY,
+            NotifySection.KEY,
+            QuerySection.KEY,
+            MirrorSection.KEY,
+            DatacentersSection.KEY)
+        .anyMatch(each -> Keys.fold(each).equals(Keys.fold(key)));
+  }
 
   /** See {@link SectionFiles#observe}. */
   public SortedMap<String, PathState> observe(SortedMap<String, PathState> changes) {
-    return mirror.observe(queries.observe(notify.observe(git.observe(changes))));
+    return datacenters.observe(
+        mirror.observe(queries.observe(notify.observe(git.observe(changes)))));
   }
 
   public InForce inForce() {
@@ -45,12 +63,13 @@ public final class Sections {
         notify.inForce().isEmpty() ? null : notify.inForce().getFirst(),
         queries.inForce(),
         queries.refusedFiles(),
-        mirror.inForce().isEmpty() ? null : mirror.inForce().getFirst());
+        mirror.inForce().isEmpty() ? null : mirror.inForce().getFirst(),
+        datacenters.inForce());
   }
 
   /** The key that has the problem; empty if the problem is none of these keys. */
   public String keyOf(Problem problem) {
-    return Stream.of(git, notify, queries, mirror)
+    return Stream.of(git, notify, queries, mirror, datacenters)
         .filter(each -> each.has(problem))
         .map(SectionFiles::key)
         .findFirst()

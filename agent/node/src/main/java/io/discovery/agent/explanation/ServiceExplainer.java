@@ -1,15 +1,18 @@
 package io.discovery.agent.explanation;
 
 import io.discovery.agent.catalog.CatalogAccess;
+import io.discovery.agent.catalog.Datacenters;
 import io.discovery.agent.catalog.PublishedState;
 import io.discovery.agent.config.AgentConfig;
 import io.discovery.agent.local.LocalAgent;
 import io.discovery.catalog.Check;
 import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Instance;
 import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.ServiceEntry;
 import io.discovery.catalog.Topic;
+import io.discovery.federation.Reach;
 import io.discovery.local.definition.CheckKind;
 import io.discovery.local.document.Problem;
 import io.discovery.local.explanation.Explainer;
@@ -119,6 +122,17 @@ public final class ServiceExplainer {
             },
             task -> Thread.ofVirtual().start(task))
         .toCompletableFuture();
+  }
+
+  /** Explains a service of another datacenter; null if the request names none that is known. */
+  public @Nullable CompletableFuture<Explanation> explainRemote(
+      ExplanationRequest request, Datacenters others) {
+    String name = FoldedNames.fold(request.datacenter());
+    Reach reach = others.reach(name);
+    CatalogAccess copy = others.catalog(name);
+    return reach == null || copy == null
+        ? null
+        : RemoteExplainer.explain(request, reach, copy, here.onlyPassing());
   }
 
   /** Whether this is the name of the service that consists of the servers. */
@@ -234,7 +248,7 @@ public final class ServiceExplainer {
         });
   }
 
-  private static String reason(Throwable failure) {
+  static String reason(Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()

@@ -213,8 +213,8 @@ final class FileStates {
   }
 
   /**
-   * Whether the content may contain a key for commands, policies, queries, Git sources, a mirror or
-   * notifications, in any spelling.
+   * Whether the content may contain a key for commands, policies, queries, Git sources, a mirror,
+   * datacenters or notifications, in any spelling.
    */
   private static boolean mayNeedTrust(byte[] bytes) {
     return contains(bytes, "args")
@@ -224,6 +224,7 @@ final class FileStates {
         || contains(bytes, "queries")
         || contains(bytes, "sync")
         || contains(bytes, "mirror")
+        || contains(bytes, "datacenters")
         || contains(bytes, "notify");
   }
 

@@ -114,6 +114,7 @@ class ConfigReaderTest {
                 "s4.example.lan:8300",
                 "10.0.0.9:8300",
                 "[fd00::5]:8300"),
+            List.of(),
             2,
             new AutopilotSettings(true, Duration.ofSeconds(1), 250, 3, Duration.ofSeconds(10)),
             64),

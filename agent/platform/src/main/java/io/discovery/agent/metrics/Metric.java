@@ -37,6 +37,26 @@ public enum Metric {
       Kind.GAUGE,
       "0 while the log cannot grow because the disk is full."),
 
+  DATACENTER_REACHABLE(
+      "discovery_datacenter_reachable",
+      Kind.GAUGE,
+      "1 while this server has a connection to the other datacenter.",
+      "name"),
+  DATACENTER_ROUND_TRIP(
+      "discovery_datacenter_round_trip_seconds",
+      Kind.GAUGE,
+      "Lowest recent round-trip time to the other datacenter.",
+      "name"),
+  DATACENTER_TOPICS(
+      "discovery_datacenter_topics",
+      Kind.GAUGE,
+      "Services, nodes and lists of the other datacenter that this server has in memory.",
+      "name"),
+  DATACENTER_AGE(
+      "discovery_datacenter_age_seconds",
+      Kind.GAUGE,
+      "Age of the oldest of them; below 5 while the other datacenter works.",
+      "name"),
   CATALOG_NODES("discovery_catalog_nodes", Kind.GAUGE, "Nodes in the catalog."),
   CATALOG_SERVICES(
       "discovery_catalog_services", Kind.GAUGE, "Distinct service names in the catalog."),

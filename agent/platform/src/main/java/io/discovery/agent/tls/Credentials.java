@@ -48,6 +48,7 @@ public final class Credentials {
 
   private final TlsSettings settings;
   private final SSLContext context;
+  private final KeyManager[] keys;
   private final @Nullable PeerVerifier verifier;
   private final String description;
   private final List<X509Certificate> authorities;
@@ -56,6 +57,7 @@ public final class Credentials {
   private Credentials(
       TlsSettings settings,
       SSLContext context,
+      KeyManager[] keys,
       @Nullable PeerVerifier verifier,
       String description,
       List<X509Certificate> authorities,
@@ -64,6 +66,7 @@ public final class Credentials {
     this.revokedDigest = revokedDigest;
     this.settings = settings;
     this.context = context;
+    this.keys = keys;
     this.verifier = verifier;
     this.description = description;
   }
@@ -108,6 +111,7 @@ public final class Credentials {
       return new Credentials(
           settings,
           context,
+          keys,
           verifier,
           describe(own, authorities, revoked.size()),
           authorities,
@@ -267,7 +271,30 @@ public final class Credentials {
 
   /** Creates the TLS engine of one connection. */
   SSLEngine engine(boolean client) {
-    SSLEngine engine = context.createSSLEngine();
+    return engine(context, client);
+  }
+
+  /**
+   * Creates an engine that requires a certificate of the authority, with any name. It has a context
+   * of its own, so that no session is resumed by a connection with other rules.
+   */
+  SSLEngine engineForAnyName(boolean client) {
+    try {
+      SSLContext own = SSLContext.getInstance("TLS");
+      own.init(
+          keys,
+          verifier == null ? new TrustManager[0] : new TrustManager[] {verifier.withoutNames()},
+          null);
+      SSLEngine engine = engine(own, client);
+      engine.setNeedClientAuth(true);
+      return engine;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("the same certificates were usable before", e);
+    }
+  }
+
+  private SSLEngine engine(SSLContext from, boolean client) {
+    SSLEngine engine = from.createSSLEngine();
     engine.setUseClientMode(client);
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setProtocols(settings.protocols().toArray(String[]::new));
@@ -306,12 +333,13 @@ public final class Credentials {
    * @param server whether the peer is the server of the connection
    * @throws CertificateException with the reason if it is no longer accepted
    */
-  void verify(X509Certificate[] chain, boolean server) throws CertificateException {
+  void verify(X509Certificate[] chain, boolean server, boolean anyName)
+      throws CertificateException {
     if (verifier == null) {
       return;
     }
     if (server) {
-      verifier.checkServerTrusted(chain, ANY_AUTH_TYPE);
+      (anyName ? verifier.withoutNames() : verifier).checkServerTrusted(chain, ANY_AUTH_TYPE);
     } else {
       verifier.checkClientTrusted(chain, ANY_AUTH_TYPE);
     }

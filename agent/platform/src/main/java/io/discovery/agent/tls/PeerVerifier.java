@@ -43,6 +43,11 @@ final class PeerVerifier extends X509ExtendedTrustManager {
     }
   }
 
+  /** Returns a verifier that accepts any name. */
+  PeerVerifier withoutNames() {
+    return new PeerVerifier(pathVerifier, revocations, Set.of());
+  }
+
   /** Returns whether the certificate has one of the expected names, or any name is accepted. */
   boolean isExpected(X509Certificate certificate) {
     return names.isEmpty() || !Collections.disjoint(names, CertificateNames.all(certificate));

@@ -3,14 +3,17 @@ package io.discovery.agent.tls;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.security.SignatureException;
 import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.PKIXReason;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
@@ -53,6 +56,9 @@ public final class Tls {
   static {
     HANDSHAKES.allowCoreThreadTimeOut(true);
   }
+
+  /** Marks the connections of {@link #secureForAnyName}. */
+  private static final AttributeKey<Boolean> ANY_NAME = AttributeKey.valueOf("anyName");
 
   private final String port;
   private final TlsSettings settings;
@@ -120,9 +126,33 @@ public final class Tls {
     return outcome;
   }
 
+  /**
+   * Adds mutual TLS that accepts every certificate of the authority; the caller then checks {@link
+   * #names}. Called on the connection's event loop.
+   *
+   * @param refused called with the reason if the handshake fails; the connection is closed then
+   */
+  public void secureForAnyName(Channel channel, boolean client, Consumer<String> refused) {
+    channel.attr(ANY_NAME).set(true);
+    channel.pipeline().addFirst(handler(channel, client, refused));
+  }
+
+  /**
+   * Returns the names in the peer's certificate, in lower case; none before the handshake has
+   * ended.
+   */
+  public static Set<String> names(Channel channel) {
+    X509Certificate[] chain = peerCertificates(channel.pipeline().get(SslHandler.class));
+    return chain == null ? Set.of() : CertificateNames.all(chain[0]);
+  }
+
   private SslHandler handler(Channel channel, boolean client, Consumer<String> refused) {
     Credentials credentials = inForce;
-    SslHandler handler = new SslHandler(credentials.engine(client), false, HANDSHAKES);
+    SSLEngine engine =
+        channel.hasAttr(ANY_NAME)
+            ? credentials.engineForAnyName(client)
+            : credentials.engine(client);
+    SslHandler handler = new SslHandler(engine, false, HANDSHAKES);
     handler.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS);
     open.add(channel);
     channel.closeFuture().addListener(_ -> open.remove(channel));
@@ -151,6 +181,9 @@ public final class Tls {
           "it does not speak TLS, which this port requires; configure its certificates and"
               + " verify_outgoing";
       case CertPathBuilderException _, SignatureException _ ->
+          "its certificate was not issued by an authority in ca_file";
+      // An authority has the name of the issuer, but another key.
+      case CertPathValidatorException path when path.getReason() == PKIXReason.NO_TRUST_ANCHOR ->
           "its certificate was not issued by an authority in ca_file";
       case CertificateExpiredException _ ->
           "its certificate has expired (" + root.getMessage() + "); renew it";
@@ -246,7 +279,7 @@ public final class Tls {
     }
     SSLEngine engine = handler.engine();
     try {
-      inForce.verify(chain, engine.getUseClientMode());
+      inForce.verify(chain, engine.getUseClientMode(), channel.hasAttr(ANY_NAME));
     } catch (CertificateException e) {
       LOG.log(
           System.Logger.Level.WARNING,

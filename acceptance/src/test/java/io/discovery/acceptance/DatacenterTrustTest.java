@@ -1,0 +1,213 @@
+package io.discovery.acceptance;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Which servers may connect as another datacenter, and what they may do. One server for each. */
+class DatacenterTrustTest {
+  private final List<Agent> started = new ArrayList<>();
+  private final Map<String, Integer> ports = new HashMap<>();
+
+  @AfterEach
+  void stop() {
+    started.forEach(Agent::kill);
+  }
+
+  private String address(String datacenter) {
+    return "127.0.0.1:" + ports.computeIfAbsent(datacenter, _ -> Ports.free());
+  }
+
+  /** Starts a server whose node has the same name in all datacenters, with a service of its own. */
+  private Agent server(String datacenter, String keys) throws IOException {
+    Path directory = Distribution.directory("trust-" + datacenter);
+    int http = Ports.free();
+    int dns = Ports.free();
+    Files.createDirectories(directory.resolve("conf.d"));
+    Files.writeString(
+        directory.resolve("agent.json"),
+        """
+        {"datacenter": "%s", "node_name": "a", "server": true, "bootstrap_expect": 1, "data_dir": "data",
+         "bind_addr": "127.0.0.1", "ports": {"http": %d, "dns": %d, "server": %s, "serf_lan": %d},
+         "services": [{"name": "web", "port": 80}, {"name": "vault", "port": 8200}]%s}
+        """
+            .formatted(
+                datacenter,
+                http,
+                dns,
+                address(datacenter).replaceFirst(".*:", ""),
+                Ports.free(),
+                keys.isEmpty() ? "" : ", " + keys));
+    Agent agent = Agent.of(directory, http, dns, "-config-file=agent.json", "-config-dir=conf.d");
+    started.add(agent);
+    return agent;
+  }
+
+  private void declare(Agent in, String datacenter, String keys) {
+    in.drop(
+        datacenter + ".json",
+        "{\"datacenters\": [{\"name\": \"%s\", \"servers\": [\"%s\"]%s}]}"
+            .formatted(datacenter, address(datacenter), keys));
+  }
+
+  private static void awaitService(Agent in, String service, String datacenter) {
+    Eventually.await(
+        service + " of " + datacenter + " is answered",
+        () -> in.dig().brief(service + ".service." + datacenter + ".discovery", "SRV").toString(),
+        text -> text.contains("a.node." + datacenter));
+  }
+
+  private static void awaitProblem(Agent in, String part) {
+    Eventually.await(
+        "the problem is " + part,
+        () -> in.http().get("/v1/operator/datacenters").json().get(0),
+        state -> state.get("Problem").text().contains(part));
+  }
+
+  private static void awaitDatacenters(Agent in, Set<String> names) {
+    Eventually.await(
+        "the datacenters are " + names,
+        () ->
+            in.http().get("/v1/catalog/datacenters").json().elements().stream()
+                .map(Json::text)
+                .collect(Collectors.toSet()),
+        names::equals);
+  }
+
+  @Test
+  void bothSidesMustJoinAndThenLearnFurtherDatacenters() throws IOException {
+    Agent paris = server("paris", "");
+    Agent rome = server("rome", "");
+    Agent oslo =
+        server(
+            "oslo",
+            "\"retry_join_wan\": [\"%s\", \"%s\"]".formatted(address("oslo"), address("paris")));
+    started.forEach(Agent::ready);
+    Command.Finished refused = rome.command("join", "-wan", address("paris")).run();
+    assertTrue(
+        refused.status() == 1
+            && refused.err().contains("do not admit 127.0.0.1 as a server of rome"),
+        refused.output());
+    awaitDatacenters(paris, Set.of("paris"));
+
+    paris.command("join", "-wan", address("rome")).run().requireSuccess();
+    awaitService(rome, "web", "paris");
+    awaitService(rome, "web", "oslo");
+    awaitService(oslo, "web", "rome");
+
+    paris.kill();
+    rome.kill();
+    rome.start();
+    awaitService(rome, "vault", "oslo");
+    awaitDatacenters(rome, Set.of("rome", "paris", "oslo"));
+  }
+
+  @Test
+  void anotherAuthorityIsTrustedOnlyForItsOwnServers() throws IOException {
+    PuppetAuthority french = new PuppetAuthority(Distribution.directory("trust-french"));
+    PuppetAuthority roman = new PuppetAuthority(Distribution.directory("trust-roman"));
+    french.issue("a.paris.test");
+    roman.issue("a.rome.test");
+    String required =
+        ", \"verify_incoming\": true, \"verify_server_hostname\": true, \"server_certnames\":"
+            + " [\"%s\"]";
+    Agent paris =
+        server("paris", french.configuration("a.paris.test") + required.formatted("a.paris.test"));
+    Agent rome =
+        server("rome", roman.configuration("a.rome.test") + required.formatted("a.rome.test"));
+    String trust = ", \"ca_file\": \"%s\", \"crl_file\": \"%s\", \"server_certnames\": [\"%s\"]";
+    declare(
+        paris,
+        "rome",
+        trust.formatted(roman.file("ca.pem"), roman.file("crl.pem"), "a.rome.test")
+            + ", \"read_only\": true, \"dial\": false");
+    declare(rome, "paris", "");
+    awaitProblem(rome, "not issued by an authority in ca_file");
+    declare(
+        rome,
+        "paris",
+        trust.formatted(french.file("ca.pem"), french.file("crl.pem"), "b.paris.test"));
+    awaitProblem(rome, "do not admit the certificate of [a.paris.test]");
+    declare(
+        rome,
+        "paris",
+        trust.formatted(french.file("ca.pem"), french.file("crl.pem"), "a.paris.test"));
+    awaitService(rome, "web", "paris");
+    awaitService(paris, "web", "rome");
+    assertTrue(rome.logged().contains("datacenter reached name=paris server=a tls=true"));
+
+    paris.http().put("/v1/kv/x?dc=rome", "1").requireSuccess();
+    Http.Reply denied = rome.http().put("/v1/kv/x?dc=paris", "1");
+    assertTrue(denied.status() == 403 && denied.body().contains("may only read"), denied.body());
+    assertEquals(404, rome.http().get("/v1/kv/x?dc=paris").status());
+    assertEquals(403, rome.http().get("/v1/snapshot?dc=paris").status());
+
+    roman.revoke("a.rome.test");
+    awaitProblem(paris, "server a");
+    Eventually.await(
+        "Paris refuses the certificate",
+        paris::logged,
+        log -> log.contains("the certificate of a.rome.test is revoked"));
+    rome.remove("paris.json");
+    awaitDatacenters(rome, Set.of("rome"));
+  }
+
+  @Test
+  void tokensBelongToOneDatacenter() throws IOException {
+    String acl =
+        "\"acl\": {\"enabled\": true, \"default_policy\": \"deny\", \"tokens\":"
+            + " {\"initial_management\": \"%s\", \"default\": \"%s\"}}";
+    Agent paris = server("paris", acl.formatted("french", ""));
+    Agent rome = server("rome", acl.formatted("roman", "roman"));
+    declare(paris, "rome", "");
+    declare(rome, "paris", "");
+    started.forEach(Agent::ready);
+    Eventually.awaitTrue(
+        "the token of Paris writes there",
+        () -> rome.http().put("/v1/kv/x?dc=paris&token=french", "1").status() == 200);
+    assertEquals("ACL not found", rome.http().get("/v1/kv/x?dc=paris&token=roman").body().strip());
+    // Neither Rome's default token nor its root counts in Paris.
+    for (String token : List.of("", "&token=local")) {
+      Http.Reply denied = rome.http().put("/v1/kv/x?dc=paris" + token, "2");
+      assertTrue(
+          denied.status() == 403 && denied.body().contains("in datacenter rome without a token"),
+          denied.body());
+    }
+
+    // Rome reads what the DNS of Paris may read.
+    Eventually.await(
+        "web is hidden",
+        () -> rome.dig().full("web.service.paris.discovery", "SRV"),
+        text -> text.contains("NXDOMAIN"));
+    String rules =
+        "node_prefix \\\"\\\" { policy = \\\"read\\\" } service \\\"web\\\" { policy = \\\"read\\\""
+            + " }";
+    paris
+        .http()
+        .put(
+            "/v1/acl/policy?token=french",
+            "{\"Name\": \"dns\", \"Rules\": \"%s\"}".formatted(rules))
+        .requireSuccess();
+    paris
+        .http()
+        .put(
+            "/v1/acl/token/00000000-0000-0000-0000-000000000002?token=french",
+            "{\"Policies\": [{\"Name\": \"dns\"}]}")
+        .requireSuccess();
+    awaitService(rome, "web", "paris");
+    assertTrue(rome.dig().full("vault.service.paris.discovery", "SRV").contains("NXDOMAIN"));
+    assertEquals(
+        List.of("web"), rome.http().get("/v1/catalog/services?dc=paris&stale").json().names());
+  }
+}

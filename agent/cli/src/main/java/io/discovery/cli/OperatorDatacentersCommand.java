@@ -1,0 +1,103 @@
+package io.discovery.cli;
+
+import io.discovery.local.document.Value;
+import java.io.PrintWriter;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code operator datacenters}: state of the other datacenters; forgets one. */
+@Command(
+    name = "datacenters",
+    description = {
+      "Shows the other datacenters as a server sees them, the nearest first.",
+      "Exits with 1 if one is unreachable, and prints the reason."
+    })
+final class OperatorDatacentersCommand implements Callable<Integer> {
+  private static final String PATH = "/v1/operator/datacenters";
+  private static final double MILLIS = 1e3;
+
+  @Mixin private HttpOptions http;
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "-remove",
+      paramLabel = "<name>",
+      description = "Makes all servers forget this datacenter. It returns if it connects again.")
+  private String remove = "";
+
+  @Override
+  public Integer call() {
+    return remove.isEmpty() ? list() : remove();
+  }
+
+  private int list() {
+    List<Value> all = Json.items(http.client().json(PATH));
+    PrintWriter out = spec.commandLine().getOut();
+    if (all.isEmpty()) {
+      out.println("No other datacenter is known.");
+      return 0;
+    }
+    Columns table = new Columns("Datacenter", "State", "Connected", "RTT", "Topics", "Age");
+    List<String> problems = new ArrayList<>();
+    for (Value each : all) {
+      List<Value> servers = Json.items(Json.member(each, "Servers"));
+      String roundTrip = Json.text(each, "RoundTripMillis");
+      if (!is(each, "Reachable")) {
+        problems.add(Json.text(each, "Name") + ": " + Json.text(each, "Problem"));
+      }
+      table.row(
+          Json.text(each, "Name"),
+          !is(each, "Reachable")
+              ? "unreachable"
+              : is(each, "KnownLeader") ? "reachable" : "no leader",
+          servers.stream().filter(server -> is(server, "Connected")).count()
+              + " of "
+              + servers.size(),
+          roundTrip.isEmpty()
+              ? ""
+              : String.format(Locale.ROOT, "%.1fms", Double.parseDouble(roundTrip)),
+          Json.text(each, "Topics"),
+          String.format(
+              Locale.ROOT, "%.0fs", Long.parseLong(Json.text(each, "AgeMillis")) / MILLIS));
+    }
+    table.print(out);
+    problems.forEach(each -> out.println(TerminalText.of(each)));
+    return problems.isEmpty() ? 0 : Main.FAILED;
+  }
+
+  private static boolean is(Value object, String flag) {
+    return Json.text(object, flag).equals("true");
+  }
+
+  private int remove() {
+    ApiClient.Answer answer =
+        http.client().send("DELETE", PATH + "/" + ApiClient.encode(remove), null);
+    if (answer.status() != HttpURLConnection.HTTP_OK) {
+      throw ApiClient.refused(answer);
+    }
+    Value result = ApiClient.parse(answer);
+    List<String> unconfirmed =
+        Json.items(Json.member(result, "Unconfirmed")).stream().map(Json::text).toList();
+    spec.commandLine()
+        .getOut()
+        .println(
+            is(result, "Known")
+                ? "Removed datacenter " + remove + "."
+                : "This server knew no datacenter " + remove + ".");
+    if (!unconfirmed.isEmpty()) {
+      throw new ApiException(
+          "These servers did not answer: "
+              + String.join(", ", unconfirmed)
+              + ". Repeat the command when they run.");
+    }
+    return 0;
+  }
+}
