@@ -23,7 +23,7 @@
 function discovery::validation(
   Boolean $wanted,
   Discovery::Quotable_path $command,
-  Enum['service', 'check', 'watch', 'policy', 'git_sync', 'notify', 'query', 'configuration'] $kind,
+  Enum['service', 'check', 'watch', 'policy', 'git_sync', 'notify', 'query', 'datacenter', 'configuration'] $kind,
 ) >> Hash[String[1], String[1]] {
   $missing = "/usr/bin/test ! -x '${command}'"
   # The class writes the whole configuration to one file, so no other file can resolve a contradiction
@@ -35,6 +35,7 @@ function discovery::validation(
     'git_sync'      => '--as-configuration',
     'notify'        => '--as-configuration',
     'query'         => '--as-configuration',
+    'datacenter'    => '--as-configuration',
     default         => '--as-definition',
   }
   $validate = "'${command}' validate ${as} '%'"

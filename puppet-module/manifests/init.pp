@@ -135,6 +135,8 @@
 #   Titles and parameters of `discovery::policy` resources. Client agents ignore them.
 # @param git_syncs
 #   Titles and parameters of `discovery::git_sync` resources. Client agents ignore them.
+# @param datacenters
+#   Titles and parameters of `discovery::datacenter` resources. Client agents ignore them.
 # @param notifications
 #   Who is told when a service fails, and how: the agent's key `notify`. Client agents ignore it. Logs
 #   and diffs do not show it.
@@ -262,6 +264,7 @@ class discovery (
   Hash[String[1], Hash[String[1], Any]]                          $watches                    = {},
   Hash[String[1], Hash[String[1], Any]]                          $policies                   = {},
   Hash[String[1], Hash[String[1], Any]]                          $git_syncs                  = {},
+  Hash[String[1], Hash[String[1], Any]]                          $datacenters                = {},
   Optional[Discovery::Notifications]                             $notifications              = undef,
   Optional[Discovery::Id]                                        $node_name                  = undef,
   Optional[Discovery::Datacenter]                                $datacenter                 = undef,

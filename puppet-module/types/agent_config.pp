@@ -55,6 +55,7 @@ type Discovery::Agent_config = Struct[
     Optional['crl_url']                                     => String,
     Optional['data_dir']                                    => Discovery::Absolute_path,
     Optional['datacenter']                                  => Discovery::Datacenter,
+    Optional['datacenters']                                 => Array[Hash[String[1], Any]],
     Optional['default_intention_policy']                    => Any,
     Optional['default_query_time']                          => Any,
     Optional['disable_anonymous_signature']                 => Any,

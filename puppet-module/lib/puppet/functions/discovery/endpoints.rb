@@ -23,7 +23,8 @@ require 'timeout'
 #
 # * `passing`: whether only instances whose checks all pass are returned; default `true`
 # * `tag`: only instances with this tag
-# * `datacenter`: the datacenter of the service; default that of the agent
+# * `datacenter`, or `dc`: the datacenter of the service; default that of the agent. Without a token, the
+#   agent then answers from memory, also while that datacenter is unreachable
 # * `default`: the value if the agent does not answer, for instance in the run that installs it
 # * `on_error`: `'default'` or `'fail'`; without the option `default`, `'default'` returns `[]`
 # * `timeout`: seconds, more than 0 and at most 30; default 1.0
@@ -100,6 +101,7 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
       'passing' => ['true or false', ->(value) { [true, false].include?(value) }],
       'tag' => string,
       'datacenter' => string,
+      'dc' => string,
       'default' => ['any value', ->(_value) { true }],
       'on_error' => ["'default' or 'fail'", ->(value) { %w[default fail].include?(value) }],
       'timeout' => ['a number of seconds, more than 0 and at most 30',
@@ -140,8 +142,10 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
   end
 
   def path(name, settings)
-    query = { 'dc' => settings['datacenter'], 'tag' => settings['tag'] }.compact.map { |key, value| "#{key}=#{escape(value)}" }
+    datacenter = settings['datacenter'] || settings['dc']
+    query = { 'dc' => datacenter, 'tag' => settings['tag'] }.compact.map { |key, value| "#{key}=#{escape(value)}" }
     query << 'passing' if settings['passing']
+    query << 'cached' if datacenter
     "/v1/health/service/#{escape(name)}#{'?' unless query.empty?}#{query.join('&')}"
   end
 

@@ -83,7 +83,8 @@ class EndpointsTest {
         "'db' | '' | /v1/health/service/db?passing",
         "'db' | 'passing => false' | /v1/health/service/db",
         "'db' | 'tag => \"a b\"' | /v1/health/service/db?tag=a%20b&passing",
-        "'db' | 'datacenter => away, passing => false' | /v1/health/service/db?dc=away",
+        "'db' | 'datacenter => away, passing => false' | /v1/health/service/db?dc=away&cached",
+        "'db' | 'dc => away' | /v1/health/service/db?dc=away&passing&cached",
         "'a/b?c ü' | '' | /v1/health/service/a%2Fb%3Fc%20%C3%BC?passing",
       })
   void optionsBecomeParametersOfTheRequest(String name, String options, String path) {

@@ -1,0 +1,89 @@
+# @summary Connects this datacenter to another one.
+#
+# Declare it on all servers, in both datacenters. It takes effect without a restart, and removing it
+# disconnects the two. A resource for the own datacenter is ignored, so all can share one list.
+#
+# @example Both datacenters have the same Puppet CA
+#   class { 'discovery': server => true, bootstrap_expect => 1, datacenter => 'rome' }
+#   discovery::datacenter { 'paris':
+#     servers => ['a.paris.example.lan', 'b.paris.example.lan', 'c.paris.example.lan'],
+#   }
+#
+# @param ensure
+#   Whether the servers connect to it.
+# @param servers
+#   Its servers, as `HOST` or `HOST:PORT`. The default port is 8300.
+# @param ca
+#   The certificates of its authority in PEM, if that is not the authority of this datacenter. It is
+#   trusted only for the servers of that datacenter.
+# @param crl_file
+#   A file with the revocation lists of that authority.
+# @param server_certnames
+#   The certnames of its servers. Default: the hosts in `servers`.
+# @param dial
+#   `false` if only its servers can open connections.
+# @param read_only
+#   Whether its clients may only read here.
+# @param tls
+#   `false` if its servers have no certificates.
+#
+define discovery::datacenter (
+  Enum['present', 'absent']          $ensure           = 'present',
+  Optional[Discovery::Host_list]     $servers          = undef,
+  Optional[String[1]]                $ca               = undef,
+  Optional[Discovery::Absolute_path] $crl_file         = undef,
+  Optional[Array[String[1], 1]]      $server_certnames = undef,
+  Optional[Boolean]                  $dial             = undef,
+  Optional[Boolean]                  $read_only        = undef,
+  Optional[Boolean]                  $tls              = undef,
+) {
+  include discovery
+
+  $what = "discovery: Discovery::Datacenter['${title}']"
+  if $title !~ /\A[A-Za-z0-9_-]{1,63}\z/ {
+    fail("${what} has an invalid name: use the value of datacenter on its servers")
+  }
+
+  if $ensure == 'absent' {
+    $content = undef
+  } elsif ! $discovery::may_be_server {
+    warning("${what} has no effect on a client agent: declare it on the servers, or in discovery::datacenters in Hiera")
+    $content = undef
+  } else {
+    if $servers =~ Discovery::Nothing {
+      fail("${what} has no servers: set their addresses")
+    }
+    if $ca =~ NotUndef and $ca !~ /-----BEGIN CERTIFICATE-----/ {
+      fail("${what} has a ca without a certificate: use the text of that datacenter's ca.pem, such as file('profile/paris.pem')")
+    }
+    $ca_file = $ca.then |$text| {
+      $path = "${discovery::config_dir}/puppet.d/datacenter_${title}.pem"
+      file { $path:
+        ensure  => file,
+        owner   => $discovery::chosen['owner'],
+        group   => $discovery::chosen['group'],
+        mode    => $discovery::chosen['definition_mode'],
+        content => $text,
+        before  => Discovery::Definition["datacenter ${title}"],
+      }
+      $path
+    }
+    $settings = {
+      'name'             => $title,
+      'servers'          => [$servers].flatten,
+      'ca_file'          => $ca_file,
+      'crl_file'         => $crl_file,
+      'server_certnames' => $server_certnames,
+      'dial'             => $dial,
+      'read_only'        => $read_only,
+      'tls'              => $tls,
+    }.filter |$_key, $value| { $value =~ NotUndef }
+    $content = discovery::json({ 'datacenters' => [$settings] })
+  }
+
+  discovery::definition { "datacenter ${title}":
+    kind    => 'datacenter',
+    id      => $title,
+    content => $content,
+  }
+}
