@@ -267,7 +267,7 @@ class discovery (
   Hash[String[1], Hash[String[1], Any]]                          $datacenters                = {},
   Optional[Discovery::Notifications]                             $notifications              = undef,
   Optional[Discovery::Id]                                        $node_name                  = undef,
-  Optional[Discovery::Datacenter]                                $datacenter                 = undef,
+  Optional[Discovery::Datacenter_name]                           $datacenter                 = undef,
   Optional[Discovery::Absolute_path]                             $data_dir                   = undef,
   Optional[Discovery::Meta]                                      $node_meta                  = undef,
   Optional[String[1]]                                            $bind_addr                  = undef,

@@ -47,7 +47,8 @@ Puppet::Functions.create_function(:'discovery::known_keys') do
   def nearest(key, names)
     errors = key.length > 5 ? 2 : 1
     best, second = names.map { |name| [distance(key, name), name] }.sort
-    return best[1] if best[0] <= errors && second[0] > best[0]
+    # 'datacentre' is as near to 'datacenters' as to 'datacenter'.
+    return best[1] if best[0] <= errors && (second[0] > best[0] || second[1] == "#{best[1]}s")
 
     hint = best[0] <= key.length / 2 ? "remove it or use the similar key '#{best[1]}'" : 'remove it'
     raise ArgumentError, "discovery: the configuration has the unknown key '#{key}', with which the agent would " \
