@@ -18,8 +18,8 @@ def free_ports():
 class Member:
     """An agent with its own address; the first agents are servers."""
 
-    def __init__(self, command, home, number, ports, servers=1):
-        self.address, self.ports = f"127.0.0.{number + 1}", ports
+    def __init__(self, command, home, number, ports, servers=1, network="127.0.0", keys=None):
+        self.address, self.ports = f"{network}.{number + 1}", ports
         server = number < servers
         directory = os.path.join(home, f"n{number}")
         config = {
@@ -35,7 +35,8 @@ class Member:
         if server:
             config["bootstrap_expect"] = servers
         if number > 0:
-            config["retry_join"] = [f"127.0.0.1:{ports['serf_lan']}"]
+            config["retry_join"] = [f"{network}.1:{ports['serf_lan']}"]
+        config.update(keys or {})
         definitions = os.path.join(directory, "conf.d")
         os.makedirs(definitions)
         for name, content in (("agent", config), ("web", {"service": {"name": "web", "port": 80}})):

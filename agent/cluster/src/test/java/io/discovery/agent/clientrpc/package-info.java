@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.agent.clientrpc;
+
+import org.jspecify.annotations.NullMarked;

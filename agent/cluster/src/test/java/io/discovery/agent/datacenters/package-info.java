@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.agent.datacenters;
+
+import org.jspecify.annotations.NullMarked;
