@@ -4,7 +4,6 @@ import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.CommandFailure;
 import io.discovery.agent.catalog.PublishedState;
 import io.discovery.agent.catalog.TopicWatches;
-import io.discovery.agent.watches.Watch;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;

@@ -17,7 +17,6 @@ import io.discovery.agent.forwarding.ServerState;
 import io.discovery.agent.rpc.Call;
 import io.discovery.agent.rpc.PeerConnections;
 import io.discovery.agent.rpc.Reply;
-import io.discovery.agent.watches.Watch;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.CommandCodec;
 import io.discovery.catalog.Registry;

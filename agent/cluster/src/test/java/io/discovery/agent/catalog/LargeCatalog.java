@@ -1,6 +1,5 @@
 package io.discovery.agent.catalog;
 
-import io.discovery.agent.watches.Watch;
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Check;
