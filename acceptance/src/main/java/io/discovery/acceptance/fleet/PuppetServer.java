@@ -33,9 +33,10 @@ public final class PuppetServer {
     machine
         .shell(
             """
+            puppet config delete dns_alt_names --section server
+            puppet config set ca_server localhost --section server
             puppetserver ca generate --certname %1$s --ca-client --force
             puppet config set certname %1$s --section main
-            puppet config delete dns_alt_names --section server
             chown -R puppet:puppet "$(puppet config print ssldir)"
             """
                 .formatted(machine.fqdn()))
