@@ -71,31 +71,87 @@ class PreparedQueriesTest {
       }
     }
     assertEquals("", String.join("\n", differences));
+    answersInDnsFromParis();
   }
 
-  private Http startDiscovery() {
-    Agent agent = Agent.server("prepared-queries-server");
+  /** The first agent is that of home. */
+  private void answersInDnsFromParis() {
+    Agent agent =
+        (Agent) running.stream().filter(Agent.class::isInstance).findFirst().orElseThrow();
+    for (String name : List.of("nearest.query.consul", "_remote._tcp.query.paris.consul")) {
+      Eventually.await(
+          name + " has the instances of paris",
+          () -> Set.copyOf(agent.dig().brief(name, "SRV")),
+          Set.of("1 1 80 a.node.paris.consul.", "1 1 80 p.node.paris.consul.")::equals);
+    }
+  }
+
+  /** Returns the agent of the datacenter home, which is connected to paris. */
+  private Http startDiscovery() throws IOException {
+    int here = Ports.free();
+    int there = Ports.free();
+    return connected(discovery("home", here, there), discovery("paris", there, here));
+  }
+
+  private Http discovery(String datacenter, int port, int other) throws IOException {
+    Path directory = Files.createDirectory(home.resolve(datacenter));
+    int http = Ports.free();
+    int dns = Ports.free();
+    Agent agent =
+        Agent.of(
+            directory,
+            http,
+            dns,
+            "-server",
+            "-bootstrap-expect=1",
+            "-bind=127.0.0.1",
+            "-datacenter=" + datacenter,
+            "-data-dir=" + directory.resolve("data"),
+            "-retry-join-wan=127.0.0.1:" + other,
+            "-hcl=ports { http = %d, dns = %d, server = %d, serf_lan = %d }"
+                .formatted(http, dns, port, Ports.free()));
     running.add(agent);
-    return agent.http();
+    return agent.ready().http();
   }
 
   private Http startConsul() throws IOException {
+    int here = Ports.free();
+    int there = Ports.free();
+    return connected(consul("home", here, there), consul("paris", there, here));
+  }
+
+  private Http consul(String datacenter, int wan, int other) throws IOException {
     int http = Ports.free();
     Process process =
         new ProcessBuilder(
                 Consul.command().toString(),
                 "agent",
                 "-dev",
-                "-node=nodea",
-                "-datacenter=home",
+                "-datacenter=" + datacenter,
+                "-retry-join-wan=127.0.0.1:" + other,
+                "-retry-interval-wan=1s",
                 "-hcl=disable_update_check = true, connect { enabled = false }",
                 "-hcl=ports { http = %d, dns = -1, grpc = -1, server = %d, serf_lan = %d, serf_wan = %d }"
-                    .formatted(http, Ports.free(), Ports.free(), Ports.free()))
+                    .formatted(http, Ports.free(), Ports.free(), wan))
             .redirectErrorStream(true)
-            .redirectOutput(home.resolve("consul.log").toFile())
+            .redirectOutput(home.resolve("consul-" + datacenter + ".log").toFile())
             .start();
     running.add(process::destroyForcibly);
     return Http.at("127.0.0.1", http);
+  }
+
+  /** Fills paris, and returns when its services can be read from home. */
+  private static Http connected(Http here, Http paris) {
+    register(paris, "a", "10.0.0.1", "r1", "db", "[\"primary\"]", "blue", "passing");
+    register(paris, "p", "10.1.0.2", "r1", "db", "[\"standby\"]", "blue", "warning");
+    register(paris, "q", "10.1.0.3", "r1", "web", "[\"v3\"]", "blue", "passing");
+    for (String service : List.of("db", "web", "absent")) {
+      Eventually.await(
+          "paris answers",
+          () -> here.get("/v1/health/service/" + service + "?dc=paris&stale"),
+          reply -> reply.status() == 200);
+    }
+    return here;
   }
 
   /** One of the two products, with the same catalog as the other one. */

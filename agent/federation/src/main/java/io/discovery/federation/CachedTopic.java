@@ -57,6 +57,7 @@ public final class CachedTopic {
     Registry registry = now.view().registry();
     return switch (topic) {
       case Topic.OfService service -> registry.services().containsKey(service.name());
+      case Topic.OfQuery _ -> !now.view().queries().byId().isEmpty();
       case Topic.OfNode node -> registry.nodes().containsKey(node.name());
       default -> true;
     };

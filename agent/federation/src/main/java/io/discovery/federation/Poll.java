@@ -23,6 +23,7 @@ public record Poll(List<Wanted> topics) {
   public static boolean covers(Topic topic) {
     return topic instanceof Topic.OfService
         || topic instanceof Topic.OfNode
+        || topic instanceof Topic.OfQuery
         || topic instanceof Topic.Nodes
         || topic instanceof Topic.Services;
   }

@@ -58,6 +58,7 @@ final class DatacenterCodec {
           switch (each.topic()) {
             case Topic.OfService t -> m.setService(t.name());
             case Topic.OfNode t -> m.setNode(t.name());
+            case Topic.OfQuery t -> m.setQuery(t.name());
             case Topic.Nodes _ -> m.setNodes(true);
             case Topic.Services _ -> m.setServices(true);
             default -> throw new IllegalStateException("cannot be followed: " + each.topic());
@@ -77,6 +78,7 @@ final class DatacenterCodec {
           switch (m.getTopicCase()) {
             case SERVICE -> new Topic.OfService(m.getService());
             case NODE -> new Topic.OfNode(m.getNode());
+            case QUERY -> new Topic.OfQuery(m.getQuery());
             case NODES -> new Topic.Nodes();
             case SERVICES -> new Topic.Services();
             case TOPIC_NOT_SET ->

@@ -43,7 +43,12 @@ final class PollResponder {
 
   /** One of these changes with everything that another datacenter may follow. */
   private static final List<Topic> WATCHED =
-      List.of(new Topic.Nodes(), new Topic.Services(), new Topic.Checks(), new Topic.Acls());
+      List.of(
+          new Topic.Nodes(),
+          new Topic.Services(),
+          new Topic.Checks(),
+          new Topic.Acls(),
+          new Topic.Queries());
 
   private final DatacenterThread thread;
   private final CatalogAccess catalog;
