@@ -253,6 +253,21 @@ class ImportAndMirrorTest {
     awaitPassing("nfs", 1);
   }
 
+  /** Consul ignores a rule that it does not know. Without the policy, the token could read more. */
+  @Test
+  @Order(8)
+  void aTokenIsNotImportedWithoutOneOfItsPolicies() throws IOException {
+    consul.put(
+        "acl/policy",
+        "{'Name': 'odd', 'Rules': 'kee = 1 key \\'k/100\\' { policy = \\'deny\\' }'}");
+    Json token = consul.put("acl/token", "{'Policies': [{'Name': 'odd'}, {'Name': 'shop'}]}");
+    Command.Finished finished = withConsul("import", "consul", "-only=acls", "-from");
+    assertEquals(1, finished.status(), finished.output());
+    assertContains(finished.out(), "Refused:", "kee", "one of its policies or roles is refused");
+    String secret = token.get("SecretID").text();
+    assertEquals(403, ours.http().get("/v1/acl/token/self?token=" + secret).status());
+  }
+
   private void assertImported(Agent to, Command.Finished finished) throws IOException {
     assertContains(
         finished.requireSuccess().out(),

@@ -151,7 +151,10 @@ class MoveFromConsulTest {
     Eventually.await(
         "compare finds no difference", () -> a.run(page.commands("compare")), f -> f.status() == 0);
     site.forEach(each -> run(each, "resolver"));
-    a.run("discovery operator raft transfer-leader" + BESIDE).requireSuccess();
+    Eventually.await(
+        "another server leads",
+        () -> a.run("discovery operator raft transfer-leader" + BESIDE),
+        f -> f.status() == 0);
     aCheckOfConsulCounts(last, a);
 
     String order = replaceAll();

@@ -19,6 +19,14 @@ import java.util.stream.Stream;
 final class Comparison {
   private static final String SERVERS = "consul";
 
+  /**
+   * From this many records on, an answer may be a random part of all: one that does not fit into 64
+   * KiB with its additional records is cut without the flag for that. The health list shows all.
+   */
+  private static final int MANY_SERVICES = 200;
+
+  private static final int MANY_ADDRESSES = 1_000;
+
   /** Reads a path of the HTTP API. */
   interface Api {
     Value get(String path);
@@ -99,7 +107,11 @@ final class Comparison {
   private List<String> dns(String name, DnsProbe.Type type) {
     DnsProbe.Answer theirs = consul.dns().ask(name, type);
     DnsProbe.Answer ours = discovery.dns().ask(name, type);
-    if (theirs.truncated() || ours.truncated()) {
+    int many = type == DnsProbe.Type.SRV ? MANY_SERVICES : MANY_ADDRESSES;
+    boolean cut =
+        Math.min(theirs.records().size(), ours.records().size()) >= many
+            && !theirs.records().equals(ours.records());
+    if (cut || theirs.truncated() || ours.truncated()) {
       truncated.add(name + " " + type);
       return List.of();
     }
