@@ -211,6 +211,8 @@ class TwoDatacentersTest {
     assertTrue(
         write.status() == 500 && write.body().startsWith("No path to datacenter \"paris\""),
         write.body());
+    String metrics = server.http().get("/v1/agent/metrics?format=prometheus").body();
+    assertTrue(metrics.contains("discovery_datacenter_reachable{name=\"paris\"} 0"), metrics);
     assertTrue(dig(server, "never-asked.service.paris.discovery").contains("SERVFAIL"));
 
     awaitAnswer(client(), WEB, "SERVFAIL");

@@ -139,6 +139,17 @@ class ValidateTest {
     assertEquals(2, validate("--as-definition", "--as-configuration", directory.toString()));
   }
 
+  /** Puppet validates these files in this way before it writes them. */
+  @Test
+  void keysThatTakeEffectWithoutARestartAreValidatedToo() throws Exception {
+    for (String key : List.of("consul_mirror", "datacenters", "git_sync", "notify", "queries")) {
+      err.getBuffer().setLength(0);
+      Path file = file("c", "{\"%s\": {\"mistake\": 1}}".formatted(key));
+      assertEquals(1, validate("--as-configuration", file.toString()), key);
+      assertTrue(err.toString().contains(key + ".mistake"), err.toString());
+    }
+  }
+
   @Test
   void filesAreValidatedSeparately() throws Exception {
     Path one = file("one", DEFINITION);

@@ -30,6 +30,7 @@ import io.discovery.catalog.GossipKeys;
 import io.discovery.catalog.Node;
 import io.discovery.catalog.NodeCoordinate;
 import io.discovery.catalog.Operation;
+import io.discovery.catalog.QueryCommands;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.Session;
 import io.discovery.catalog.Snapshot;
@@ -100,6 +101,7 @@ class NodeCertificateTest {
         new Command.RestoreEnd("r", 0, ""),
         new AlertCommands.Delivery("message", "contact", true, null),
         new GitCommands.Reset("source"),
+        new QueryCommands.Delete("query"),
         new Command.GossipKeysSet(0, GossipKeys.NONE),
         new Command.AutopilotSet(AutopilotSettings.DEFAULT, OptionalLong.empty()),
         transaction(new Operation.Subject.OfNode(OWN), new Command.DeregisterNode(OTHER)),

@@ -189,7 +189,7 @@ public final class ConfigReader {
     draft.read(object, found);
     if (checksWatches) {
       var _ = PolicyReader.readAll(object, found);
-      QuerySection.check(object, found);
+      Sections.check(object, found);
       WatchReader.readAll(source, object, DefinitionPermissions.FULL)
           .forEach(each -> problems.addAll(each.problems()));
     }

@@ -3,8 +3,6 @@ package io.discovery.agent.config;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.PreparedQuery;
 import io.discovery.local.document.Fields;
-import io.discovery.local.document.Problems;
-import io.discovery.local.document.Value;
 import io.discovery.local.query.QueryReader;
 
 /** The key {@code queries}: prepared queries in files. */
@@ -13,14 +11,6 @@ final class QuerySection implements SectionFiles.Section<PreparedQuery> {
 
   /** All queries of a server are declared in one log entry. */
   private static final int MAX_QUERIES = 1024;
-
-  /** Adds the problems of a document's queries. */
-  static void check(Value.Obj top, Problems problems) {
-    for (Fields each : SectionFiles.entries(Fields.of(top, problems), KEY)) {
-      var _ = QueryReader.ofFile(each);
-      each.finish();
-    }
-  }
 
   @Override
   public String key() {

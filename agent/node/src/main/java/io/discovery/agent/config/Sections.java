@@ -6,8 +6,11 @@ import io.discovery.agent.notifications.NotifySettings;
 import io.discovery.catalog.PreparedQuery;
 import io.discovery.federation.DatacenterSettings;
 import io.discovery.local.definition.DefinitionSet.PathState;
+import io.discovery.local.document.Fields;
 import io.discovery.local.document.Keys;
 import io.discovery.local.document.Problem;
+import io.discovery.local.document.Problems;
+import io.discovery.local.document.Value;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -40,15 +43,28 @@ public final class Sections {
   private final SectionFiles<DatacenterSettings> datacenters =
       new SectionFiles<>(new DatacentersSection());
 
+  private static Stream<SectionFiles.Section<?>> all() {
+    return Stream.of(
+        new GitSyncSection(),
+        new NotifySection(),
+        new QuerySection(),
+        new MirrorSection(),
+        new DatacentersSection());
+  }
+
   /** Whether a key of the top level, in any spelling, is one of these. */
   static boolean isKey(String key) {
-    return Stream.of(
-            GitSyncSection.KEY,
-            NotifySection.KEY,
-            QuerySection.KEY,
-            MirrorSection.KEY,
-            DatacentersSection.KEY)
-        .anyMatch(each -> Keys.fold(each).equals(Keys.fold(key)));
+    return all().anyMatch(each -> Keys.fold(each.key()).equals(Keys.fold(key)));
+  }
+
+  /** Adds the problems of a document's entries. */
+  static void check(Value.Obj top, Problems problems) {
+    for (SectionFiles.Section<?> section : all().toList()) {
+      for (Fields each : SectionFiles.entries(Fields.of(top, problems), section.key())) {
+        var _ = section.read(each);
+        each.finish();
+      }
+    }
   }
 
   /** See {@link SectionFiles#observe}. */
