@@ -104,6 +104,8 @@ def main():
                 each.kill()
             row("has no leader")
         finally:
+            if clients.is_alive():
+                clients.kill()
             for each in paris + rome:
                 each.kill()
 

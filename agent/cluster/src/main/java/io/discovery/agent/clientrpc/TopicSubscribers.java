@@ -31,9 +31,15 @@ final class TopicSubscribers {
    */
   private static final long NANOS_PER_BYTE = 1;
 
+  /** Shorter pauses are added up, because the kernel makes each one some 50 µs longer. */
+  private static final long MIN_PAUSE_NANOS = 1_000_000;
+
   private final CatalogAccess catalog;
   private final Supplier<@Nullable UUID> cluster;
   private final TopicViewCache views = new TopicViewCache();
+
+  /** Used by the thread. */
+  private long owedNanos;
 
   /** Extracts and encodes topics. Its queue is bounded by the number of calls in progress. */
   private final ThreadPoolExecutor thread =
@@ -102,7 +108,7 @@ final class TopicSubscribers {
                 cluster.get(),
                 tickets);
         answer.complete(content);
-        LockSupport.parkNanos(content.length * NANOS_PER_BYTE);
+        pause(content.length * NANOS_PER_BYTE);
       } else if (request.atOnce()) {
         // The client's content is newer than this server's state, so the server cannot confirm it
         // for any index.
@@ -113,6 +119,14 @@ final class TopicSubscribers {
       }
     } catch (RuntimeException e) {
       answer.completeExceptionally(e);
+    }
+  }
+
+  private void pause(long nanos) {
+    owedNanos += nanos;
+    if (owedNanos >= MIN_PAUSE_NANOS) {
+      LockSupport.parkNanos(owedNanos);
+      owedNanos = 0;
     }
   }
 

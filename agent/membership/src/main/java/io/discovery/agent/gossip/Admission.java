@@ -1,6 +1,5 @@
 package io.discovery.agent.gossip;
 
-import io.discovery.agent.host.DatagramOwners;
 import io.discovery.agent.host.Enforcement;
 import io.discovery.agent.host.SocketOwners;
 import io.discovery.gossip.Output;
@@ -39,7 +38,6 @@ final class Admission {
   private final KnownAddresses known;
   private final Runnable joinRefused;
   private final SequencedMap<InetAddress, Long> unknownSince = new LinkedHashMap<>();
-  private final DatagramOwners senders = new DatagramOwners();
   private long ownUser = SocketOwners.UNKNOWN;
 
   /**
@@ -63,7 +61,10 @@ final class Admission {
       return true;
     }
     return admits(
-        now, from.address(), false, () -> senders.of(socket(from), socket(settings.advertised())));
+        now,
+        from.address(),
+        false,
+        () -> SocketOwners.ofUdp(socket(from), socket(settings.advertised())));
   }
 
   /**

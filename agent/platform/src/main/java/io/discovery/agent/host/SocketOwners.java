@@ -1,116 +1,53 @@
 package io.discovery.agent.host;
 
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
-import java.net.Inet4Address;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.Arrays;
 
 /**
- * Asks the kernel which user owns a socket of this machine (sock_diag(7)). One look-up takes
- * microseconds, whereas {@code /proc/net/tcp} lists all sockets. Any thread; never blocks.
+ * Finds the user that owns a socket of this machine. Any thread; waits for nothing.
+ *
+ * <p>{@link SockDiag} answers in microseconds, but its first use links C functions for a tenth of a
+ * second. A join or a first write needs only a few look-ups, so the first ones read the tables in
+ * {@code /proc}, until that has cost about as much.
  */
 public final class SocketOwners {
   /** The result if there is no such socket, or if its process has closed it. */
   public static final long UNKNOWN = -1;
 
-  private static final int AF_INET = 2;
-  private static final int AF_INET6 = 10;
-  private static final int AF_NETLINK = 16;
-  private static final int SOCK_DGRAM = 2;
-  private static final int SOCK_CLOEXEC = 0x80000;
-  private static final int MSG_DONTWAIT = 0x40;
-  private static final int NETLINK_SOCK_DIAG = 4;
-  private static final short SOCK_DIAG_BY_FAMILY = 20;
-  private static final short NLM_F_REQUEST = 1;
-  private static final byte IPPROTO_TCP = 6;
-  private static final byte IPPROTO_UDP = 17;
-  private static final byte TCP_LISTEN = 10;
+  /** Time for all reads of the tables, ms. */
+  private static final int BUDGET_MILLIS = 100;
 
-  // Sizes and offsets in nlmsghdr, followed by inet_diag_req_v2 or by inet_diag_msg.
-  private static final int REQUEST_BYTES = 72;
-  private static final int ADDRESS_BYTES = 16;
-  private static final int TYPE_AT = 4;
-  private static final int SEQUENCE_AT = 8;
-  private static final int STATE_AT = 17;
-  private static final int UID_AT = 80;
-  private static final int INODE_AT = 84;
-  private static final int REPLY_BYTES = 88;
+  /** The kernel walks a large hash table for TCP, however few sockets there are, ms. */
+  private static final int TCP_MILLIS = 10;
 
-  private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
-  private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;
-  private static final FunctionDescriptor TRANSFER =
-      FunctionDescriptor.of(LONG, INT, ValueLayout.ADDRESS, LONG, INT);
-  private static final MethodHandle SOCKET =
-      CLibrary.function("socket", FunctionDescriptor.of(INT, INT, INT, INT));
-  private static final MethodHandle SEND = CLibrary.function("send", TRANSFER);
-  private static final MethodHandle RECV = CLibrary.function("recv", TRANSFER);
-  private static final MemorySegment STATE = Arena.global().allocate(CLibrary.STATE);
-  private static final MemorySegment MESSAGE = Arena.global().allocate(REPLY_BYTES, Long.BYTES);
+  private static final int UDP_MILLIS = 1;
 
-  private static int descriptor = -1;
-  private static int sequence;
+  private static int spentMillis;
 
   private SocketOwners() {}
 
   /** Returns the user id of the client of a TCP connection, or {@link #UNKNOWN}. */
   public static long ofTcp(InetSocketAddress client, InetSocketAddress server) {
-    return owner(IPPROTO_TCP, client, server);
+    long listed = spend(TCP_MILLIS) ? ListedSockets.ofTcp(client, server) : UNKNOWN;
+    return listed != UNKNOWN ? listed : linked(SockDiag.ofTcp(client, server));
   }
 
   /** Returns the user id of the socket that has sent a datagram, or {@link #UNKNOWN}. */
   public static long ofUdp(InetSocketAddress sender, InetSocketAddress receiver) {
-    // For UDP the kernel expects the two ends in the opposite order.
-    return owner(IPPROTO_UDP, receiver, sender);
+    long listed = spend(UDP_MILLIS) ? ListedSockets.ofUdp(sender) : UNKNOWN;
+    return listed != UNKNOWN ? listed : linked(SockDiag.ofUdp(sender, receiver));
   }
 
-  private static synchronized long owner(
-      byte protocol, InetSocketAddress source, InetSocketAddress destination) {
-    ByteBuffer message = MESSAGE.asByteBuffer().order(ByteOrder.nativeOrder());
-    message.putInt(REQUEST_BYTES).putShort(SOCK_DIAG_BY_FAMILY).putShort(NLM_F_REQUEST);
-    message.putInt(++sequence).putInt(0);
-    int family = source.getAddress() instanceof Inet4Address ? AF_INET : AF_INET6;
-    // No extensions, all states.
-    message.put((byte) family).put(protocol).putShort((short) 0).putInt(-1);
-    message
-        .order(ByteOrder.BIG_ENDIAN)
-        .putShort((short) source.getPort())
-        .putShort((short) destination.getPort());
-    message.put(Arrays.copyOf(source.getAddress().getAddress(), ADDRESS_BYTES));
-    message.put(Arrays.copyOf(destination.getAddress().getAddress(), ADDRESS_BYTES));
-    // Any interface, no cookie.
-    message.order(ByteOrder.nativeOrder()).putInt(0).putLong(-1);
-    // Without a connection the kernel returns a listener on that port. A closed socket has no
-    // inode, and is reported as root's.
-    boolean found =
-        exchange() == REPLY_BYTES
-            && message.getShort(TYPE_AT) == SOCK_DIAG_BY_FAMILY
-            && message.getInt(SEQUENCE_AT) == sequence
-            && message.get(STATE_AT) != TCP_LISTEN
-            && message.getInt(INODE_AT) != 0;
-    return found ? Integer.toUnsignedLong(message.getInt(UID_AT)) : UNKNOWN;
-  }
-
-  /** Sends the request; the kernel queues its reply before send(2) returns. */
-  private static long exchange() {
-    try {
-      if (descriptor < 0) {
-        descriptor =
-            (int)
-                SOCKET.invokeExact(STATE, AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
-      }
-      long sent =
-          (long) SEND.invokeExact(STATE, descriptor, MESSAGE, (long) REQUEST_BYTES, MSG_DONTWAIT);
-      return sent < 0
-          ? sent
-          : (long) RECV.invokeExact(STATE, descriptor, MESSAGE, (long) REPLY_BYTES, MSG_DONTWAIT);
-    } catch (Throwable e) {
-      throw CLibrary.unexpected(e);
+  private static synchronized boolean spend(int millis) {
+    if (spentMillis >= BUDGET_MILLIS) {
+      return false;
     }
+    spentMillis += millis;
+    return true;
+  }
+
+  /** The tables save nothing once the functions are linked. */
+  private static synchronized long linked(long owner) {
+    spentMillis = BUDGET_MILLIS;
+    return owner;
   }
 }
