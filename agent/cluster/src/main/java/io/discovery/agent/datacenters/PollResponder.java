@@ -228,7 +228,7 @@ final class PollResponder {
       List<Update> updates =
           Publisher.answer(poll, topic -> find(topic, removed, permissions), arrivedAt, mayWait);
       if (updates != null) {
-        reply.complete(new Reply(Reply.Status.DONE, DatacenterCodec.encode(updates)));
+        reply.complete(new Reply(Reply.Status.DONE, () -> DatacenterCodec.encode(updates)));
       }
     }
 

@@ -52,29 +52,29 @@ final class FrameWriter {
 
   /** Writes a reply. Returns false if too much data is waiting. */
   boolean write(long id, Reply reply) {
-    if (reply.body().length < MIN_UNCOPIED_BYTES) {
+    byte[] body = reply.body();
+    if (body.length < MIN_UNCOPIED_BYTES) {
       Response response =
           Response.newBuilder()
               .setId(id)
               .setStatus(reply.status().code)
-              .setBody(UnsafeByteOperations.unsafeWrap(reply.body()))
+              .setBody(UnsafeByteOperations.unsafeWrap(body))
               .build();
       return write(Frame.newBuilder().setResponse(response).build());
     }
     if (socket.writeQueueFull() || buffered.length() > MAX_WAITING_BYTES) {
       return false;
     }
-    buffered.appendBytes(before(id, reply));
+    buffered.appendBytes(before(id, reply, body.length));
     flush();
-    var _ = socket.write(BufferInternal.buffer(Unpooled.wrappedBuffer(reply.body())));
+    var _ = socket.write(BufferInternal.buffer(Unpooled.wrappedBuffer(body)));
     return true;
   }
 
   /**
    * Returns everything before the body in the frame of a reply, including the length of the frame.
    */
-  private static byte[] before(long id, Reply reply) {
-    int body = reply.body().length;
+  private static byte[] before(long id, Reply reply, int body) {
     int fields =
         CodedOutputStream.computeUInt64Size(Response.ID_FIELD_NUMBER, id)
             + CodedOutputStream.computeUInt32Size(Response.STATUS_FIELD_NUMBER, reply.status().code)

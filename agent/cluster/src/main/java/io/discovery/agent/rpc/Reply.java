@@ -2,13 +2,26 @@ package io.discovery.agent.rpc;
 
 import io.discovery.agent.rpc.wire.Response;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
 
 /**
  * The reply to a call.
  *
- * @param body the result, or a message for operators
+ * @param encoding returns the result, or a message for operators. It may encode them when the reply
+ *     is written: a copy for each of thousands of waiting calls would stay in memory as long as the
+ *     call
  */
-public record Reply(Status status, byte[] body) {
+public record Reply(Status status, Supplier<byte[]> encoding) {
+  /** Creates a reply whose body is encoded already. */
+  public Reply(Status status, byte[] body) {
+    this(status, () -> body);
+  }
+
+  /** Returns the encoded body. */
+  public byte[] body() {
+    return encoding.get();
+  }
+
   /** The outcome of a call. */
   public enum Status {
     /** Successful. */
@@ -60,6 +73,6 @@ public record Reply(Status status, byte[] body) {
 
   /** Returns the body as text. */
   public String text() {
-    return new String(body, StandardCharsets.UTF_8);
+    return new String(body(), StandardCharsets.UTF_8);
   }
 }

@@ -1,6 +1,5 @@
 package io.discovery.agent.clientrpc;
 
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.access.Permissions;
@@ -8,7 +7,6 @@ import io.discovery.agent.catalog.LargeCatalog;
 import io.discovery.agent.forwarding.ForwardingCodec;
 import io.discovery.agent.forwarding.ResponsePart;
 import io.discovery.agent.forwarding.TopicRequest;
-import io.discovery.agent.forwarding.TopicUpdate;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
 import java.util.ArrayList;
@@ -28,7 +26,8 @@ class ManySubscribersTest {
   private final List<TopicSubscribers> servers =
       Stream.generate(() -> new TopicSubscribers(catalog, () -> CLUSTER)).limit(3).toList();
 
-  private CompletableFuture<TopicUpdate> follow(int agent, Topic topic, boolean atOnce) {
+  /** Completes with whether the answer has a content. */
+  private CompletableFuture<Boolean> follow(int agent, Topic topic, boolean atOnce) {
     long seen = TopicView.mark(catalog.published().snapshot(), topic);
     return servers
         .get(agent % servers.size())
@@ -40,12 +39,14 @@ class ManySubscribersTest {
         .thenApply(
             body ->
                 ForwardingCodec.decodeTopicUpdate(
-                    body, _ -> () -> CompletableFuture.completedStage(ResponsePart.END)));
+                            body, _ -> () -> CompletableFuture.completedStage(ResponsePart.END))
+                        .content()
+                    != null);
   }
 
   @Test
   void aChangeReachesAllItsSubscribersAndNoOthers() {
-    List<CompletableFuture<TopicUpdate>> ofOwnNodes =
+    List<CompletableFuture<Boolean>> ofOwnNodes =
         IntStream.range(1, LargeCatalog.NODES)
             .mapToObj(agent -> follow(agent, new Topic.OfNode("node-" + agent), false))
             .toList();
@@ -56,7 +57,7 @@ class ManySubscribersTest {
           for (int agent = 0; agent < LargeCatalog.NODES; agent++) {
             answers.add(
                 follow(agent, LargeCatalog.SHARED, false)
-                    .thenAccept(update -> assertNotNull(update.content())));
+                    .thenAccept(hasContent -> assertTrue(hasContent)));
           }
           // A server takes its calls in order, so all others wait once it has answered this one.
           IntStream.range(0, servers.size())

@@ -92,11 +92,13 @@ class ManyRemoteSubscribersTest {
   private CompletableFuture<Version> follow(int agent, Version seen) {
     Server server = rome.get(agent % rome.size());
     Poll poll = new Poll(List.of(new Poll.Wanted(LargeCatalog.SHARED, seen)));
-    return Polls.updates(
-            server.polls().relay(poll, server.copy(), () -> PARIS, () -> Permissions.BuiltIn.ALL))
+    return server
+        .polls()
+        .relay(poll, server.copy(), () -> PARIS, () -> Permissions.BuiltIn.ALL)
         .thenCompose(
-            updates ->
-                updates.getFirst() instanceof Update.Changed changed
+            reply ->
+                DatacenterCodec.decodeUpdates(reply.body()).getFirst()
+                        instanceof Update.Changed changed
                     ? CompletableFuture.completedFuture(changed.version())
                     : follow(agent, seen));
   }
