@@ -339,11 +339,18 @@ class InstallTest {
             "agent/node/src/main/java/io/discovery/agent/config/ConfigKeys.java");
     TreeSet<String> known = new TreeSet<>();
     Matcher words =
-        Pattern.compile("(?:act\\(|live\\(|also\\(|\\+)\\s*\"([a-z0-9_ ]+)\"")
+        Pattern.compile("(?:act\\(|live\\(|refuse\\()\\s*\"([a-z0-9_ ]+)\"")
             .matcher(SpecPaths.read(source));
     while (words.find()) {
       known.addAll(List.of(words.group(1).strip().split(" ", -1)));
     }
+    Matcher ignored =
+        Pattern.compile("new Row\\(([^,]*),")
+            .matcher(SpecPaths.read(source.resolveSibling("IgnoredKeys.java")));
+    while (ignored.find()) {
+      known.addAll(List.of(ignored.group(1).replaceAll("[\"+]", " ").strip().split("\\s+", -1)));
+    }
+    known.removeIf(key -> key.contains("."));
     TreeSet<String> typed = new TreeSet<>();
     Matcher keys =
         Pattern.compile("Optional\\['([a-z0-9_]+)'\\]")
