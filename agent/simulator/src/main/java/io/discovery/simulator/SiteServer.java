@@ -195,7 +195,7 @@ final class SiteServer {
           }
         };
     if (sent) {
-      this.<Site.Told>call(link, answer -> other.submit(command, answer::accept), answered);
+      this.<Site.Told>call(link, answer -> other.submit(command, answer), answered);
     } else {
       answered.accept(null);
     }

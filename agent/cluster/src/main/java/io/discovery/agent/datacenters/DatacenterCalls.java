@@ -38,29 +38,25 @@ record DatacenterCalls(
    */
   CompletionStage<Reply> ofDatacenter(DatacenterHandler.Peer from, Call call) {
     Directory directory = datacenters.directory();
-    switch (call.method()) {
-      case ANNOUNCE -> {
-        return done(DatacenterCodec.encode(announcement(directory, from.datacenter())));
-      }
+    return switch (call.method()) {
+      case ANNOUNCE -> done(DatacenterCodec.encode(announcement(directory, from.datacenter())));
       case POLL -> {
         DatacenterCodec.AddressedPoll asked = DatacenterCodec.decodePoll(call.body());
         if (!asked.datacenter().equals(directory.own())) {
           throw new IllegalArgumentException("this is datacenter " + directory.own());
         }
-        return polls.publish(asked.poll());
+        yield polls.publish(asked.poll());
       }
       case FORWARD_HTTP -> {
         DatacenterSettings declared = directory.declared().get(from.datacenter());
         boolean readOnly = declared != null && declared.readOnly();
-        return clients.called(
+        yield clients.called(
             from.identity(),
             InboundRequests.limit(call, from.datacenter(), directory.own(), readOnly));
       }
-      case NEXT_PART -> {
-        return clients.called(from.identity(), call);
-      }
+      case NEXT_PART -> clients.called(from.identity(), call);
       default -> throw new IllegalArgumentException("this method is not for other datacenters");
-    }
+    };
   }
 
   private Announcement announcement(Directory directory, String to) {

@@ -4,6 +4,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** The thread on which the state of other datacenters changes. It starts with the first task. */
@@ -15,7 +16,7 @@ final class DatacenterThread implements Executor {
       new ScheduledThreadPoolExecutor(
           1,
           Thread.ofPlatform().name("datacenters").daemon().factory(),
-          new ScheduledThreadPoolExecutor.DiscardPolicy());
+          new ThreadPoolExecutor.DiscardPolicy());
 
   DatacenterThread() {
     executor.setRemoveOnCancelPolicy(true);

@@ -15,7 +15,6 @@ import io.discovery.federation.Update;
 import io.discovery.raft.ReadConsistency;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +56,11 @@ final class FollowedCatalog implements CatalogAccess {
   private final TopicCache cache = new TopicCache(System.nanoTime());
   private final TopicWatches watches = new TopicWatches();
   private final Set<Topic> tooLarge = ConcurrentHashMap.newKeySet();
-  private final Map<Topic, Set<CompletableFuture<@Nullable Void>>> waiters = new HashMap<>();
+
+  /** Requests that wait for the first content of a topic, by number. */
+  private final Map<Topic, Map<Long, CompletableFuture<@Nullable Void>>> waiters = new HashMap<>();
+
+  private long lastWaiter;
 
   /** Run after each change or removal of a topic. */
   private final Set<Consumer<TopicCache.Outcome>> listeners = new LinkedHashSet<>();
@@ -139,10 +142,11 @@ final class FollowedCatalog implements CatalogAccess {
       fail(result, "the datacenter was removed");
     } else {
       follow(topic);
-      Set<CompletableFuture<@Nullable Void>> waiting =
-          waiters.computeIfAbsent(topic, _ -> new HashSet<>());
-      waiting.add(result);
-      var _ = result.whenCompleteAsync((_, _) -> waiting.remove(result), thread);
+      Map<Long, CompletableFuture<@Nullable Void>> waiting =
+          waiters.computeIfAbsent(topic, _ -> new HashMap<>());
+      long number = ++lastWaiter;
+      waiting.put(number, result);
+      var _ = result.whenCompleteAsync((_, _) -> waiting.remove(number), thread);
     }
   }
 
@@ -253,8 +257,8 @@ final class FollowedCatalog implements CatalogAccess {
   }
 
   private List<CompletableFuture<@Nullable Void>> waitersOf(Topic topic) {
-    Set<CompletableFuture<@Nullable Void>> waiting = waiters.remove(topic);
-    return waiting == null ? List.of() : List.copyOf(waiting);
+    Map<Long, CompletableFuture<@Nullable Void>> waiting = waiters.remove(topic);
+    return waiting == null ? List.of() : List.copyOf(waiting.values());
   }
 
   private void evict() {

@@ -269,8 +269,8 @@ public final class ServerDatacenters
 
   /** Completes once there is a connection to the address. */
   CompletableFuture<?> dial(String address) {
-    return CompletableFuture.supplyAsync(() -> dialer.dialNow(address), thread)
-        .thenCompose(attempt -> attempt)
+    return CompletableFuture.completedFuture(address)
+        .thenComposeAsync(dialer::dialNow, thread)
         .exceptionallyCompose(
             failure ->
                 CompletableFuture.failedFuture(
