@@ -1,14 +1,10 @@
 package io.discovery.agent.checks;
 
-import io.discovery.agent.host.CLibrary;
+import io.discovery.agent.host.CFunction;
 import java.io.IOException;
-import java.lang.foreign.AddressLayout;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
+import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 
 /**
@@ -38,58 +34,31 @@ final class Libc {
   private static final int CODE_SHIFT = 8;
   private static final int CODE_BITS = 0xff;
 
-  /** Size of siginfo_t, and the offset of the pid in it on 64-bit Linux. */
-  private static final int SIGINFO_BYTES = 128;
-
+  /** Offset of the pid in siginfo_t on 64-bit Linux. */
   private static final int SIGINFO_PID = 16;
-  private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
-  private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;
-  private static final AddressLayout POINTER = ValueLayout.ADDRESS;
 
-  private final MethodHandle kill = CLibrary.function("kill", FunctionDescriptor.of(INT, INT, INT));
-  private final MethodHandle getsid = CLibrary.function("getsid", FunctionDescriptor.of(INT, INT));
-  private final MethodHandle getpgid =
-      CLibrary.function("getpgid", FunctionDescriptor.of(INT, INT));
-  private final MethodHandle waitid =
-      CLibrary.function("waitid", FunctionDescriptor.of(INT, INT, INT, POINTER, INT));
-  private final MethodHandle waitpid =
-      CLibrary.function("waitpid", FunctionDescriptor.of(INT, INT, POINTER, INT));
-  private final MethodHandle pipe2 =
-      CLibrary.function("pipe2", FunctionDescriptor.of(INT, POINTER, INT));
-  private final MethodHandle fcntl =
-      CLibrary.function(
-          "fcntl", FunctionDescriptor.of(INT, INT, INT, INT), Linker.Option.firstVariadicArg(2));
-  private final MethodHandle read =
-      CLibrary.function("read", FunctionDescriptor.of(LONG, INT, POINTER, LONG));
-  private final MethodHandle close = CLibrary.function("close", FunctionDescriptor.of(INT, INT));
-  private final MethodHandle prctl =
-      CLibrary.function(
-          "prctl",
-          FunctionDescriptor.of(INT, INT, LONG, LONG, LONG, LONG),
-          Linker.Option.firstVariadicArg(1));
-  private final MemorySegment state;
-  private final MemorySegment siginfo;
-  private final MemorySegment ends;
-  private final MemorySegment buffer;
+  private final CFunction kill = new CFunction("kill");
+  private final CFunction getsid = new CFunction("getsid");
+  private final CFunction getpgid = new CFunction("getpgid");
+  private final CFunction waitid = new CFunction("waitid");
+  private final CFunction waitpid = new CFunction("waitpid");
+  private final CFunction pipe2 = new CFunction("pipe2");
+  private final CFunction fcntl = new CFunction("fcntl");
+  private final CFunction read = new CFunction("read");
+  private final CFunction close = new CFunction("close");
+  private final CFunction prctl = new CFunction("prctl");
+
+  /** Receives the results of all calls. A process has one instance of this class. */
+  private final MemorySegment buffer = Arena.global().allocate(READ_BYTES, Long.BYTES);
+
+  private final ByteBuffer result = CFunction.fields(buffer);
 
   /** Both ends of a pipe, as file descriptors. Programs inherit neither. */
   record Pipe(int readEnd, int writeEnd) {}
 
-  Libc() {
-    Arena arena = Arena.ofAuto();
-    state = arena.allocate(CLibrary.STATE);
-    siginfo = arena.allocate(SIGINFO_BYTES, 8);
-    ends = arena.allocate(8, 4);
-    buffer = arena.allocate(READ_BYTES);
-  }
-
   /** Makes orphans below this process its children, instead of those of process 1. */
   void adoptOrphans() {
-    try {
-      int _ = (int) prctl.invokeExact(state, PR_SET_CHILD_SUBREAPER, 1L, 0L, 0L, 0L);
-    } catch (Throwable e) {
-      throw CLibrary.unexpected(e);
-    }
+    prctl.call(PR_SET_CHILD_SUBREAPER, 1);
   }
 
   /** Kills a process group. Returns false if there is no such group (any more). */
@@ -103,30 +72,17 @@ final class Libc {
   }
 
   private boolean signal(long group, int signal) {
-    try {
-      int result = (int) kill.invokeExact(state, (int) -group, signal);
-      return result == 0 || errno() != ESRCH;
-    } catch (Throwable e) {
-      throw CLibrary.unexpected(e);
-    }
+    return kill.call(-group, signal) == 0 || kill.errno() != ESRCH;
   }
 
   /** The session of a process; negative if there is no such process (any more). */
   long session(long pid) {
-    return call(getsid, pid);
+    return getsid.call(pid);
   }
 
   /** The group of a process; negative if there is no such process (any more). */
   long group(long pid) {
-    return call(getpgid, pid);
-  }
-
-  private long call(MethodHandle function, long pid) {
-    try {
-      return (int) function.invokeExact(state, (int) pid);
-    } catch (Throwable e) {
-      throw CLibrary.unexpected(e);
-    }
+    return getpgid.call(pid);
   }
 
   /**
@@ -134,72 +90,43 @@ final class Libc {
    * are no children at all.
    */
   OptionalLong endedChild() {
-    siginfo.set(INT, SIGINFO_PID, 0);
-    try {
-      int options = WEXITED | WNOHANG | WNOWAIT;
-      int result = (int) waitid.invokeExact(state, P_ALL, 0, siginfo, options);
-      if (result != 0) {
-        return errno() == ECHILD ? OptionalLong.empty() : OptionalLong.of(0);
-      }
-      return OptionalLong.of(siginfo.get(INT, SIGINFO_PID));
-    } catch (Throwable e) {
-      throw CLibrary.unexpected(e);
+    result.putInt(SIGINFO_PID, 0);
+    if (waitid.call(P_ALL, 0, buffer.address(), WEXITED | WNOHANG | WNOWAIT) != 0) {
+      return waitid.errno() == ECHILD ? OptionalLong.empty() : OptionalLong.of(0);
     }
+    return OptionalLong.of(result.getInt(SIGINFO_PID));
   }
 
   /**
    * Collects a child that has ended. Returns its exit code, or 128 plus the signal that ended it.
    */
   int collect(long pid) {
-    try {
-      int _ = (int) waitpid.invokeExact(state, (int) pid, ends, WNOHANG);
-    } catch (Throwable e) {
-      throw CLibrary.unexpected(e);
-    }
-    int status = ends.get(INT, 0);
+    waitpid.call(pid, buffer.address(), WNOHANG);
+    int status = result.getInt(0);
     int signal = status & SIGNAL_BITS;
     return signal == 0 ? status >> CODE_SHIFT & CODE_BITS : signal + SIGNAL_BITS + 1;
   }
 
   /** Creates a pipe. Reading does not block; writing does, as programs expect. */
   Pipe pipe() throws IOException {
-    int result;
-    try {
-      result = (int) pipe2.invokeExact(state, ends, O_CLOEXEC);
-      if (result == 0) {
-        int _ = (int) fcntl.invokeExact(state, ends.getAtIndex(INT, 0), F_SETFL, O_NONBLOCK);
-      }
-    } catch (Throwable e) {
-      throw CLibrary.unexpected(e);
+    if (pipe2.call(buffer.address(), O_CLOEXEC) != 0) {
+      throw new IOException("cannot create a pipe for the output: errno " + pipe2.errno());
     }
-    if (result != 0) {
-      throw new IOException("cannot create a pipe for the output: errno " + errno());
-    }
-    return new Pipe(ends.getAtIndex(INT, 0), ends.getAtIndex(INT, 1));
+    Pipe pipe = new Pipe(result.getInt(0), result.getInt(Integer.BYTES));
+    fcntl.call(pipe.readEnd(), F_SETFL, O_NONBLOCK);
+    return pipe;
   }
 
   /** Reads available bytes. Returns their number, 0 at the end, negative if there are none now. */
   int read(int descriptor, byte[] into) {
-    try {
-      long got = (long) read.invokeExact(state, descriptor, buffer, (long) READ_BYTES);
-      if (got > 0) {
-        MemorySegment.copy(buffer, ValueLayout.JAVA_BYTE, 0, into, 0, (int) got);
-      }
-      return (int) got;
-    } catch (Throwable e) {
-      throw CLibrary.unexpected(e);
+    int got = (int) read.callLong(descriptor, buffer.address(), READ_BYTES);
+    if (got > 0) {
+      result.get(0, into, 0, got);
     }
+    return got;
   }
 
   void close(int descriptor) {
-    try {
-      int _ = (int) close.invokeExact(state, descriptor);
-    } catch (Throwable e) {
-      throw CLibrary.unexpected(e);
-    }
-  }
-
-  private int errno() {
-    return CLibrary.errno(state);
+    close.call(descriptor);
   }
 }

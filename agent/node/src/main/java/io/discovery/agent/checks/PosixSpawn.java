@@ -1,13 +1,9 @@
 package io.discovery.agent.checks;
 
-import io.discovery.agent.host.CLibrary;
+import io.discovery.agent.host.CFunction;
 import java.io.IOException;
-import java.lang.foreign.AddressLayout;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,67 +34,27 @@ final class PosixSpawn {
   /** The file is not a program, but may be a script without a first line that names its shell. */
   private static final int ENOEXEC = 8;
 
-  private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
-  private static final AddressLayout POINTER = ValueLayout.ADDRESS;
+  private final CFunction spawn = new CFunction("posix_spawn");
+  private final CFunction beginActions = new CFunction("posix_spawn_file_actions_init");
+  private final CFunction endActions = new CFunction("posix_spawn_file_actions_destroy");
+  private final CFunction open = new CFunction("posix_spawn_file_actions_addopen");
+  private final CFunction duplicate = new CFunction("posix_spawn_file_actions_adddup2");
+  private final CFunction closeFrom = new CFunction("posix_spawn_file_actions_addclosefrom_np");
 
-  private final MethodHandle spawn =
-      CLibrary.function(
-          "posix_spawn",
-          FunctionDescriptor.of(INT, POINTER, POINTER, POINTER, POINTER, POINTER, POINTER));
-  private final MethodHandle beginActions = unary("posix_spawn_file_actions_init");
-  private final MethodHandle endActions = unary("posix_spawn_file_actions_destroy");
-  private final MethodHandle open =
-      CLibrary.function(
-          "posix_spawn_file_actions_addopen",
-          FunctionDescriptor.of(INT, POINTER, INT, POINTER, INT, INT));
-  private final MethodHandle duplicate =
-      CLibrary.function(
-          "posix_spawn_file_actions_adddup2", FunctionDescriptor.of(INT, POINTER, INT, INT));
-  private final MethodHandle closeFrom =
-      CLibrary.function(
-          "posix_spawn_file_actions_addclosefrom_np", FunctionDescriptor.of(INT, POINTER, INT));
-  private final MemorySegment state;
-  private final MemorySegment attributes;
-  private final MemorySegment actions;
-  private final MemorySegment nothing;
-  private final MemorySegment pid;
+  // A process has one instance of this class.
+  private final long attributes = attributes();
+  private final long actions = Arena.global().allocate(ACTIONS_BYTES, Long.BYTES).address();
+  private final long nothing = Arena.global().allocateFrom("/dev/null").address();
+  private final MemorySegment pid = Arena.global().allocate(Integer.BYTES, Integer.BYTES);
 
-  PosixSpawn() {
-    Arena arena = Arena.ofAuto();
-    state = arena.allocate(CLibrary.STATE);
-    actions = arena.allocate(ACTIONS_BYTES, 8);
-    pid = arena.allocate(INT);
-    nothing = arena.allocateFrom("/dev/null");
-    attributes = attributes(arena);
-  }
-
-  private static MethodHandle unary(String name) {
-    return CLibrary.function(name, FunctionDescriptor.of(INT, POINTER));
-  }
-
-  private MemorySegment attributes(Arena arena) {
-    MemorySegment made = arena.allocate(ATTRIBUTES_BYTES, 8);
-    MemorySegment signals = arena.allocate(SIGNALS_BYTES, 8);
-    FunctionDescriptor set = FunctionDescriptor.of(INT, POINTER, POINTER);
-    FunctionDescriptor flags = FunctionDescriptor.of(INT, POINTER, ValueLayout.JAVA_SHORT);
-    try {
-      int _ = (int) unary("posix_spawnattr_init").invokeExact(state, made);
-      int _ =
-          (int)
-              CLibrary.function("posix_spawnattr_setflags", flags)
-                  .invokeExact(state, made, (short) (SETSID | SETSIGMASK | SETSIGDEF));
-      int _ =
-          (int)
-              CLibrary.function("posix_spawnattr_setsigmask", set)
-                  .invokeExact(state, made, signals);
-      int _ = (int) unary("sigfillset").invokeExact(state, signals);
-      int _ =
-          (int)
-              CLibrary.function("posix_spawnattr_setsigdefault", set)
-                  .invokeExact(state, made, signals);
-    } catch (Throwable e) {
-      throw CLibrary.unexpected(e);
-    }
+  private static long attributes() {
+    long made = Arena.global().allocate(ATTRIBUTES_BYTES, Long.BYTES).address();
+    long signals = Arena.global().allocate(SIGNALS_BYTES, Long.BYTES).address();
+    new CFunction("posix_spawnattr_init").call(made);
+    new CFunction("posix_spawnattr_setflags").call(made, SETSID | SETSIGMASK | SETSIGDEF);
+    new CFunction("posix_spawnattr_setsigmask").call(made, signals);
+    new CFunction("sigfillset").call(signals);
+    new CFunction("posix_spawnattr_setsigdefault").call(made, signals);
     return made;
   }
 
@@ -121,7 +77,7 @@ final class PosixSpawn {
     if (error != 0) {
       throw new IOException("fork/exec " + file + ": " + reason(error));
     }
-    return pid.get(INT, 0);
+    return CFunction.fields(pid).getInt(0);
   }
 
   private static String reason(int error) {
@@ -136,36 +92,21 @@ final class PosixSpawn {
       String file, List<String> arguments, Map<String, String> environment, int output) {
     List<String> variables =
         environment.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList();
+    beginActions.call(actions);
     try (Arena arena = Arena.ofConfined()) {
-      int _ = (int) beginActions.invokeExact(state, actions);
-      try {
-        int _ = (int) open.invokeExact(state, actions, 0, nothing, O_RDONLY, 0);
-        int _ = (int) duplicate.invokeExact(state, actions, output, 1);
-        int _ = (int) duplicate.invokeExact(state, actions, output, 2);
-        int _ = (int) closeFrom.invokeExact(state, actions, FIRST_TO_CLOSE);
-        return (int)
-            spawn.invokeExact(
-                state,
-                pid,
-                arena.allocateFrom(file),
-                actions,
-                attributes,
-                strings(arena, arguments),
-                strings(arena, variables));
-      } finally {
-        int _ = (int) endActions.invokeExact(state, actions);
-      }
-    } catch (Throwable e) {
-      throw CLibrary.unexpected(e);
+      open.call(actions, 0, nothing, O_RDONLY, 0);
+      duplicate.call(actions, output, 1);
+      duplicate.call(actions, output, 2);
+      closeFrom.call(actions, FIRST_TO_CLOSE);
+      return spawn.call(
+          pid.address(),
+          arena.allocateFrom(file).address(),
+          actions,
+          attributes,
+          CFunction.strings(arena, arguments),
+          CFunction.strings(arena, variables));
+    } finally {
+      endActions.call(actions);
     }
-  }
-
-  /** An array of C strings with a null pointer at its end. */
-  private static MemorySegment strings(Arena arena, List<String> texts) {
-    MemorySegment array = arena.allocate(POINTER, texts.size() + 1L);
-    for (int i = 0; i < texts.size(); i++) {
-      array.setAtIndex(POINTER, i, arena.allocateFrom(texts.get(i)));
-    }
-    return array;
   }
 }

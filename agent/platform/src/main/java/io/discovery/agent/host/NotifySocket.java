@@ -1,12 +1,8 @@
 package io.discovery.agent.host;
 
 import java.io.IOException;
-import java.lang.foreign.AddressLayout;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -25,14 +21,8 @@ final class NotifySocket {
   private static final int PATH_OFFSET = 2;
 
   private static final int PATH_SIZE = 108;
-  private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
-  private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;
-  private static final AddressLayout POINTER = ValueLayout.ADDRESS;
 
-  private final MethodHandle sendto =
-      CLibrary.function(
-          "sendto", FunctionDescriptor.of(LONG, INT, POINTER, LONG, INT, POINTER, INT));
-  private final MemorySegment state;
+  private final CFunction sendto = new CFunction("sendto");
   private final MemorySegment address;
   private final int descriptor;
 
@@ -48,23 +38,16 @@ final class NotifySocket {
       throw new IOException(
           "not an absolute path or @NAME of at most " + (PATH_SIZE - 1) + " bytes");
     }
-    Arena arena = Arena.ofAuto();
-    state = arena.allocate(CLibrary.STATE);
     // The terminating NUL of a path counts; an abstract name begins with a NUL instead.
-    address = arena.allocate(PATH_OFFSET + path.length + (isAbstract ? 0 : 1), 8);
-    address.set(ValueLayout.JAVA_SHORT, 0, (short) AF_UNIX);
-    MemorySegment.copy(path, 0, address, ValueLayout.JAVA_BYTE, PATH_OFFSET, path.length);
+    address = Arena.global().allocate(PATH_OFFSET + path.length + (isAbstract ? 0 : 1), Long.BYTES);
     if (isAbstract) {
-      address.set(ValueLayout.JAVA_BYTE, PATH_OFFSET, (byte) 0);
+      path[0] = 0;
     }
-    try {
-      MethodHandle socket = CLibrary.function("socket", FunctionDescriptor.of(INT, INT, INT, INT));
-      descriptor = (int) socket.invokeExact(state, AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-    } catch (Throwable e) {
-      throw CLibrary.unexpected(e);
-    }
+    CFunction.fields(address).putShort((short) AF_UNIX).put(path);
+    CFunction socket = new CFunction("socket");
+    descriptor = socket.call(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     if (descriptor < 0) {
-      throw new IOException("socket cannot be opened: errno " + errno());
+      throw new IOException("socket cannot be opened: errno " + socket.errno());
     }
   }
 
@@ -74,23 +57,20 @@ final class NotifySocket {
     long sent;
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment copy = arena.allocate(bytes.length);
-      MemorySegment.copy(bytes, 0, copy, ValueLayout.JAVA_BYTE, 0, bytes.length);
-      int length = (int) address.byteSize();
+      CFunction.fields(copy).put(bytes);
       int flags = MSG_DONTWAIT | MSG_NOSIGNAL;
       sent =
-          (long)
-              sendto.invokeExact(
-                  state, descriptor, copy, (long) bytes.length, flags, address, length);
-    } catch (Throwable e) {
-      throw CLibrary.unexpected(e);
+          sendto.callLong(
+              descriptor,
+              copy.address(),
+              bytes.length,
+              flags,
+              address.address(),
+              address.byteSize());
     }
-    if (sent < 0 && errno() != EAGAIN) {
-      throw new IOException("errno " + errno());
+    if (sent < 0 && sendto.errno() != EAGAIN) {
+      throw new IOException("errno " + sendto.errno());
     }
     return sent >= 0;
-  }
-
-  private int errno() {
-    return CLibrary.errno(state);
   }
 }

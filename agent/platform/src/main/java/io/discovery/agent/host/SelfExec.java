@@ -2,9 +2,6 @@ package io.discovery.agent.host;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,35 +49,11 @@ public final class SelfExec {
 
   private static void execute(List<String> line) {
     try (Arena arena = Arena.ofConfined()) {
-      MemorySegment state = arena.allocate(CLibrary.STATE);
-      MemorySegment arguments = arena.allocate(ValueLayout.ADDRESS, line.size() + 1L);
-      for (int i = 0; i < line.size(); i++) {
-        arguments.setAtIndex(ValueLayout.ADDRESS, i, arena.allocateFrom(line.get(i)));
-      }
-      arguments.setAtIndex(ValueLayout.ADDRESS, line.size(), MemorySegment.NULL);
       // Files that the JVM opened; they would stay open for ever.
-      int _ =
-          (int)
-              CLibrary.function(
-                      "close_range",
-                      FunctionDescriptor.of(
-                          ValueLayout.JAVA_INT,
-                          ValueLayout.JAVA_INT,
-                          ValueLayout.JAVA_INT,
-                          ValueLayout.JAVA_INT))
-                  .invokeExact(state, FIRST_DESCRIPTOR, Integer.MAX_VALUE, CLOSE_RANGE_CLOEXEC);
-      int _ =
-          (int)
-              CLibrary.function(
-                      "execv",
-                      FunctionDescriptor.of(
-                          ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.ADDRESS))
-                  .invokeExact(state, arena.allocateFrom(line.getFirst()), arguments);
-      throw new IllegalStateException(line.getFirst() + ": errno " + CLibrary.errno(state));
-    } catch (IllegalStateException e) {
-      throw e;
-    } catch (Throwable e) {
-      throw CLibrary.unexpected(e);
+      new CFunction("close_range").call(FIRST_DESCRIPTOR, Integer.MAX_VALUE, CLOSE_RANGE_CLOEXEC);
+      CFunction execv = new CFunction("execv");
+      execv.call(arena.allocateFrom(line.getFirst()).address(), CFunction.strings(arena, line));
+      throw new IllegalStateException(line.getFirst() + ": errno " + execv.errno());
     }
   }
 }

@@ -1,10 +1,7 @@
 package io.discovery.agent.host;
 
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -39,15 +36,9 @@ final class SockDiag {
   private static final int INODE_AT = 84;
   private static final int REPLY_BYTES = 88;
 
-  private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
-  private static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG;
-  private static final FunctionDescriptor TRANSFER =
-      FunctionDescriptor.of(LONG, INT, ValueLayout.ADDRESS, LONG, INT);
-  private static final MethodHandle SOCKET =
-      CLibrary.function("socket", FunctionDescriptor.of(INT, INT, INT, INT));
-  private static final MethodHandle SEND = CLibrary.function("send", TRANSFER);
-  private static final MethodHandle RECV = CLibrary.function("recv", TRANSFER);
-  private static final MemorySegment STATE = Arena.global().allocate(CLibrary.STATE);
+  private static final CFunction SOCKET = new CFunction("socket");
+  private static final CFunction SEND = new CFunction("send");
+  private static final CFunction RECV = new CFunction("recv");
   private static final MemorySegment MESSAGE = Arena.global().allocate(REPLY_BYTES, Long.BYTES);
 
   private static int descriptor = -1;
@@ -70,7 +61,7 @@ final class SockDiag {
 
   private static synchronized long owner(
       byte protocol, InetSocketAddress source, InetSocketAddress destination) {
-    ByteBuffer message = MESSAGE.asByteBuffer().order(ByteOrder.nativeOrder());
+    ByteBuffer message = CFunction.fields(MESSAGE);
     message.putInt(REQUEST_BYTES).putShort(SOCK_DIAG_BY_FAMILY).putShort(NLM_F_REQUEST);
     message.putInt(++sequence).putInt(0);
     int family = source.getAddress() instanceof Inet4Address ? AF_INET : AF_INET6;
@@ -97,19 +88,12 @@ final class SockDiag {
 
   /** Sends the request; the kernel queues its reply before send(2) returns. */
   private static long exchange() {
-    try {
-      if (descriptor < 0) {
-        descriptor =
-            (int)
-                SOCKET.invokeExact(STATE, AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
-      }
-      long sent =
-          (long) SEND.invokeExact(STATE, descriptor, MESSAGE, (long) REQUEST_BYTES, MSG_DONTWAIT);
-      return sent < 0
-          ? sent
-          : (long) RECV.invokeExact(STATE, descriptor, MESSAGE, (long) REPLY_BYTES, MSG_DONTWAIT);
-    } catch (Throwable e) {
-      throw CLibrary.unexpected(e);
+    if (descriptor < 0) {
+      descriptor = SOCKET.call(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
     }
+    long sent = SEND.callLong(descriptor, MESSAGE.address(), REQUEST_BYTES, MSG_DONTWAIT);
+    return sent < 0
+        ? sent
+        : RECV.callLong(descriptor, MESSAGE.address(), REPLY_BYTES, MSG_DONTWAIT);
   }
 }

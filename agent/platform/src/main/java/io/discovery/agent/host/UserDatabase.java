@@ -1,11 +1,8 @@
 package io.discovery.agent.host;
 
-import java.lang.foreign.AddressLayout;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
+import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -23,14 +20,9 @@ public final class UserDatabase {
   /** Groups of a user that are read; further ones are ignored. */
   private static final int MAX_GROUPS = 4_096;
 
-  private static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT;
-  private static final AddressLayout POINTER = ValueLayout.ADDRESS;
-  private static final MethodHandle GETPWUID =
-      CLibrary.function("getpwuid", FunctionDescriptor.of(POINTER, INT));
-  private static final MethodHandle GETPWNAM =
-      CLibrary.function("getpwnam", FunctionDescriptor.of(POINTER, POINTER));
-  private static final MethodHandle GETGROUPLIST =
-      CLibrary.function("getgrouplist", FunctionDescriptor.of(INT, POINTER, INT, POINTER, POINTER));
+  private static final CFunction GETPWUID = new CFunction("getpwuid");
+  private static final CFunction GETPWNAM = new CFunction("getpwnam");
+  private static final CFunction GETGROUPLIST = new CFunction("getgrouplist");
 
   private UserDatabase() {}
 
@@ -44,51 +36,45 @@ public final class UserDatabase {
 
   /** Returns the user with that id. */
   public static synchronized User byId(long id) {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment entry =
-          (MemorySegment) GETPWUID.invokeExact(arena.allocate(CLibrary.STATE), (int) id);
-      return entry.address() == 0 ? new User(id, Long.toString(id), Set.of()) : read(entry, arena);
-    } catch (Throwable e) {
-      throw CLibrary.unexpected(e);
-    }
+    long entry = GETPWUID.callLong(id);
+    return entry == 0 ? new User(id, Long.toString(id), Set.of()) : read(entry);
   }
 
   /** Returns the user with that name, or with that id as text; null if there is none. */
   public static synchronized @Nullable User byName(String name) {
     try (Arena arena = Arena.ofConfined()) {
-      MemorySegment entry =
-          (MemorySegment)
-              GETPWNAM.invokeExact(arena.allocate(CLibrary.STATE), arena.allocateFrom(name));
-      if (entry.address() != 0) {
-        return read(entry, arena);
+      long entry = GETPWNAM.callLong(arena.allocateFrom(name).address());
+      if (entry != 0) {
+        return read(entry);
       }
-    } catch (Throwable e) {
-      throw CLibrary.unexpected(e);
     }
     return name.matches("[0-9]{1,9}") ? byId(Long.parseLong(name)) : null;
   }
 
   @SuppressWarnings("restricted") // the launcher enables native access
-  private static User read(MemorySegment pointer, Arena arena) throws Throwable {
-    MemorySegment entry = pointer.reinterpret(ENTRY_BYTES);
-    String name = entry.get(POINTER, 0).reinterpret(Integer.MAX_VALUE).getString(0);
-    long id = Integer.toUnsignedLong(entry.get(INT, UID_AT));
-    MemorySegment list = arena.allocate(INT, MAX_GROUPS);
-    // Entries that the call does not fill must not count as group 0.
-    list.fill((byte) -1);
-    MemorySegment count = arena.allocateFrom(INT, MAX_GROUPS);
-    int _ =
-        (int)
-            GETGROUPLIST.invokeExact(
-                arena.allocate(CLibrary.STATE),
-                arena.allocateFrom(name),
-                entry.get(INT, GID_AT),
-                list,
-                count);
-    Set<Integer> groups = new HashSet<>();
-    for (int i = 0; i < Math.min(MAX_GROUPS, count.get(INT, 0)); i++) {
-      groups.add(list.getAtIndex(INT, i));
+  private static User read(long pointer) {
+    ByteBuffer entry = CFunction.fields(MemorySegment.ofAddress(pointer).reinterpret(ENTRY_BYTES));
+    String name =
+        MemorySegment.ofAddress(entry.getLong(0)).reinterpret(Integer.MAX_VALUE).getString(0);
+    long id = Integer.toUnsignedLong(entry.getInt(UID_AT));
+    return new User(id, name, groups(name, entry.getInt(GID_AT)));
+  }
+
+  private static Set<Integer> groups(String user, int primary) {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment list = arena.allocate((long) MAX_GROUPS * Integer.BYTES, Integer.BYTES);
+      // Entries that the call does not fill must not count as group 0.
+      list.fill((byte) -1);
+      MemorySegment count = arena.allocate(Integer.BYTES, Integer.BYTES);
+      CFunction.fields(count).putInt(MAX_GROUPS);
+      GETGROUPLIST.call(
+          arena.allocateFrom(user).address(), primary, list.address(), count.address());
+      ByteBuffer ids = CFunction.fields(list);
+      Set<Integer> groups = new HashSet<>();
+      for (int left = Math.min(MAX_GROUPS, CFunction.fields(count).getInt()); left > 0; left--) {
+        groups.add(ids.getInt());
+      }
+      return Set.copyOf(groups);
     }
-    return new User(id, name, Set.copyOf(groups));
   }
 }
