@@ -1,5 +1,6 @@
 package io.discovery.agent.dns;
 
+import io.discovery.agent.host.DatagramBatch;
 import io.discovery.dns.DnsResponder;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.Transport;
@@ -17,7 +18,11 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 import org.jspecify.annotations.Nullable;
 
-/** Answers UDP queries at one address, on a thread of its own. */
+/**
+ * Answers UDP queries at one address, on a thread of its own. Under load it takes them in batches,
+ * which saves a third of the kernel's work. Most agents never have that load, and do without the
+ * memory for it.
+ */
 final class UdpListener implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(UdpListener.class.getName());
 
@@ -41,6 +46,20 @@ final class UdpListener implements AutoCloseable {
   private final DnsCounters counters;
   private final DnsResponder responder;
   private final Thread thread;
+
+  /**
+   * Held while a batch uses the channel's descriptor, which another file may get once it is closed.
+   */
+  private final Object descriptorLock = new Object();
+
+  private volatile boolean closing;
+
+  /** Batches are used from 2,000 queries a second on. */
+  private QueryRate rate = new QueryRate(1_000, 500_000_000, System::nanoTime);
+
+  private volatile @Nullable DatagramBatch batch;
+  private boolean batchRequested;
+  private long seed = System.nanoTime();
 
   private UdpListener(
       DatagramChannel channel,
@@ -95,6 +114,12 @@ final class UdpListener implements AutoCloseable {
     thread.start();
   }
 
+  /** For tests, before {@link #start}: uses batches from the first query on. */
+  void useBatches() {
+    rate = new QueryRate(1, Long.MAX_VALUE, () -> 0);
+    createBatch();
+  }
+
   InetSocketAddress address() {
     return address;
   }
@@ -102,30 +127,20 @@ final class UdpListener implements AutoCloseable {
   private void serve() {
     ByteBuffer query = ByteBuffer.allocateDirect(DnsResponder.MAX_QUERY);
     ByteBuffer answer = ByteBuffer.allocateDirect(DnsResponder.MAX_UDP);
-    long seed = System.nanoTime();
     while (true) {
       try {
-        SocketAddress client = channel.receive(query.clear());
-        query.flip();
-        InetAddress sender = ((InetSocketAddress) client).getAddress();
-        answer.clear();
-        byte[] forSecondary = transfers == null ? null : transfers.answer(query, sender);
-        int length =
-            forSecondary == null
-                ? responder.respond(catalog, query, answer, Transport.UDP, seed++, sender)
-                : answer.put(forSecondary).position();
+        InetSocketAddress client = (InetSocketAddress) channel.receive(query.clear());
+        int length = respond(query.flip(), answer.clear(), client.getAddress());
         if (length > 0) {
           channel.send(answer.flip(), client);
-          counters.answered(Transport.UDP, answer);
         } else if (length < 0) {
-          deferred.add(
-              query.rewind(),
-              length == DnsResponder.FOREIGN ? null : responder,
-              sender,
-              Transport.UDP,
-              later -> send(later, client));
-        } else {
-          counters.dropped(Transport.UDP);
+          defer(query, length, client);
+        }
+        rate.add(1);
+        int received = 1;
+        while (received > 0 && rate.isHigh() && !closing) {
+          received = answerBatch();
+          rate.add(received);
         }
       } catch (ClosedChannelException e) {
         return;
@@ -134,6 +149,83 @@ final class UdpListener implements AutoCloseable {
         failed(e);
       }
     }
+  }
+
+  /** Answers the queries that are waiting, and returns their number. */
+  private int answerBatch() throws IOException {
+    DatagramBatch all = batch;
+    if (all == null) {
+      prepareBatch();
+      return 0;
+    }
+    synchronized (descriptorLock) {
+      if (!channel.isOpen()) {
+        return 0;
+      }
+      int count = all.receive();
+      for (int i = 0; i < count; i++) {
+        try {
+          answer(all, i);
+        } catch (RuntimeException e) {
+          failed(e);
+        }
+      }
+      all.send();
+      return count;
+    }
+  }
+
+  /** Linking the C functions takes a tenth of a second, for which no query should wait. */
+  private void prepareBatch() {
+    if (!batchRequested) {
+      batchRequested = true;
+      Thread.ofPlatform().name("dns-batch").daemon().start(this::createBatch);
+    }
+  }
+
+  private void createBatch() {
+    try {
+      batch = new DatagramBatch(address, DnsResponder.MAX_QUERY, DnsResponder.MAX_UDP);
+    } catch (IOException e) {
+      LOG.log(Level.DEBUG, "dns queries are answered one at a time address=" + address, e);
+    }
+  }
+
+  private void answer(DatagramBatch all, int index) {
+    ByteBuffer query = all.request(index);
+    int length = respond(query, all.nextReply(), all.sender(index));
+    if (length > 0) {
+      all.addReply(index);
+    } else if (length < 0) {
+      defer(query, length, all.senderWithPort(index));
+    }
+  }
+
+  /** Writes the answer to a query and counts it; returns as {@link DnsResponder#respond}. */
+  private int respond(ByteBuffer query, ByteBuffer answer, InetAddress sender) {
+    byte[] forSecondary = transfers == null ? null : transfers.answer(query, sender);
+    int length =
+        forSecondary == null
+            ? responder.respond(catalog, query, answer, Transport.UDP, seed++, sender)
+            : answer.put(forSecondary).position();
+    if (length > 0) {
+      counters.answered(Transport.UDP, answer);
+    } else if (length == 0) {
+      counters.dropped(Transport.UDP);
+    }
+    return length;
+  }
+
+  /**
+   * @param reason {@link DnsResponder#DEFERRED} or {@link DnsResponder#FOREIGN}
+   */
+  private void defer(ByteBuffer query, int reason, InetSocketAddress client) {
+    deferred.add(
+        query.rewind(),
+        reason == DnsResponder.FOREIGN ? null : responder,
+        client.getAddress(),
+        Transport.UDP,
+        later -> send(later, client));
   }
 
   private void send(ByteBuffer answer, SocketAddress client) {
@@ -160,8 +252,11 @@ final class UdpListener implements AutoCloseable {
 
   @Override
   public void close() {
+    closing = true;
     try {
-      channel.close();
+      synchronized (descriptorLock) {
+        channel.close();
+      }
       if (thread.isAlive()) {
         thread.join(STOP_MILLIS);
       }
