@@ -7,15 +7,16 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/kv}: keys and values. */
 final class KvEndpoints {
   private static final String MISSING = "Missing key name";
+  private static final List<String> CONDITIONS = List.of("cas", "acquire", "release");
 
   private final CatalogAccess catalog;
 
@@ -134,8 +135,12 @@ final class KvEndpoints {
   }
 
   private static void refuseConflict(Query query) {
-    List<String> given =
-        Stream.of("cas", "acquire", "release").filter(query::has).map(name -> "?" + name).toList();
+    List<String> given = new ArrayList<>();
+    for (String name : CONDITIONS) {
+      if (query.has(name)) {
+        given.add("?" + name);
+      }
+    }
     if (given.size() > 1) {
       throw HttpProblem.bad("Conflicting flags: " + String.join(" and ", given) + ", choose one");
     }

@@ -12,6 +12,7 @@ import java.util.UUID;
  */
 final class Segment {
   private static final int STAGING_BYTES = 64 << 10;
+  private static final byte[] ZEROS = new byte[4 << 10];
 
   private final Disk.Handle file;
   private final String name;
@@ -139,7 +140,7 @@ final class Segment {
       staging.clear();
       staging.limit((int) Math.min(staging.capacity(), until - allocated));
       while (staging.hasRemaining()) {
-        staging.put((byte) 0);
+        staging.put(ZEROS, 0, Math.min(ZEROS.length, staging.remaining()));
       }
       staging.flip();
       long length = staging.remaining();
