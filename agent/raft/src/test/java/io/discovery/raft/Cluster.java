@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,10 @@ final class Cluster {
   Faults faults = Faults.NONE;
   long now;
   long steps;
+
+  /** Sees each message that a server sends. */
+  Consumer<Message> observer = _ -> {};
+
   private final PriorityQueue<Event> events =
       new PriorityQueue<>(
           (a, b) -> a.at != b.at ? Long.compare(a.at, b.at) : Long.compare(a.order, b.order));
@@ -111,6 +116,7 @@ final class Cluster {
   }
 
   void post(Message message) {
+    observer.accept(message);
     if (chance(faults.loss())) {
       return;
     }

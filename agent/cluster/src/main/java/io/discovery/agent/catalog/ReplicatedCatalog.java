@@ -24,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
 
   private final TopicWatches watches = new TopicWatches();
   private final ApplyWaiters applyWaiters = new ApplyWaiters();
+  private final LongAdder confirmations = new LongAdder();
   private final LeaderRetry retry = new LeaderRetry();
   private final CatalogStateMachine stateMachine = new CatalogStateMachine(this::publish);
   private final Function<Status, String> leaderAddress;
@@ -160,6 +162,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
     if (log == null) {
       return CompletableFuture.failedStage(noLeader());
     }
+    confirmations.increment();
     return log.read(guarantee)
         .thenCompose(
             failure ->
@@ -321,6 +324,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   public void collect(MetricValues values) {
     Snapshot now = published.snapshot();
     values.add(Metric.RAFT_APPLIED, now.index());
+    values.add(Metric.RAFT_READ_CONFIRMATIONS, confirmations.sum());
     values.add(Metric.CATALOG_NODES, now.registry().nodes().size());
     values.add(Metric.CATALOG_SERVICES, now.registry().services().size());
     values.add(Metric.CATALOG_KEYS, now.kv().entries().size());

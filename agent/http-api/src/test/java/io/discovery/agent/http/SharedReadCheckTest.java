@@ -58,6 +58,24 @@ class SharedReadCheckTest {
   }
 
   @Test
+  void clientsThatReadInALoopEndUpSharingEachConfirmation() {
+    int clients = 40;
+    List<CompletableFuture<@Nullable Void>> waiting = new ArrayList<>(List.of(read()));
+    poll();
+    // The first client is ahead of the others.
+    int sent = 1;
+    while (sent < 1_000 || !waiting.isEmpty()) {
+      for (; waiting.size() < clients && sent < 1_000; sent++) {
+        waiting.add(read());
+      }
+      poll();
+      confirmations.getLast().complete(null);
+      assertTrue(waiting.removeIf(CompletableFuture::isDone));
+    }
+    assertEquals(1 + 1_000 / clients, confirmations.size());
+  }
+
+  @Test
   void aFailedConfirmationFailsAllItsReads() {
     var all = List.of(read(), read());
     poll();

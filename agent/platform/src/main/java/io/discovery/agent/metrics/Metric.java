@@ -24,6 +24,11 @@ public enum Metric {
       "discovery_raft_applied_index",
       Kind.GAUGE,
       "Index of the last log entry that this server applied."),
+  RAFT_READ_CONFIRMATIONS(
+      "discovery_raft_read_confirmations_total",
+      Kind.COUNTER,
+      "Confirmations that this server has requested for reads; reads that wait together share"
+          + " one."),
   RAFT_CONTACT(
       "discovery_raft_leader_contact_seconds",
       Kind.GAUGE,
