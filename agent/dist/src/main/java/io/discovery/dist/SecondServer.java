@@ -9,8 +9,6 @@ import java.nio.file.Path;
  * cache contains the code of leaders and of followers.
  */
 final class SecondServer {
-  private static final int ROUNDS = 500;
-
   private final Path configuration;
   private final int httpPort = TrainedAgent.freePort();
 
@@ -52,12 +50,7 @@ final class SecondServer {
         "/v1/operator/autopilot/configuration",
         "{\"ServerStabilizationTime\": \"0s\", \"LastContactThreshold\": \"10s\"}");
     agent.awaitBody(httpPort, "/v1/status/peers", "127.0.0.3:");
-    for (int round = 0; round < ROUNDS; round++) {
-      for (int port : new int[] {agent.httpPort(), httpPort}) {
-        agent.http(port, "PUT", "/v1/kv/second", "value " + round);
-        agent.http(port, "GET", "/v1/kv/second?consistent", "");
-        agent.http(port, "GET", "/v1/kv/second", "");
-      }
-    }
+    new TrainingLoad(agent.httpPort()).send();
+    new TrainingLoad(httpPort).send();
   }
 }

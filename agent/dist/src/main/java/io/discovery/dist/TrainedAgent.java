@@ -37,8 +37,14 @@ final class TrainedAgent implements AutoCloseable {
   private static final Duration STOP_TIMEOUT = Duration.ofMinutes(5);
 
   /**
-   * The training sends as many requests within seconds as an agent gets in days. With this option,
-   * only the hottest methods are marked for compilation at each start.
+   * A server records the profiles of its methods, but does not optimise any. Each start would
+   * otherwise repeat these compilations at once, and delay the first requests.
+   */
+  private static final String PROFILE_ONLY = " -XX:TieredStopAtLevel=3";
+
+  /**
+   * A client agent gets as many requests within seconds of training as otherwise in days. With this
+   * option, only the hottest methods are marked for compilation at each start.
    */
   private static final String HOTTEST_ONLY = " -XX:CompileThresholdScaling=10";
 
@@ -84,7 +90,7 @@ final class TrainedAgent implements AutoCloseable {
     Map<String, String> environment =
         recorded == null
             ? Map.of()
-            : Training.recording(recorded.resolve(SERVER_CACHE), HOTTEST_ONLY + trainingMain());
+            : Training.recording(recorded.resolve(SERVER_CACHE), PROFILE_ONLY + trainingMain());
     this.process = start(arguments, environment, directory.resolve("agent.log"));
     if (recorded != null) {
       Map<String, String> clientEnvironment =

@@ -22,6 +22,10 @@ import java.util.Map;
 final class TrainingRequests {
   private static final int HOT_ROUNDS = 2_000;
   private static final int WARM_ROUNDS = 200;
+
+  /** Too few for batches of datagrams, whose code few client agents need. */
+  private static final int CLIENT_DNS_ROUNDS = 20;
+
   private static final Duration DNS_TIMEOUT = Duration.ofSeconds(10);
   private static final int TYPE_A = 1;
   private static final int TYPE_SOA = 6;
@@ -91,7 +95,7 @@ final class TrainingRequests {
     }
     dns(agent.dnsPort(), HOT_ROUNDS);
     agent.clientAgent().train(agent);
-    dns(agent.clientAgent().dnsPort(), WARM_ROUNDS);
+    dns(agent.clientAgent().dnsPort(), CLIENT_DNS_ROUNDS);
     // The client agent writes its cache during the following requests to the servers.
     agent.clientAgent().terminate();
     agent.second().train(agent);
@@ -103,6 +107,9 @@ final class TrainingRequests {
     agent.http("PUT", "/v1/agent/service/deregister/api", "");
     agent.http("DELETE", "/v1/kv/training?recurse", "");
     Files.delete(agent.definitions().resolve("web.json"));
+    // The only election with two voters.
+    agent.http("POST", "/v1/operator/raft/transfer-leader", "");
+    agent.awaitBody("/v1/status/leader", ":");
   }
 
   private void write() throws IOException {
@@ -191,9 +198,12 @@ final class TrainingRequests {
     try (DatagramSocket socket = new DatagramSocket(0, loopback)) {
       socket.setSoTimeout((int) DNS_TIMEOUT.toMillis());
       for (int round = 0; round < rounds; round++) {
-        byte[] query = queries.get(round % queries.size());
-        socket.send(new DatagramPacket(query, query.length, loopback, port));
-        socket.receive(new DatagramPacket(new byte[4096], 4096));
+        for (byte[] query : queries) {
+          socket.send(new DatagramPacket(query, query.length, loopback, port));
+        }
+        for (int i = 0; i < queries.size(); i++) {
+          socket.receive(new DatagramPacket(new byte[4096], 4096));
+        }
       }
     }
     try (Socket socket = new Socket(loopback, port)) {
