@@ -93,6 +93,14 @@ public final class Agent implements AutoCloseable {
         Distribution.BUILT, directory, List.of(arguments), environment, httpPort, dnsPort);
   }
 
+  /** Starts such an agent with options for the Java runtime. */
+  public static Agent withJavaOptions(
+      String options, Path directory, int httpPort, int dnsPort, String... arguments) {
+    Map<String, String> environment = Map.of("DISCOVERY_JAVA_OPTS", "-XX:AOTMode=on " + options);
+    return new Agent(
+        Distribution.BUILT, directory, List.of(arguments), environment, httpPort, dnsPort);
+  }
+
   /** Waits until the agent answers and has a leader. */
   public Agent ready() {
     Eventually.awaitTrue(

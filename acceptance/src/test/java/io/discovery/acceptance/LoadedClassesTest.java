@@ -1,0 +1,80 @@
+package io.discovery.acceptance;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Limits the classes of a start. Each class of a start cache takes 7 KiB of every agent's memory.
+ * Each other class is read or generated at every start.
+ */
+@Tag("system")
+class LoadedClassesTest {
+  private static final String DEFINITION =
+      """
+      {"service": {"name": "web", "port": 80, "check": {"args": ["/bin/true"], "interval": "1s"}}}
+      """;
+
+  private final int serverPort = Ports.free();
+  private final int gossipPort = Ports.free();
+
+  @Test
+  void aServerAndAClientAgentWithAScriptCheckLoadFewClasses() throws IOException {
+    Path servers = Distribution.directory("classes-server");
+    Path clients = Distribution.directory("classes-client");
+    try (Agent server = start(servers, "127.0.0.1", "\"server\": true, \"bootstrap_expect\": 1")) {
+      awaitPassingCheck(server, "127.0.0.1");
+      assertClasses(servers, 8_000, 120);
+      try (Agent client = start(clients, "127.0.0.2", "\"retry_join\": [\"127.0.0.1\"]")) {
+        awaitPassingCheck(client, "127.0.0.2");
+        assertClasses(clients, 6_500, 120);
+      }
+    }
+  }
+
+  /** Starts an agent from files alone, as the package does. */
+  private Agent start(Path directory, String address, String role) throws IOException {
+    Path definitions = Files.createDirectories(directory.resolve("conf.d"));
+    Files.writeString(definitions.resolve("web.json"), DEFINITION);
+    int http = Ports.free();
+    int dns = Ports.free();
+    Files.writeString(
+        definitions.resolve("agent.json"),
+        """
+        {%s, "node_name": "n%d", "bind_addr": "%s", "data_dir": "%s",
+         "ports": {"http": %d, "dns": %d, "server": %d, "serf_lan": %d}}
+        """
+            .formatted(
+                role, http, address, directory.resolve("data"), http, dns, serverPort, gossipPort));
+    String log = "-Xlog:class+load:file=classes.log:none:filecount=0";
+    return Agent.withJavaOptions(log, directory, http, dns, "-config-dir=" + definitions);
+  }
+
+  private static void awaitPassingCheck(Agent agent, String address) {
+    Eventually.awaitTrue(
+        "DNS answers the instance at " + address,
+        () -> agent.dig().brief("web.service.discovery.", "A").contains(address));
+  }
+
+  private static void assertClasses(Path directory, int mostCached, int mostOthers)
+      throws IOException {
+    List<String> all = Files.readAllLines(directory.resolve("classes.log"));
+    List<String> others = all.stream().filter(line -> !line.contains("shared objects")).toList();
+    int cached = all.size() - others.size();
+    System.out.printf(
+        "%s: %d classes from the cache, %d others%n",
+        directory.getFileName(), cached, others.size());
+    assertTrue(cached > others.size(), "the cache is not in use");
+    assertTrue(
+        cached <= mostCached, cached + " classes come from the cache; what needs the new ones?");
+    assertTrue(
+        others.size() <= mostOthers,
+        "these classes are not in the cache; add requests to TrainingRequests:\n"
+            + String.join("\n", others));
+  }
+}
