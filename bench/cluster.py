@@ -2,7 +2,7 @@
 """Measures three servers of discovery and of Consul in turn: writes, reads, the time until all servers have
 a check's result, and a killed leader. Needs wrk.
 
-    bench/cluster.py [--seconds 6] [--changes 100] [--kills 3] [--only-kills] [--ours COMMAND] [--peer COMMAND]
+    bench/cluster.py [--seconds 6] [--warm 2] [--changes 100] [--kills 3] [--only-kills] [--ours COMMAND] [--peer COMMAND]
 """
 import argparse
 import http.client
@@ -155,7 +155,7 @@ def under_load(command, options):
         cluster = Cluster(command, home)
         try:
             for name, where, connections, request in LOADS:
-                cluster.load(where, connections, request, WARM_S)
+                cluster.load(where, connections, request, options.warm)
                 rate, late, cost = cluster.load(where, connections, request, options.seconds)
                 figures |= {f"{name}: per s": rate, f"{name}: p99, ms": late, f"{name}: CPU, µs": cost}
             late = cluster.checked(options.changes)
@@ -192,6 +192,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--only-kills", action="store_true", help="leave out everything but the killed leaders")
     parser.add_argument("--seconds", type=int, default=6, help="duration of each load")
+    parser.add_argument("--warm", type=int, default=WARM_S, help="seconds of each load before it is measured")
     parser.add_argument("--changes", type=int, default=100, help="number of status changes of a check")
     parser.add_argument("--kills", type=int, default=3, help="number of leaders to kill")
     parser.add_argument("--ours", default=os.path.join(ROOT, "agent/dist/target/discovery/bin/discovery"))

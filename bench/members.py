@@ -68,6 +68,11 @@ class Member:
         finally:
             connection.close()
 
+    def counter(self, name):
+        """Returns the value of a counter of the metrics; None if the agent has no such one."""
+        counters = (self.get("/v1/agent/metrics") or {}).get("Counters", [])
+        return next((each["Count"] for each in counters if each["Name"] == name), None)
+
     def cpu(self):
         """Returns the CPU time used so far, in seconds."""
         with open(f"/proc/{self.process.pid}/stat", encoding="ascii") as file:
