@@ -7,14 +7,14 @@ import java.net.InetSocketAddress;
  *
  * <p>{@link SockDiag} answers in microseconds, but its first use links C functions for a tenth of a
  * second. A join or a first write needs only a few look-ups, so the first ones read the tables in
- * {@code /proc}, until that has cost about as much.
+ * {@code /proc}. An agent that needs more than a few will need many.
  */
 public final class SocketOwners {
   /** The result if there is no such socket, or if its process has closed it. */
   public static final long UNKNOWN = -1;
 
   /** Time for all reads of the tables, ms. */
-  private static final int BUDGET_MILLIS = 100;
+  private static final int BUDGET_MILLIS = 30;
 
   /** The kernel walks a large hash table for TCP, however few sockets there are, ms. */
   private static final int TCP_MILLIS = 10;
