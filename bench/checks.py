@@ -14,6 +14,17 @@ def measure(command, services, seconds):
     """Measures the cost of services with two checks each, and the delay of the checks."""
     targets = Targets()
     agent = Agent(command)
+    reports = define(agent, targets, services)
+    agent.start()
+    try:
+        return observe(agent, targets, services, reports, seconds)
+    finally:
+        agent.stop()
+        shutil.rmtree(agent.home)
+
+
+def define(agent, targets, services):
+    """Writes the definitions; returns the paths that report the TTL checks as passing."""
     reports = []
     for i in range(services):
         definition = {"id": f"s{i}", "name": f"s{i % 100}", "port": 1000 + i, "checks": []}
@@ -29,10 +40,14 @@ def measure(command, services, seconds):
                 check["interval"] = f"{CHECK_INTERVAL_S}s"
             definition["checks"].append(check)
         agent.drop(f"s{i}.json", json.dumps({"service": definition}))
-    agent.start()
+    return reports
+
+
+def observe(agent, targets, services, reports, seconds):
+    """Returns the figures of an agent that was just started."""
     agent.ready()
     # one of the two products answers before it has read all files
-    while len(json.loads(agent.http("GET", "/v1/agent/checks")[1])) < 2 * services:
+    while len(json.loads(agent.http("GET", "/v1/agent/checks", timeout=TIMEOUT_S)[1])) < 2 * services:
         time.sleep(0.1)
     report(agent, reports, 3 * CHECK_INTERVAL_S)
     begun, used = time.monotonic(), agent.cpu_seconds()
@@ -40,9 +55,7 @@ def measure(command, services, seconds):
     used, passed = agent.cpu_seconds() - used, time.monotonic() - begun
     late = sorted(targets.lateness(begun, CHECK_INTERVAL_S))
     rss = agent.rss_mib()
-    critical = len(json.loads(agent.http("GET", "/v1/health/state/critical")[1]))
-    agent.stop()
-    shutil.rmtree(agent.home)
+    critical = len(json.loads(agent.http("GET", "/v1/health/state/critical", timeout=TIMEOUT_S)[1]))
     if critical or len(late) < services // 2:
         raise RuntimeError(f"{critical} checks are critical, {len(late)} ran more than once")
     return {
