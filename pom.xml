@@ -20,6 +20,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <java.release>25</java.release>
+    <!-- runs the tools of the build; the java on the PATH may be an older one -->
+    <java.command>${java.home}/bin/java</java.command>
 
     <!-- libraries -->
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -457,6 +459,10 @@
       <activation>
         <jdk>!25</jdk>
       </activation>
+      <properties>
+        <!-- looked up in the toolchain -->
+        <java.command>java</java.command>
+      </properties>
       <build>
         <plugins>
           <plugin>

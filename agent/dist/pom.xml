@@ -69,7 +69,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.command}</executable>
               <arguments>
                 <argument>-classpath</argument>
                 <argument>${project.build.outputDirectory}</argument>
