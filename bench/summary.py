@@ -72,18 +72,23 @@ def cold(command):
     return figures
 
 
+def fill(cluster):
+    """Writes the key and the service that READS and dns_load ask for."""
+    cluster.leader.put("/v1/kv/key", "v" * 128)
+    for number in (1, 2, 3):
+        cluster.leader.put("/v1/catalog/register", json.dumps({
+            "Node": f"three-{number}", "Address": f"127.3.0.{number}", "Service": {"Service": "three", "Port": 80},
+            "Check": {"CheckID": "up", "Name": "up", "Status": "passing", "ServiceID": "three"}}))
+    await_service(cluster.follower, "three", 3)
+
+
 def reads(command):
     """Measures reads of a key and of a service with three checked instances, on three servers."""
     figures = {}
     with agents() as (home, started):
         cluster = Cluster(command, home)
         started += cluster.members
-        cluster.leader.put("/v1/kv/key", "v" * 128)
-        for number in (1, 2, 3):
-            cluster.leader.put("/v1/catalog/register", json.dumps({
-                "Node": f"three-{number}", "Address": f"127.3.0.{number}", "Service": {"Service": "three", "Port": 80},
-                "Check": {"CheckID": "up", "Name": "up", "Status": "passing", "ServiceID": "three"}}))
-        await_service(cluster.follower, "three", 3)
+        fill(cluster)
         for name, where, path in READS:
             cluster.load(where, CONNECTIONS, path, WARM_S)
             before = getattr(cluster, where).counter(CONFIRMATIONS)

@@ -1,0 +1,93 @@
+#!/usr/bin/env python3
+"""Compares two builds of discovery: the start, writes, reads and DNS. Needs wrk and dnsperf.
+
+A shared machine changes its speed by more than two builds differ. So both clusters run all the time and take each
+load in turns of one second. Two processes of one build differ too, so the comparison is repeated with new clusters.
+
+    bench/builds.py --peer COMMAND [--ours COMMAND] [--only PATTERN] [--clusters 5] [--turns 6] [--warm 8]
+"""
+import argparse
+import collections
+import os
+import re
+import statistics
+import sys
+
+sys.dont_write_bytecode = True
+import summary  # noqa: E402
+from cluster import PUT, REGISTER, ROOT, Cluster, shown  # noqa: E402
+
+TURN_S = 1
+STARTS = 3
+
+
+def http_load(where, connections, request):
+    """Returns a load: a function of cluster and seconds that returns the rate and the CPU time per request, µs."""
+    def run(cluster, seconds):
+        rate, _, cost = cluster.load(where, connections, request, seconds)
+        return rate, cost
+    return run
+
+
+LOADS = {
+    **{f"writes, {where}, {count} at a time": http_load(where, count, PUT)
+       for where, count in (("leader", 32), ("leader", 128), ("leader", 1), ("follower", 32), ("follower", 1))},
+    "registrations, 32 at a time": http_load("leader", 32, REGISTER),
+    **{name: http_load(where, summary.CONNECTIONS, path) for name, where, path in summary.READS},
+    "DNS, 3 instances": summary.dns_load,
+}
+
+
+def in_turns(measure, pair, turns):
+    """Returns the mean figures of each of the two. The order is A B B A, which cancels a steady drift."""
+    results = [], []
+    for turn in range(turns):
+        for side in (0, 1) if turn % 2 == 0 else (1, 0):
+            results[side].append(measure(pair[side]))
+    return [[statistics.mean(column) for column in zip(*each)] for each in results]
+
+
+def compare(commands, options):
+    """Yields the name of each figure with its value for both builds."""
+    if re.search(options.only, "start"):
+        ours, peer = in_turns(lambda command: summary.start(command).values(), commands, STARTS)
+        yield from zip(("start of a server, s", "start of a server: CPU, s"), ours, peer)
+    loads = {name: load for name, load in LOADS.items() if re.search(options.only, name)}
+    if not loads:
+        return
+    with summary.agents() as (home, started):
+        clusters = []
+        for side, command in enumerate(commands):
+            clusters.append(Cluster(command, os.path.join(home, str(side))))
+            started += clusters[-1].members
+            summary.fill(clusters[-1])
+        for name, load in loads.items():
+            for cluster in clusters:
+                load(cluster, options.warm)
+            ours, peer = in_turns(lambda cluster, load=load: load(cluster, TURN_S), clusters, options.turns)
+            yield from zip((f"{name}: per s", f"{name}: CPU, µs"), ours, peer)
+
+
+def main():
+    """Measures both builds and prints a table."""
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--ours", default=os.path.join(ROOT, "agent/dist/target/discovery/bin/discovery"))
+    parser.add_argument("--peer", required=True, help="the command of the other build")
+    parser.add_argument("--only", default="", help="a regular expression for the names of the loads, or start")
+    parser.add_argument("--clusters", type=int, default=5, help="number of clusters of each build")
+    parser.add_argument("--turns", type=int, default=6, help="seconds of each load that are measured in each cluster")
+    parser.add_argument("--warm", type=int, default=8, help="seconds of each load before it is measured")
+    options = parser.parse_args()
+    figures = collections.defaultdict(list)
+    for _ in range(options.clusters):
+        for name, ours, peer in compare((options.ours, options.peer), options):
+            figures[name].append((ours, peer))
+    print("| | ours | peer | ours / peer: median | lowest, highest |\n| --- | --- | --- | --- | --- |")
+    for name, pairs in figures.items():
+        ours, peer = (shown(statistics.median(side)) for side in zip(*pairs))
+        ratios = [first / second for first, second in pairs]
+        print(f"| {name} | {ours} | {peer} | {statistics.median(ratios):.2f} | {min(ratios):.2f}, {max(ratios):.2f} |")
+
+
+if __name__ == "__main__":
+    main()
