@@ -36,8 +36,15 @@ final class AppendHandler {
       server.append(more);
     }
     long match = m.prevIndex() + entries.size();
+    long committedBefore = server.commitIndex;
     server.commit(server.rules.commitInAppend(m.commit(), match));
-    acknowledge(server, m.from(), match);
+    // An entry of this term came from this leader, and was acknowledged then. If that answer was
+    // lost, the leader asks again after a heartbeat, with a commit index that is no longer new.
+    boolean onlyCommits =
+        entries.isEmpty() && m.prevTerm() == m.term() && server.commitIndex > committedBefore;
+    if (!onlyCommits) {
+      acknowledge(server, m.from(), match);
+    }
     if (m.commit() <= match) {
       server.durable.matchesLeaderUpTo(m.commit());
     }
