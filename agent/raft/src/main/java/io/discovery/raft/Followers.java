@@ -83,6 +83,24 @@ final class Followers {
     return Quorum.has(server.voters(), id -> id.equals(server.self) ? self : other.test(voter(id)));
   }
 
+  /**
+   * Whether a voter has entries in flight, and no voter has acknowledged the whole log. Then no
+   * voter would be sent a new entry at once.
+   */
+  boolean areVotersBusy() {
+    boolean busy = false;
+    for (UUID id : server.voters()) {
+      if (!id.equals(server.self)) {
+        Progress each = voter(id);
+        if (each.match() == server.log.lastIndex()) {
+          return false;
+        }
+        busy |= each.isBusy();
+      }
+    }
+    return busy;
+  }
+
   /** The highest value that a majority of the voters has reached. */
   long reached(long self, ToLongFunction<Progress> other) {
     return Quorum.reached(

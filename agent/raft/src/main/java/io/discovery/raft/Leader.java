@@ -13,12 +13,6 @@ import org.jspecify.annotations.Nullable;
  * (dissertation §6.2).
  */
 final class Leader implements RoleHandler {
-  /** Entries in one message; the follower acknowledges them together. */
-  static final int MAX_BATCH_ENTRIES = 1024;
-
-  /** Bytes of entries in one message, unless a single entry is longer. */
-  static final long MAX_BATCH_BYTES = 1L << 20;
-
   private final ServerState server;
   private final Followers followers;
 
@@ -31,6 +25,7 @@ final class Leader implements RoleHandler {
   private final LeaderReads reads;
   private final Membership membership;
   private final SnapshotSender snapshots;
+  private final AppendSender appends;
   private @Nullable Transfer transfer;
 
   /**
@@ -49,6 +44,7 @@ final class Leader implements RoleHandler {
     reads = new LeaderReads(server, rounds);
     membership = new Membership(server, followers, termStartIndex);
     snapshots = new SnapshotSender(server);
+    appends = new AppendSender(server, followers);
     heartbeatAt = server.now;
     quorumCheckAt = server.now + server.settings.timing().electionNanos();
   }
@@ -119,12 +115,9 @@ final class Leader implements RoleHandler {
     }
   }
 
-  /** Appends the waiting proposals. */
-  void append() {
-    List<Entry> entries = server.proposals.append(server.term(), server.log.lastIndex() + 1);
-    if (!entries.isEmpty()) {
-      server.append(entries);
-    }
+  /** Whether proposals would now wait for the acknowledgement of a follower. */
+  boolean delaysProposals() {
+    return followers.areVotersBusy();
   }
 
   /** Whether it refuses proposals because it is transferring leadership (dissertation §3.10). */
@@ -257,7 +250,7 @@ final class Leader implements RoleHandler {
     progress.features = m.features();
     if (progress.heartbeatAnswered()) {
       if (progress.next() > server.log.baseIndex()) {
-        send(progress, List.of());
+        appends.send(progress, List.of());
       } else {
         progress.probe();
       }
@@ -305,6 +298,7 @@ final class Leader implements RoleHandler {
    */
   @Override
   public void flush() {
+    appends.appendProposals();
     if (transfer == null && server.storageFull == null) {
       membership.flush();
     }
@@ -313,7 +307,10 @@ final class Leader implements RoleHandler {
       heartbeat();
     }
     for (Progress each : followers.all()) {
-      replicate(each);
+      appends.replicate(each);
+      if (each.state() == Progress.State.SNAPSHOT) {
+        snapshots.send(each);
+      }
     }
     Transfer current = transfer;
     if (current != null && !current.sent() && sendTimeoutNow(followers.find(current.to()))) {
@@ -339,55 +336,10 @@ final class Leader implements RoleHandler {
     return true;
   }
 
-  /**
-   * While a message is in flight, only a full one follows (Nagle's algorithm, RFC 896). The
-   * follower's disk writes one group after another, so entries sent singly would wait as long and
-   * cost more.
-   */
-  private void replicate(Progress to) {
-    while (to.maySend()) {
-      if (to.next() <= server.log.baseIndex()) {
-        to.needsSnapshot();
-        break;
-      }
-      if (to.isBusy() && !isFull(to)) {
-        return;
-      }
-      int most = (int) Math.min(MAX_BATCH_ENTRIES, followers.lastIndexToSend(to) - to.next() + 1);
-      List<Entry> entries = server.log.from(to.next(), most, MAX_BATCH_BYTES);
-      boolean probing = to.state() == Progress.State.PROBE;
-      if (entries.isEmpty() && !probing && to.commitSent >= server.commitIndex) {
-        return;
-      }
-      send(to, entries);
-    }
-    if (to.state() == Progress.State.SNAPSHOT) {
-      snapshots.send(to);
-    }
-  }
-
-  private boolean isFull(Progress to) {
-    return server.log.fills(to.next(), MAX_BATCH_ENTRIES, MAX_BATCH_BYTES);
-  }
-
-  private void send(Progress to, List<Entry> entries) {
-    long prev = to.next() - 1;
-    to.commitSent = server.commitIndex;
-    to.sent(entries);
-    server.send(
-        new Message.Append(
-            server.self,
-            to.id,
-            server.term(),
-            prev,
-            server.log.term(prev),
-            entries,
-            server.commitIndex));
-  }
-
-  /** Proposals in the log may still be committed by a later leader, or not. */
+  /** Proposals in the log may still be committed by a later leader; the others never are. */
   @Override
   public void end() {
+    server.proposals.failWaiting(new Outcome.NotLeader(null), server.effects.outcomes);
     server.proposals.fail(
         new Outcome.Indeterminate(
             "this server lost its leadership, and it is unknown whether the write was committed;"

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposals without an outcome: those that wait for a leader, then those in the log that are not
+ * Proposals without an outcome: those that wait to be appended, then those in the log that are not
  * committed. Bounded: when it is full, further proposals are refused, so that a slow disk slows
  * down writers at once instead of filling memory.
  */
@@ -32,6 +32,7 @@ final class Proposals {
   private @Nullable Long removal;
 
   private long bytes;
+  private long waitingBytes;
 
   /** Accepts the proposal, or returns why it is refused. */
   Outcome.@Nullable Rejected offer(Proposal proposal) {
@@ -50,6 +51,7 @@ final class Proposals {
               .formatted(waiting.size() + inLog.size(), bytes));
     }
     bytes += length;
+    waitingBytes += length;
     waiting.add(proposal);
     return null;
   }
@@ -73,6 +75,15 @@ final class Proposals {
     }
   }
 
+  boolean hasWaiting() {
+    return !waiting.isEmpty();
+  }
+
+  /** Whether the waiting proposals reach one of these limits. */
+  boolean fill(int count, long payloadBytes) {
+    return waiting.size() >= count || waitingBytes >= payloadBytes;
+  }
+
   /** Moves all waiting proposals into the log, one entry each, starting at the index. */
   List<Entry> append(long term, long firstIndex) {
     List<Entry> entries = new ArrayList<>(waiting.size());
@@ -83,6 +94,7 @@ final class Proposals {
       index++;
     }
     waiting.clear();
+    waitingBytes = 0;
     return entries;
   }
 
@@ -99,17 +111,24 @@ final class Proposals {
     }
   }
 
+  /** Ends the proposals that are not in the log with this failure. */
+  void failWaiting(Outcome.Failure why, List<Output.Resolved> outcomes) {
+    waiting.forEach(each -> outcomes.add(new Output.Resolved(each.id(), why)));
+    waiting.clear();
+    bytes -= waitingBytes;
+    waitingBytes = 0;
+  }
+
   /** Ends all proposals with this failure. */
   void fail(Outcome.Failure why, List<Output.Resolved> outcomes) {
     inLog.forEach(each -> outcomes.add(new Output.Resolved(each.proposal().id(), why)));
-    waiting.forEach(each -> outcomes.add(new Output.Resolved(each.id(), why)));
+    failWaiting(why, outcomes);
     Long id = removal;
     if (id != null) {
       removal = null;
       outcomes.add(new Output.Resolved(id, why));
     }
     inLog.clear();
-    waiting.clear();
     bytes = 0;
   }
 }

@@ -78,6 +78,14 @@ public final class RaftCore {
   }
 
   /**
+   * Whether a few proposals would only wait in the core until another input arrives. The caller may
+   * keep them until then, and should pass them before that input.
+   */
+  public boolean delaysProposals() {
+    return server.roleHandler instanceof Leader leader && leader.delaysProposals();
+  }
+
+  /**
    * The last index that is durable at each member, as far as this server knows; empty unless it
    * leads.
    */
@@ -177,18 +185,13 @@ public final class RaftCore {
     }
   }
 
+  /** Accepted proposals wait until the leader appends them, at the end of this or a later step. */
   private void propose(List<Proposal> batch) {
-    boolean leads = server.roleHandler instanceof Leader;
     for (Proposal proposal : batch) {
       Outcome.Failure refusal = refusal(proposal);
       if (refusal != null) {
         server.effects.outcomes.add(new Output.Resolved(proposal.id(), refusal));
       }
-    }
-    // Before a sole voter leads, proposals wait: no other server can win the election, so sending
-    // the client away would not help.
-    if (leads && server.roleHandler instanceof Leader leader) {
-      leader.append();
     }
   }
 
@@ -200,6 +203,8 @@ public final class RaftCore {
     if (server.roleHandler instanceof Leader leader && leader.isTransferring()) {
       return TRANSFERRING;
     }
+    // Before a sole voter leads, proposals wait: no other server can win the election, so sending
+    // the client away would not help.
     if (!server.isSoleVoter() && !(server.roleHandler instanceof Leader)) {
       return new Outcome.NotLeader(server.leader);
     }

@@ -23,8 +23,9 @@
  *
  * <p><b>Replication.</b> The leader appends the proposals of clients, persists them and sends them
  * at the same time, and commits what a majority has made durable ({@code Quorum}). {@code
- * Followers} has one {@code Progress} for each follower, which records what to send next. {@code
- * AppendHandler} is the follower's side.
+ * Followers} has one {@code Progress} for each follower, which records what to send next. While all
+ * voters have entries in flight, proposals wait outside the log and form the next batch ({@code
+ * AppendSender}). {@code AppendHandler} is the follower's side.
  *
  * <p><b>Reads</b> do not write to the log. The leader records its commit index; the index is safe
  * to read at once a round of heartbeats has shown that it was still the leader ({@code
@@ -79,7 +80,8 @@
  *       leader had in progress are indeterminate then, because other servers have received them.
  *   <li>Heartbeats are separate messages, which never wait behind entries.
  *   <li>A new commit index is sent at once, one time for each step. A follower that has not
- *       acknowledged the newest entries gets it after its acknowledgement.
+ *       acknowledged the newest entries gets it after its acknowledgement. A message that only
+ *       raises the commit index is not answered.
  *   <li>A leader that sends a pre-vote no longer leads, so its followers may vote for it at once.
  *   <li>A voter that refuses a candidate only because its own log has more entries soon runs for
  *       election itself. Of two candidates that send pre-votes at the same time with equal logs,

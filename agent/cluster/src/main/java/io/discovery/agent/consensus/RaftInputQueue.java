@@ -30,6 +30,15 @@ final class RaftInputQueue<R> {
    */
   static final long MAX_RECEIVED_BYTES = 32L << 20;
 
+  /**
+   * Number of proposals that wake the thread although the core delays proposals: a quarter of its
+   * largest batch, so that it can send full batches ahead over a slow network.
+   */
+  private static final int MAX_DELAYED = 256;
+
+  /** The same limit for their payloads, bytes. */
+  private static final long MAX_DELAYED_BYTES = 256L << 10;
+
   /** Approximate size of a message without its payload, bytes. */
   private static final int MESSAGE_BYTES = 128;
 
@@ -73,6 +82,11 @@ final class RaftInputQueue<R> {
   private @Nullable String failure;
   private boolean closing;
 
+  /** Number of waiting proposals: the writes without the changes of members. */
+  private int proposals;
+
+  private boolean delaysProposals;
+
   PostResult post(Request<R> request) {
     int size = request instanceof Request.Write<R> write ? write.payload().length : 0;
     int isWrite = request instanceof Request.Read<R> ? 0 : 1;
@@ -86,10 +100,18 @@ final class RaftInputQueue<R> {
       }
       bytes += size;
       writes += isWrite;
+      proposals += request instanceof Request.Write<R> ? 1 : 0;
       requests.add(request);
-      lock.notifyAll();
+      if (hasDueRequests()) {
+        lock.notifyAll();
+      }
       return PostResult.ACCEPTED;
     }
+  }
+
+  private boolean hasDueRequests() {
+    boolean delayed = delaysProposals && proposals < MAX_DELAYED && bytes < MAX_DELAYED_BYTES;
+    return requests.size() > (delayed ? proposals : 0);
   }
 
   void post(Input input) {
@@ -144,11 +166,15 @@ final class RaftInputQueue<R> {
    * @param clock returns nanoseconds
    * @param wakeAt time of that clock, or {@link Output#NEVER}
    * @param seenClosing whether the caller already knows that the queue is closed
+   * @param delaying whether a few proposals wait for another input, because waking the thread costs
+   *     more than a proposal does
    */
-  Contents<R> take(Clock clock, long wakeAt, boolean seenClosing) throws InterruptedException {
+  Contents<R> take(Clock clock, long wakeAt, boolean seenClosing, boolean delaying)
+      throws InterruptedException {
     synchronized (lock) {
+      delaysProposals = delaying;
       while (inputs.isEmpty()
-          && requests.isEmpty()
+          && !hasDueRequests()
           && failure == null
           && (seenClosing || !closing)) {
         if (wakeAt == Output.NEVER) {
@@ -173,6 +199,7 @@ final class RaftInputQueue<R> {
       inputs = new ArrayList<>();
       requests = new ArrayList<>();
       writes = 0;
+      proposals = 0;
       bytes = 0;
       receivedBytes = 0;
       return contents;

@@ -130,7 +130,8 @@ final class RaftThread<R> {
   @Nullable String run() {
     try {
       while (!(closing && requests.isEmpty())) {
-        RaftInputQueue.Contents<R> taken = inputQueue.take(clock, wakeAt, closing);
+        RaftInputQueue.Contents<R> taken =
+            inputQueue.take(clock, wakeAt, closing, core.delaysProposals());
         List<Input> requestInputs = requests.register(taken.requests());
         if (taken.failure() != null) {
           return fail(taken.failure());
@@ -156,13 +157,23 @@ final class RaftThread<R> {
   }
 
   private void handle(List<Input> inputs, List<Input> requestInputs) {
+    // Proposals come first, so that an acknowledgement among the inputs sends them.
+    for (Input request : requestInputs) {
+      if (request instanceof Input.Propose) {
+        step(request);
+      }
+    }
     for (Input input : inputs) {
       if (input instanceof Input.Received received) {
         recordLeaderContact(received.message());
       }
       step(input);
     }
-    requestInputs.forEach(this::step);
+    for (Input request : requestInputs) {
+      if (!(request instanceof Input.Propose)) {
+        step(request);
+      }
+    }
     if (inputs.isEmpty() && requestInputs.isEmpty()) {
       step(new Input.TimePassed());
     }
