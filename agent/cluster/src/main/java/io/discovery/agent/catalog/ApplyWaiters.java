@@ -1,9 +1,12 @@
 package io.discovery.agent.catalog;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,11 +20,39 @@ final class ApplyWaiters {
    */
   private static final long TIMEOUT_MILLIS = 1_000;
 
-  private record Waiter(long index, CompletableFuture<Boolean> done) {}
+  /**
+   * Interval at which one timer ends the overdue waiters. A timer for each write would wake another
+   * thread each time.
+   */
+  static final long SWEEP_MILLIS = 250;
 
+  private static final long SWEEPS_TO_TIMEOUT = TIMEOUT_MILLIS / SWEEP_MILLIS;
+
+  /**
+   * @param lastSweep number of the sweep that ends it
+   */
+  private record Waiter(long index, long lastSweep, CompletableFuture<Boolean> done) {}
+
+  private final Executor afterInterval;
   private final PriorityQueue<Waiter> waiters =
       new PriorityQueue<>(Comparator.comparingLong(Waiter::index));
   private long applied;
+  private long sweeps;
+  private boolean sweepScheduled;
+
+  ApplyWaiters() {
+    this(
+        task ->
+            CompletableFuture.delayedExecutor(SWEEP_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(task));
+  }
+
+  /**
+   * @param afterInterval runs a task after {@link #SWEEP_MILLIS}
+   */
+  ApplyWaiters(Executor afterInterval) {
+    this.afterInterval = afterInterval;
+  }
 
   /** Completes the waiters of all entries up to this index, which are published. */
   void reached(long index) {
@@ -44,24 +75,32 @@ final class ApplyWaiters {
    * never exceptionally.
    */
   CompletionStage<Boolean> await(long index) {
-    Waiter waiter = new Waiter(index, new CompletableFuture<>());
     synchronized (waiters) {
       if (index <= applied) {
         return CompletableFuture.completedStage(true);
       }
+      Waiter waiter = new Waiter(index, sweeps + SWEEPS_TO_TIMEOUT, new CompletableFuture<>());
       waiters.add(waiter);
+      scheduleSweep();
+      return waiter.done();
     }
-    return waiter
-        .done()
-        .completeOnTimeout(false, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-        .thenApply(
-            wasApplied -> {
-              if (!wasApplied) {
-                synchronized (waiters) {
-                  waiters.remove(waiter);
-                }
-              }
-              return wasApplied;
-            });
+  }
+
+  private void scheduleSweep() {
+    if (!sweepScheduled && !waiters.isEmpty()) {
+      sweepScheduled = true;
+      afterInterval.execute(this::sweep);
+    }
+  }
+
+  private void sweep() {
+    List<Waiter> overdue = new ArrayList<>();
+    synchronized (waiters) {
+      sweeps++;
+      sweepScheduled = false;
+      waiters.removeIf(each -> each.lastSweep() <= sweeps && overdue.add(each));
+      scheduleSweep();
+    }
+    overdue.forEach(each -> each.done().complete(false));
   }
 }
