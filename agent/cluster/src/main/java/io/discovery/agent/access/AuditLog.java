@@ -1,7 +1,5 @@
 package io.discovery.agent.access;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.discovery.access.AuditedChange;
 import io.discovery.access.Caller;
 import io.discovery.agent.catalog.CatalogAccess;
@@ -187,12 +185,8 @@ public final class AuditLog implements MetricValues.Source, AutoCloseable {
             Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND),
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r-----")))) {
       long before = channel.size();
-      try (JsonGenerator out =
-          new JsonFactory().createGenerator(Channels.newOutputStream(channel))) {
-        out.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET).setRootValueSeparator(null);
-        for (AuditEvent each : batch) {
-          each.write(out);
-        }
+      try {
+        AuditLines.write(batch, Channels.newOutputStream(channel));
       } catch (IOException e) {
         // Half a line would also spoil the next one.
         channel.truncate(before);

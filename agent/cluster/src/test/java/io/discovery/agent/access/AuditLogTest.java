@@ -34,6 +34,21 @@ class AuditLogTest {
   }
 
   @Test
+  void eachLineHasTheTimeOfItsEvent() throws IOException {
+    try (AuditLog log = new AuditLog(new AccessConfig.Audit(Path.of("audit.log"), 4096, 2), data)) {
+      for (long time : new long[] {0, 0, 1}) {
+        log.add(new AuditEvent(time, "c", "v", "t", new AuditedChange("a", "o", 0), "denied", 0));
+      }
+    }
+    String line =
+        "{'time':'1970-01-01T00:00:%sZ','client':'c','via':'v','token_accessor':'t','action':'a','object':'o','result':'denied'}"
+            .replace('\'', '"');
+    assertEquals(
+        List.of(line.formatted("00"), line.formatted("00"), line.formatted("00.001")),
+        Files.readAllLines(data.resolve("audit.log")));
+  }
+
+  @Test
   void onlyTheNewestFilesAreKept() throws IOException {
     for (int i = 0; i < 5; i++) {
       try (AuditLog log = new AuditLog(new AccessConfig.Audit(Path.of("audit.log"), 1, 2), data)) {
