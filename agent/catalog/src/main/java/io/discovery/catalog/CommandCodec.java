@@ -1,9 +1,11 @@
 package io.discovery.catalog;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.discovery.catalog.wire.Entry;
 import io.discovery.catalog.wire.GossipKeysSet;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.OptionalLong;
 
@@ -86,9 +88,15 @@ public final class CommandCodec {
    * decoders use the last value (Protocol Buffers encoding, "Last One Wins").
    */
   public static byte[] stamp(byte[] encoded, long clusterTime) {
-    byte[] stamp = Entry.newBuilder().setClusterTime(clusterTime).build().toByteArray();
-    byte[] stamped = Arrays.copyOf(encoded, encoded.length + stamp.length);
-    System.arraycopy(stamp, 0, stamped, encoded.length, stamp.length);
+    int field = Entry.CLUSTER_TIME_FIELD_NUMBER;
+    int length = CodedOutputStream.computeUInt64Size(field, clusterTime);
+    byte[] stamped = Arrays.copyOf(encoded, encoded.length + length);
+    try {
+      CodedOutputStream.newInstance(stamped, encoded.length, length)
+          .writeUInt64(field, clusterTime);
+    } catch (IOException e) {
+      throw new IllegalStateException("writing to memory failed", e);
+    }
     return stamped;
   }
 

@@ -24,6 +24,15 @@ class CodecTest {
   }
 
   @Test
+  void aLaterStampReplacesTheEncodedOne() {
+    Command command = History.random(new Random(1));
+    for (long time : new long[] {0, 127, 128, 1_800_000_000_000L, Long.MAX_VALUE}) {
+      byte[] stamped = CommandCodec.stamp(CommandCodec.encode(5, command), time);
+      assertEquals(new CommandCodec.Stamped(time, command), CommandCodec.decode(stamped));
+    }
+  }
+
+  @Test
   void theCommandsOfARestoreAreDecodedAsTheyWereEncoded() {
     History history = new History();
     history.apply(History.register("n1", Service.of("a", "web", 80)));
