@@ -3,7 +3,6 @@ package io.discovery.agent.host;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -34,19 +33,77 @@ public final class ConnectionLimit<C> {
     SERVING
   }
 
+  /**
+   * An open connection. Its use changes three times for each request, so it is its own node in a
+   * linked list, and moves without a look-up or an allocation.
+   */
+  private static final class Node<C> {
+    final C connection;
+    final Client<C> client;
+    @Nullable NodeList<C> list;
+    @Nullable Node<C> previous;
+    @Nullable Node<C> next;
+
+    Node(C connection, Client<C> client) {
+      this.connection = connection;
+      this.client = client;
+    }
+
+    void unlink() {
+      if (list == null) {
+        return;
+      }
+      if (previous == null) {
+        list.first = next;
+      } else {
+        previous.next = next;
+      }
+      if (next == null) {
+        list.last = previous;
+      } else {
+        next.previous = previous;
+      }
+      list = null;
+      previous = null;
+      next = null;
+    }
+  }
+
+  private static final class NodeList<C> {
+    @Nullable Node<C> first;
+    @Nullable Node<C> last;
+
+    void add(Node<C> node) {
+      node.list = this;
+      node.previous = last;
+      if (last == null) {
+        first = node;
+      } else {
+        last.next = node;
+      }
+      last = node;
+    }
+  }
+
   private static final class Client<C> {
+    final String address;
+
     /** Ordered by how long they have been idle, longest first. */
-    final Set<C> idle = new LinkedHashSet<>();
+    final NodeList<C> idle = new NodeList<>();
 
     /** Ordered by when the request began, oldest first. */
-    final Set<C> receiving = new LinkedHashSet<>();
+    final NodeList<C> receiving = new NodeList<>();
 
     int open;
 
+    Client(String address) {
+      this.address = address;
+    }
+
     /** Returns the connection to close first, or null if all are in use. */
     @Nullable C evictable() {
-      Set<C> from = idle.isEmpty() ? receiving : idle;
-      return from.isEmpty() ? null : from.iterator().next();
+      Node<C> first = idle.first == null ? receiving.first : idle.first;
+      return first == null ? null : first.connection;
     }
   }
 
@@ -54,8 +111,8 @@ public final class ConnectionLimit<C> {
   private final int total;
   private final Map<String, Client<C>> clients = new HashMap<>();
 
-  /** Client address of each open connection, oldest connection first. */
-  private final Map<C, String> open = new LinkedHashMap<>();
+  /** The open connections, oldest first. */
+  private final Map<C, Node<C>> open = new LinkedHashMap<>();
 
   /**
    * @param perClient maximum number of connections of one address
@@ -73,7 +130,7 @@ public final class ConnectionLimit<C> {
    *     one, the new one itself, or null
    */
   public @Nullable C opened(String address, C connection) {
-    Client<C> client = clients.getOrDefault(address, new Client<>());
+    Client<C> client = clients.getOrDefault(address, new Client<>(address));
     C evicted = null;
     if (client.open >= perClient || open.size() >= total) {
       evicted = client.open >= perClient ? client.evictable() : evictableOfLargestClient();
@@ -84,8 +141,9 @@ public final class ConnectionLimit<C> {
     }
     clients.put(address, client);
     client.open++;
-    client.idle.add(connection);
-    open.put(connection, address);
+    Node<C> node = new Node<>(connection, client);
+    client.idle.add(node);
+    open.put(connection, node);
     return evicted;
   }
 
@@ -107,31 +165,28 @@ public final class ConnectionLimit<C> {
    * idle from this call on.
    */
   public void used(C connection, Use use) {
-    Client<C> client = clients.get(open.getOrDefault(connection, ""));
-    if (client == null) {
+    Node<C> node = open.get(connection);
+    if (node == null) {
       return;
     }
-    client.idle.remove(connection);
-    client.receiving.remove(connection);
+    node.unlink();
     switch (use) {
-      case IDLE -> client.idle.add(connection);
-      case RECEIVING -> client.receiving.add(connection);
+      case IDLE -> node.client.idle.add(node);
+      case RECEIVING -> node.client.receiving.add(node);
       case SERVING -> {}
     }
   }
 
   /** Removes a closed connection. Further calls have no effect. */
   public void closed(C connection) {
-    String address = open.remove(connection);
-    Client<C> client = address == null ? null : clients.get(address);
-    if (client == null) {
+    Node<C> node = open.remove(connection);
+    if (node == null) {
       return;
     }
-    client.idle.remove(connection);
-    client.receiving.remove(connection);
-    client.open--;
-    if (client.open == 0) {
-      clients.remove(address);
+    node.unlink();
+    node.client.open--;
+    if (node.client.open == 0) {
+      clients.remove(node.client.address);
     }
   }
 

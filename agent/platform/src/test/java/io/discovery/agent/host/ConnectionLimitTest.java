@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.discovery.agent.host.ConnectionLimit.Use;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Tests which connection is closed when a limit is reached. */
@@ -54,6 +57,24 @@ class ConnectionLimitTest {
     assertEquals("b1", limit.opened("c", "c1"));
     assertEquals("a1", limit.opened("c", "c2"));
     assertEquals(5, limit.size());
+  }
+
+  @Test
+  void connectionsAreClosedInTheOrderOfTheirLastUse() {
+    Random random = new Random(1);
+    List<String> order = new ArrayList<>(List.of("0", "1", "2"));
+    open("a", "0", "1", "2");
+    for (int next = 3; next < 1_000; next++) {
+      for (int uses = random.nextInt(3); uses > 0; uses--) {
+        String used = order.remove(random.nextInt(order.size()));
+        limit.used(used, Use.RECEIVING);
+        limit.used(used, Use.SERVING);
+        limit.used(used, Use.IDLE);
+        order.add(used);
+      }
+      assertEquals(order.removeFirst(), limit.opened("a", Integer.toString(next)));
+      order.add(Integer.toString(next));
+    }
   }
 
   @Test
