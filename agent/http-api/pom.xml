@@ -10,6 +10,11 @@
   <artifactId>discovery-http-api</artifactId>
   <name>discovery: HTTP API</name>
 
+  <properties>
+    <!-- as in the launcher -->
+    <test.jvm.args>-Dvertx.cacheImmutableHttpResponseHeaders=true</test.jvm.args>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.discovery</groupId>

@@ -4,6 +4,7 @@ import io.discovery.access.Caller;
 import io.discovery.agent.checks.CheckRunners;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -92,6 +93,12 @@ final class DirectExchange implements Request, Response {
   @Override
   public void putHeader(CharSequence name, CharSequence value) {
     response.putHeader(name, value);
+  }
+
+  @Override
+  public @Nullable MultiMap emptyHeaders() {
+    MultiMap headers = response.headers();
+    return headers.isEmpty() ? headers : null;
   }
 
   @Override

@@ -22,6 +22,7 @@ final class EncodedAnswer {
   private final Buffer plain;
   private final List<Requirement> unfiltered;
   private final boolean filtered;
+  private final SharedHeaders headers = new SharedHeaders();
   private @Nullable Buffer gzipped;
 
   /** The permissions that {@link #isVisibleTo} has checked last, and the result. */
@@ -94,6 +95,10 @@ final class EncodedAnswer {
     return part.in(snapshot) == source;
   }
 
+  SharedHeaders headers() {
+    return headers;
+  }
+
   Buffer plain() {
     return plain;
   }
@@ -111,6 +116,6 @@ final class EncodedAnswer {
   /** Upper bound of the memory that the answer uses, bytes. */
   int size() {
     // the plain bytes, and at most as many compressed bytes
-    return 2 * content.bytes().length;
+    return 2 * content.bytes().length + SharedHeaders.BYTES;
   }
 }

@@ -1,11 +1,18 @@
 package io.discovery.agent.http;
 
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
+import org.jspecify.annotations.Nullable;
 
 /** The response to a request. Belongs to one event loop. */
 interface Response {
   void putHeader(CharSequence name, CharSequence value);
+
+  /** The headers if they are sent as they are and none is set yet; else null. */
+  default @Nullable MultiMap emptyHeaders() {
+    return null;
+  }
 
   void setStatusCode(int status);
 

@@ -3,6 +3,7 @@ package io.discovery.agent.http;
 import io.discovery.agent.catalog.PublishedState;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.internal.buffer.BufferInternal;
@@ -60,17 +61,28 @@ final class ResponseWriter {
     if (response.isOver()) {
       return Future.succeededFuture();
     }
+    boolean gzip = answer.content().bytes().length > 0 && wantsGzip(request);
+    Buffer body = gzip ? answer.gzipped() : answer.plain();
+    var inputs =
+        new SharedHeaders.Inputs(HttpDate.now(), published.knownLeader(), lastContactMillis, gzip);
+    MultiMap headers = response.emptyHeaders();
+    if (headers != null && answer.headers().copyTo(headers, inputs)) {
+      response.setStatusCode(answer.content().status());
+      return response.end(body);
+    }
     response.putHeader(INDEX, answer.index());
     describe(response, published, lastContactMillis);
     if (answer.part() == CatalogRead.Part.REGISTRY) {
       response.putHeader(CONSISTENCY, answer.consistency().text());
     }
     describe(response, answer.content());
-    if (answer.content().bytes().length > 0 && wantsGzip(request)) {
+    if (gzip) {
       response.putHeader(HttpHeaders.CONTENT_ENCODING, GZIP);
-      return response.end(answer.gzipped());
     }
-    return response.end(answer.plain());
+    if (headers != null) {
+      answer.headers().sent(headers, inputs, body.length());
+    }
+    return response.end(body);
   }
 
   /** Sets the headers of an answer that contains a whole published state. */

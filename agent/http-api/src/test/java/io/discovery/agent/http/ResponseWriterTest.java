@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
@@ -155,6 +156,40 @@ class ResponseWriterTest {
       try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
         assertEquals(plain, new String(in.readAllBytes(), StandardCharsets.UTF_8));
       }
+    }
+  }
+
+  /** The lines of each answer, without the date. All requests are sent on one connection. */
+  private List<List<String>> answers(String... requests) throws IOException {
+    String all = new String(exchangeBytes(String.join("", requests)), StandardCharsets.ISO_8859_1);
+    return Stream.of(all.split("(?=HTTP/1)"))
+        .map(each -> each.lines().filter(line -> !line.startsWith("date:")).toList())
+        .toList();
+  }
+
+  @Test
+  void theHeadersOfOneRequestDoNotReachTheNextOne() throws IOException {
+    api.put("/v1/kv/a", "1");
+    String get = "GET /v1/kv/a?raw HTTP/1.1\r\nHost: x\r\n";
+    String plain = get + "\r\n";
+    String gzip = get + "Accept-Encoding: gzip\r\n\r\n";
+    String last = get + "Connection: close\r\n\r\n";
+    List<String> expected = answers(plain, last).getFirst();
+    for (int round = 0; round < 3; round++) {
+      List<List<String>> got = answers(plain, gzip, gzip, gzip, plain, plain, plain, last);
+      for (int i : new int[] {0, 4, 5, 6}) {
+        assertEquals(expected, got.get(i));
+      }
+      assertTrue(got.get(1).contains("content-encoding: gzip"), got::toString);
+      assertEquals(got.get(1), got.get(3));
+      assertTrue(got.getLast().contains("connection: close"), got::toString);
+    }
+  }
+
+  @Test
+  void aRepeatedReadOfAnAbsentKeyKeepsItsStatus() {
+    for (int i = 0; i < 5; i++) {
+      assertEquals(404, api.get("/v1/kv/none").statusCode());
     }
   }
 
