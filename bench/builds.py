@@ -4,7 +4,7 @@
 A shared machine changes its speed by more than two builds differ. So both clusters run all the time and take each
 load in turns of one second. Two processes of one build differ too, so the comparison is repeated with new clusters.
 
-    bench/builds.py --peer COMMAND [--ours COMMAND] [--only PATTERN] [--clusters 5] [--turns 6] [--warm 8]
+    bench/builds.py --peer COMMAND [--ours COMMAND] [--only PATTERN] [--clusters 5] [--turns 6] [--warm 4]
 """
 import argparse
 import collections
@@ -18,7 +18,9 @@ import summary  # noqa: E402
 from cluster import PUT, REGISTER, ROOT, Cluster, shown  # noqa: E402
 
 TURN_S = 1
-STARTS = 3
+STARTS = 4
+# Seconds of writes after which the compilers of three new servers are done, on two cores.
+COMPILE_S = 15
 
 
 def http_load(where, connections, request):
@@ -61,6 +63,9 @@ def compare(commands, options):
             clusters.append(Cluster(command, os.path.join(home, str(side))))
             started += clusters[-1].members
             summary.fill(clusters[-1])
+        # In one piece: in turns, each cluster would compile while the other one is measured.
+        ours, peer = (http_load("leader", 32, PUT)(cluster, COMPILE_S) for cluster in clusters)
+        yield from zip((f"writes in the first {COMPILE_S} s: per s", f"writes in the first {COMPILE_S} s: CPU, µs"), ours, peer)
         for name, load in loads.items():
             for cluster in clusters:
                 load(cluster, options.warm)
@@ -76,7 +81,7 @@ def main():
     parser.add_argument("--only", default="", help="a regular expression for the names of the loads, or start")
     parser.add_argument("--clusters", type=int, default=5, help="number of clusters of each build")
     parser.add_argument("--turns", type=int, default=6, help="seconds of each load that are measured in each cluster")
-    parser.add_argument("--warm", type=int, default=8, help="seconds of each load before it is measured")
+    parser.add_argument("--warm", type=int, default=4, help="seconds of each load before it is measured")
     options = parser.parse_args()
     figures = collections.defaultdict(list)
     for _ in range(options.clusters):
