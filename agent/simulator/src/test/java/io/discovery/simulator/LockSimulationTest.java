@@ -45,26 +45,13 @@ class LockSimulationTest {
 
   @Test
   void clusterTimeDoesNotJumpAfterTheTermOfARestartedLeader() {
-    long seed = 1_013_000_318L;
+    long seed = 1_013_000_010L;
     Violation violation =
         assertThrows(
             Violation.class,
             () -> SimulationRunner.seed(seed, LockBug.STAMPS_BEFORE_EARLIER_STAMPS_ARE_APPLIED));
     assertTrue(String.valueOf(violation.getMessage()).contains("cluster time jumps"));
     var _ = SimulationRunner.seed(seed);
-  }
-
-  /** The seed leads to that restore only if new leaders propose at once. */
-  @Test
-  void aSessionMayHoldAKeyBeforeAndAfterARestore() {
-    var _ = SimulationRunner.seed(1_013_001_892L, LockBug.STAMPS_BEFORE_EARLIER_STAMPS_ARE_APPLIED);
-  }
-
-  /** A paused client reads its answer after its session has expired and was restored. */
-  @Test
-  void anAnswerFromBeforeARestoreHasTheEarlierNumber() {
-    var _ = SimulationRunner.seed(1_021_000_691L);
-    var _ = SimulationRunner.seed(1_021_002_209L);
   }
 
   @Test

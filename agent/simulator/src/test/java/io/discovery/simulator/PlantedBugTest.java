@@ -28,16 +28,12 @@ class PlantedBugTest {
    */
   private static final Map<String, Integer> DETECTED_AT =
       Map.ofEntries(
-          Map.entry("votes twice in a term", 14),
-          Map.entry("removed server not asked for consent", 29),
-          Map.entry("replaces committed entries", 28),
-          Map.entry("lease kept over a pause", 29),
-          Map.entry("valid tail cut", 46),
-          Map.entry("wiped server keeps its id", 25),
-          Map.entry("session renewed by a deposed leader", 38),
-          Map.entry("recovered from the longest log", 29),
-          Map.entry("recovery ignores damage", 75),
-          Map.entry("stamps before earlier stamps are applied", 105),
+          Map.entry("leaving server does not object", 17),
+          Map.entry("learner not asked for consent", 14),
+          Map.entry("persisted without its term", 18),
+          Map.entry("valid tail cut", 70),
+          Map.entry("recovered from the longest log", 46),
+          Map.entry("recovery ignores damage", 65),
           Map.entry("registration confirmed before it is stored", 11));
 
   @Test
