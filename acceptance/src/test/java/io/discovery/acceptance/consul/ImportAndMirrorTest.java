@@ -194,7 +194,8 @@ class ImportAndMirrorTest {
     assertFails(run(ours, "import", "consul", "-from", plain), "management token");
     assertFails(run(ours, "import", "consul", "-from", consul.address()), "no TLS connection");
     assertFails(
-        run(ours, "import", "consul", "-from", plain, "-http-addr", plain), "is not discovery's");
+        run(ours, "import", "consul", "-from", plain, "-http-addr", plain),
+        "is not a discovery agent");
     assertContains(
         withConsul("import", "consul", "-dry-run", "-from").requireSuccess().out(), "dry run");
     assertEquals(List.of(), get(ours, "kv/?keys").elements());

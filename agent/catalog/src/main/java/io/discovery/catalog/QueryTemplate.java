@@ -127,7 +127,8 @@ public record QueryTemplate(boolean enabled, String regexp, boolean removeEmptyT
 
   private Pattern compiled() {
     if (expandsTooFar()) {
-      throw new Invalid(true, "with its repetitions it exceeds " + MAX_EXPANDED + " characters");
+      throw new Invalid(
+          true, "it exceeds " + MAX_EXPANDED + " characters when its repetitions are expanded");
     }
     try {
       return Pattern.compile(regexp);

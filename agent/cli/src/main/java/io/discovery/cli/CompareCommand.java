@@ -22,7 +22,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Asks Consul and discovery for each DNS name and each health list, and prints the"
           + " differences.",
-      "Exits with 1 if there is one. The service consul, the servers themselves, is left out."
+      "Exits with 1 if an answer differs. The service consul, which lists the servers, is not"
+          + " compared."
     })
 final class CompareCommand implements Callable<Integer> {
   /** A difference must last this long; the mirror takes about a second to follow a change. */
@@ -131,7 +132,7 @@ final class CompareCommand implements Callable<Integer> {
       Value config = Json.member(api.get("/v1/agent/self"), "DebugConfig");
       return config == null ? "" : Json.text(config, key);
     } catch (ApiException e) {
-      throw new ApiException(e.getMessage() + " With " + option + ", this is not read.");
+      throw new ApiException(e.getMessage() + " Give the DNS address with " + option + ".");
     }
   }
 

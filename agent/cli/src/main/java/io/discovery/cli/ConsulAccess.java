@@ -82,7 +82,7 @@ final class ConsulAccess {
     ApiClient.Answer answer = client.send("GET", ConsulClient.ONLY_DISCOVERY, null);
     if (answer.status() == 404) {
       throw new ApiException(
-          "The agent at %s is not discovery's; name that with -http-addr."
+          "The agent at %s is not a discovery agent; give the address of one with -http-addr."
               .formatted(client.address()));
     }
     if (answer.status() != 200) {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
     name = "consul",
     description = {
       "Copies keys, nodes without an agent, prepared queries, policies, roles and tokens from"
-          + " Consul, and lists what does not come along.",
+          + " Consul, and lists what is not imported.",
       "Writes only what differs, and deletes nothing. Exits with 1 if an entry was refused."
     })
 final class ImportConsulCommand implements Callable<Integer> {
@@ -47,7 +47,8 @@ final class ImportConsulCommand implements Callable<Integer> {
       names = "-only",
       paramLabel = "<part>",
       split = ",",
-      description = "Some of keys, nodes, queries and acls, separated by commas. Default: all.")
+      description =
+          "Parts to import, separated by commas: keys, nodes, queries, acls. Default: all.")
   private List<String> only = List.of();
 
   @Option(names = "-detailed", description = "Names each entry that is written or left out.")

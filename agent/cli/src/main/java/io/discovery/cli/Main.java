@@ -105,7 +105,7 @@ public final class Main implements Runnable {
       about[args.length - 1] = "-help";
       return run(out, err, about);
     }
-    String absent = AbsentCommands.explanation(first);
+    String absent = UnsupportedCommands.explanation(first);
     if (absent != null) {
       err.println(absent);
       return CommandLine.ExitCode.USAGE;

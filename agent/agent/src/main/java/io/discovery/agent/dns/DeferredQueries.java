@@ -138,7 +138,11 @@ final class DeferredQueries {
                 (_, failure) -> {
                   boolean omit = dispensable && source.registry(topic) == null;
                   if (omit && topic instanceof Topic.Remote remote) {
-                    fetched(query, WithoutDatacenter.of(source, remote.datacenter()), topic, true);
+                    fetched(
+                        query,
+                        UnreachableDatacenterSource.of(source, remote.datacenter()),
+                        topic,
+                        true);
                   } else if (omit && topic instanceof Topic.OfAddress) {
                     fetched(query.withoutClient(), source, topic, true);
                   } else {

@@ -1,7 +1,7 @@
 package io.discovery.agent.catalog;
 
 import io.discovery.catalog.KnownDatacenter;
-import io.discovery.federation.Reach;
+import io.discovery.federation.Reachability;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ public interface Datacenters {
         }
 
         @Override
-        public @Nullable Reach reach(String datacenter) {
+        public @Nullable Reachability reach(String datacenter) {
           return null;
         }
 
@@ -30,7 +30,7 @@ public interface Datacenters {
   List<KnownDatacenter> nearestFirst();
 
   /** Returns whether a datacenter is reachable, and why not; null if it is unknown. */
-  @Nullable Reach reach(String datacenter);
+  @Nullable Reachability reach(String datacenter);
 
   /**
    * Returns the nodes and services of another datacenter, or null if it is unknown. This catalog

@@ -6,7 +6,7 @@ import io.discovery.agent.rpc.Call;
 import io.discovery.agent.rpc.Reply;
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.federation.Poll;
-import io.discovery.federation.Reach;
+import io.discovery.federation.Reachability;
 import io.discovery.federation.Update;
 import java.time.Duration;
 import java.util.List;
@@ -33,14 +33,14 @@ public final class ClientDatacenters implements Datacenters, AutoCloseable {
   }
 
   /** Takes what a server has reported; null if none can be reached. Called by one thread. */
-  public void reported(@Nullable List<Reach> all) {
+  public void reported(@Nullable List<Reachability> all) {
     known.set(
         all != null
             ? all
             : known.reach().stream()
                 .map(
                     each ->
-                        new Reach(
+                        new Reachability(
                             each.name(), false, "", "no server of this datacenter can be reached"))
                 .toList());
     for (String name : List.copyOf(catalogs.keySet())) {
@@ -57,7 +57,7 @@ public final class ClientDatacenters implements Datacenters, AutoCloseable {
   }
 
   @Override
-  public @Nullable Reach reach(String datacenter) {
+  public @Nullable Reachability reach(String datacenter) {
     return known.find(datacenter);
   }
 

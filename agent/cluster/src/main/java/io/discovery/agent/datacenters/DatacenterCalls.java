@@ -15,7 +15,7 @@ import io.discovery.catalog.Node;
 import io.discovery.federation.Announcement;
 import io.discovery.federation.DatacenterSettings;
 import io.discovery.federation.Directory;
-import io.discovery.federation.Reach;
+import io.discovery.federation.Reachability;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,7 +61,7 @@ record DatacenterCalls(
 
   private Announcement announcement(Directory directory, String to) {
     Map<String, List<Announcement.Server>> pool = new HashMap<>();
-    for (Reach each : datacenters.reach()) {
+    for (Reachability each : datacenters.reach()) {
       // Only those that answer, so that no datacenter brings back one that another has removed.
       if (each.reachable()
           && !directory.declared().containsKey(each.name())

@@ -3,7 +3,7 @@ package io.discovery.agent.datacenters;
 import io.discovery.agent.metrics.Metric;
 import io.discovery.agent.metrics.MetricValues;
 import io.discovery.federation.Announcement;
-import io.discovery.federation.Reach;
+import io.discovery.federation.Reachability;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * @param connected the nodes of its servers to which this server has a connection
  */
 public record DatacenterReport(
-    Reach reach,
+    Reachability reach,
     boolean declared,
     long roundTripMicros,
     int topics,

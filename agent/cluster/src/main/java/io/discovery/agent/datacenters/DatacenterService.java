@@ -4,7 +4,7 @@ import io.discovery.access.Caller;
 import io.discovery.agent.rpc.Call;
 import io.discovery.agent.rpc.PeerIdentity;
 import io.discovery.agent.rpc.Reply;
-import io.discovery.federation.Reach;
+import io.discovery.federation.Reachability;
 import io.vertx.core.net.NetSocket;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +28,7 @@ public interface DatacenterService {
   }
 
   /** Returns the other datacenters, the nearest first. Any thread. */
-  default List<Reach> reach() {
+  default List<Reachability> reach() {
     return List.of();
   }
 }

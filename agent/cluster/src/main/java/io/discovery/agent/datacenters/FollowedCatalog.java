@@ -9,7 +9,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.federation.CachedTopic;
 import io.discovery.federation.Poll;
-import io.discovery.federation.Reach;
+import io.discovery.federation.Reachability;
 import io.discovery.federation.TopicCache;
 import io.discovery.federation.Update;
 import io.discovery.raft.ReadConsistency;
@@ -51,7 +51,7 @@ final class FollowedCatalog implements CatalogAccess {
 
   private final DatacenterThread thread;
   private final Sender sender;
-  private final Supplier<Reach> reach;
+  private final Supplier<Reachability> reach;
   private final Duration maxStale;
   private final TopicCache cache = new TopicCache(System.nanoTime());
   private final TopicWatches watches = new TopicWatches();
@@ -72,7 +72,7 @@ final class FollowedCatalog implements CatalogAccess {
   private boolean closed;
 
   FollowedCatalog(
-      DatacenterThread thread, Sender sender, Supplier<Reach> reach, Duration maxStale) {
+      DatacenterThread thread, Sender sender, Supplier<Reachability> reach, Duration maxStale) {
     this.thread = thread;
     this.sender = sender;
     this.reach = reach;
@@ -121,7 +121,7 @@ final class FollowedCatalog implements CatalogAccess {
     CompletableFuture<@Nullable Void> result = new CompletableFuture<>();
     Topic.Subscribable topic = (Topic.Subscribable) topics.getFirst();
     CachedTopic.Content content = content(topic);
-    Reach now = reach.get();
+    Reachability now = reach.get();
     if (content != null) {
       finish(result, content);
     } else if (!now.reachable()) {
@@ -155,7 +155,7 @@ final class FollowedCatalog implements CatalogAccess {
       result.complete(null);
       return;
     }
-    Reach now = reach.get();
+    Reachability now = reach.get();
     long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - content.currentAt());
     fail(
         result,

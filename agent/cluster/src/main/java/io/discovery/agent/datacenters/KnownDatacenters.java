@@ -1,16 +1,16 @@
 package io.discovery.agent.datacenters;
 
 import io.discovery.catalog.KnownDatacenter;
-import io.discovery.federation.Reach;
+import io.discovery.federation.Reachability;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The published list of other datacenters. One thread sets it; any thread reads it. */
 final class KnownDatacenters {
-  private volatile List<Reach> reach = List.of();
+  private volatile List<Reachability> reach = List.of();
   private volatile List<KnownDatacenter> nearestFirst = List.of();
 
-  void set(List<Reach> now) {
+  void set(List<Reachability> now) {
     reach = now;
     List<KnownDatacenter> listed =
         now.stream().map(each -> new KnownDatacenter(each.name(), each.reachable())).toList();
@@ -20,7 +20,7 @@ final class KnownDatacenters {
     }
   }
 
-  List<Reach> reach() {
+  List<Reachability> reach() {
     return reach;
   }
 
@@ -28,8 +28,8 @@ final class KnownDatacenters {
     return nearestFirst;
   }
 
-  @Nullable Reach find(String name) {
-    for (Reach each : reach) {
+  @Nullable Reachability find(String name) {
+    for (Reachability each : reach) {
       if (each.name().equals(name)) {
         return each;
       }
@@ -38,8 +38,8 @@ final class KnownDatacenters {
   }
 
   /** Like {@link #find}, for a datacenter that was known before. */
-  Reach of(String name) {
-    Reach found = find(name);
-    return found == null ? new Reach(name, false, "", "it was removed") : found;
+  Reachability of(String name) {
+    Reachability found = find(name);
+    return found == null ? new Reachability(name, false, "", "it was removed") : found;
   }
 }

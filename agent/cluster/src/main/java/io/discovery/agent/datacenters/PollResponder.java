@@ -12,7 +12,7 @@ import io.discovery.catalog.TopicView;
 import io.discovery.federation.CachedTopic;
 import io.discovery.federation.Poll;
 import io.discovery.federation.Publisher;
-import io.discovery.federation.Reach;
+import io.discovery.federation.Reachability;
 import io.discovery.federation.TopicCache;
 import io.discovery.federation.Update;
 import io.discovery.federation.Version;
@@ -187,7 +187,10 @@ final class PollResponder {
 
   /** Answers a client agent, which may read only a part of what this server has. */
   CompletableFuture<Reply> relay(
-      Poll poll, FollowedCatalog source, Supplier<Reach> reach, Supplier<Permissions> visible) {
+      Poll poll,
+      FollowedCatalog source,
+      Supplier<Reachability> reach,
+      Supplier<Permissions> visible) {
     Relay relay = new Relay(poll, source, reach, visible);
     thread.execute(
         () -> {
@@ -205,10 +208,14 @@ final class PollResponder {
     private final long arrivedAt = System.nanoTime();
     private final Poll poll;
     private final FollowedCatalog source;
-    private final Supplier<Reach> reach;
+    private final Supplier<Reachability> reach;
     private final Supplier<Permissions> visible;
 
-    Relay(Poll poll, FollowedCatalog source, Supplier<Reach> reach, Supplier<Permissions> visible) {
+    Relay(
+        Poll poll,
+        FollowedCatalog source,
+        Supplier<Reachability> reach,
+        Supplier<Permissions> visible) {
       this.poll = poll;
       this.source = source;
       this.reach = reach;
@@ -248,7 +255,7 @@ final class PollResponder {
       if (source.isTooLarge(topic)) {
         return new Publisher.Missing(new Update.TooLarge());
       }
-      Reach now = reach.get();
+      Reachability now = reach.get();
       String why = now.reachable() ? removed.get(topic) : now.noPath();
       if (why != null) {
         return new Publisher.Missing(new Update.Unavailable(why));

@@ -12,7 +12,7 @@ import io.discovery.agent.rpc.Reply;
 import io.discovery.federation.ConnectionOrder;
 import io.discovery.federation.Directory;
 import io.discovery.federation.Poll;
-import io.discovery.federation.Reach;
+import io.discovery.federation.Reachability;
 import io.discovery.federation.Update;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -62,7 +62,8 @@ final class RemoteDatacenter {
   private final Deque<Long> roundTrips = new ArrayDeque<>();
   private String problem = "none of its servers has answered since this server started";
 
-  RemoteDatacenter(String name, DatacenterThread thread, Supplier<Reach> reach, Duration maxStale) {
+  RemoteDatacenter(
+      String name, DatacenterThread thread, Supplier<Reachability> reach, Duration maxStale) {
     this.name = name;
     this.thread = thread;
     catalog = new FollowedCatalog(thread, this::poll, reach, maxStale);
@@ -125,10 +126,10 @@ final class RemoteDatacenter {
     return roundTrips.isEmpty() ? -1 : TimeUnit.NANOSECONDS.toMicros(Collections.min(roundTrips));
   }
 
-  Reach reach() {
+  Reachability reach() {
     String leader =
         leaders.values().stream().filter(each -> !each.isEmpty()).findFirst().orElse("");
-    return new Reach(name, !leaders.isEmpty(), leader, leaders.isEmpty() ? problem : "");
+    return new Reachability(name, !leaders.isEmpty(), leader, leaders.isEmpty() ? problem : "");
   }
 
   private CompletableFuture<List<Update>> poll(Poll poll) {
@@ -211,7 +212,8 @@ final class RemoteDatacenter {
     if (answer.isDone() || !left.hasNext()) {
       answer.completeExceptionally(
           new CommandFailure(
-              CommandFailure.Kind.NO_SERVER, new Reach(name, false, "", lastFailure).noPath()));
+              CommandFailure.Kind.NO_SERVER,
+              new Reachability(name, false, "", lastFailure).noPath()));
       return;
     }
     DatacenterConnection connection = left.next();

@@ -21,7 +21,7 @@ import io.discovery.catalog.KnownDatacenter;
 import io.discovery.federation.Announcement;
 import io.discovery.federation.DatacenterSettings;
 import io.discovery.federation.Directory;
-import io.discovery.federation.Reach;
+import io.discovery.federation.Reachability;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetSocket;
 import java.nio.file.Path;
@@ -85,7 +85,7 @@ public final class ServerDatacenters
   private final Map<String, RemoteDatacenter> byName = new ConcurrentHashMap<>();
   private final Set<DatacenterConnection> open = new HashSet<>();
   private final DirectoryFile file;
-  private final Admission admission;
+  private final DatacenterPolicy policy;
   private final DatacenterPort port;
   private final Dialer dialer;
   private final PollResponder polls;
@@ -115,7 +115,7 @@ public final class ServerDatacenters
     file = new DirectoryFile(settings.dataDirectory());
     directory =
         file.restore(Directory.of(FoldedNames.fold(settings.datacenter()), settings.seeds()));
-    admission = new Admission(settings, access::isTrusted);
+    policy = new DatacenterPolicy(settings, access::isTrusted);
     port = new DatacenterPort(vertx, settings.bindAddress(), self, this);
     dialer = new Dialer(thread, port, byName::get);
     polls = new PollResponder(thread, catalog, access.identities(), () -> self.get().cluster());
@@ -143,7 +143,7 @@ public final class ServerDatacenters
     Directory before = directory;
     directory = now;
     if (!running || !now.equals(before)) {
-      admission.update(now);
+      policy.update(now);
       file.save(now);
     }
     for (DatacenterConnection each : List.copyOf(open)) {
@@ -168,7 +168,7 @@ public final class ServerDatacenters
     if (!running) {
       running = true;
       var _ = thread.every(DIAL_MILLIS, this::dial);
-      var _ = thread.every(UPDATE_MILLIS, () -> admission.update(directory));
+      var _ = thread.every(UPDATE_MILLIS, () -> policy.update(directory));
     }
   }
 
@@ -300,7 +300,7 @@ public final class ServerDatacenters
     return address.equals(settings.address()) || ownServers.addresses().contains(address);
   }
 
-  Reach reachOf(String datacenter) {
+  Reachability reachOf(String datacenter) {
     return known.of(datacenter);
   }
 
@@ -326,12 +326,12 @@ public final class ServerDatacenters
   }
 
   @Override
-  public List<Reach> reach() {
+  public List<Reachability> reach() {
     return known.reach();
   }
 
   @Override
-  public @Nullable Reach reach(String datacenter) {
+  public @Nullable Reachability reach(String datacenter) {
     return known.find(datacenter);
   }
 
@@ -352,12 +352,12 @@ public final class ServerDatacenters
 
   @Override
   public @Nullable Tls tls(String datacenter) {
-    return admission.tls(directory, datacenter);
+    return policy.tls(directory, datacenter);
   }
 
   @Override
   public @Nullable String refusal(Peer peer) {
-    return admission.refusal(directory, peer);
+    return policy.refusal(directory, peer);
   }
 
   @Override
@@ -379,6 +379,6 @@ public final class ServerDatacenters
   public void close() {
     thread.close();
     port.close();
-    admission.close();
+    policy.close();
   }
 }

@@ -3,7 +3,7 @@
  * io.discovery.federation}.
  *
  * <p>Begin with {@link io.discovery.agent.datacenters.ServerDatacenters}. It keeps connections to
- * the servers of other datacenters ({@code Dialer}, {@code Admission}), and a {@code
+ * the servers of other datacenters ({@code Dialer}, {@code DatacenterPolicy}), and a {@code
  * RemoteDatacenter} for each of them. A client agent has {@link
  * io.discovery.agent.datacenters.ClientDatacenters} instead, and asks only its own servers. Both
  * read through a {@code FollowedCatalog}; {@code PollResponder} is the other end of it.

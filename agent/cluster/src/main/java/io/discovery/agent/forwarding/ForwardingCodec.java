@@ -15,7 +15,7 @@ import io.discovery.agent.rpc.wire.HttpResponse;
 import io.discovery.agent.rpc.wire.NextPartRequest;
 import io.discovery.agent.rpc.wire.ReachMessage;
 import io.discovery.catalog.Topic;
-import io.discovery.federation.Reach;
+import io.discovery.federation.Reachability;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
@@ -261,12 +261,12 @@ public final class ForwardingCodec {
         m.getDatacentersList().stream()
             .map(
                 each ->
-                    new Reach(
+                    new Reachability(
                         each.getName(), each.getReachable(), each.getLeader(), each.getProblem()))
             .toList());
   }
 
-  private static ReachMessage wire(Reach reach) {
+  private static ReachMessage wire(Reachability reach) {
     return ReachMessage.newBuilder()
         .setName(reach.name())
         .setReachable(reach.reachable())

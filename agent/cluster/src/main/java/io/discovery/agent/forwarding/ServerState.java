@@ -1,6 +1,6 @@
 package io.discovery.agent.forwarding;
 
-import io.discovery.federation.Reach;
+import io.discovery.federation.Reachability;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ public record ServerState(
     String leader,
     long contactMillis,
     List<String> servers,
-    List<Reach> datacenters) {
+    List<Reachability> datacenters) {
   public ServerState {
     servers = List.copyOf(servers);
     datacenters = List.copyOf(datacenters);

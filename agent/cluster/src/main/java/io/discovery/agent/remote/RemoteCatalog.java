@@ -23,7 +23,7 @@ import io.discovery.catalog.Registry;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
-import io.discovery.federation.Reach;
+import io.discovery.federation.Reachability;
 import io.discovery.raft.ReadConsistency;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -79,7 +79,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   private final CompletableFuture<@Nullable Void> ready;
   private volatile Contact contact =
       new Contact(new ServerState(null, 0, "", 0, List.of(), List.of()), System.nanoTime(), false);
-  private volatile Consumer<@Nullable List<Reach>> datacenters = _ -> {};
+  private volatile Consumer<@Nullable List<Reachability>> datacenters = _ -> {};
   private String server = "";
   private volatile boolean closed;
   private volatile boolean left;
@@ -150,7 +150,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   }
 
   /** Sets who is told of the other datacenters; it gets null while no server can be reached. */
-  public void onDatacenters(Consumer<@Nullable List<Reach>> listener) {
+  public void onDatacenters(Consumer<@Nullable List<Reachability>> listener) {
     datacenters = listener;
     // A server may have answered already.
     loop.runOnContext(_ -> listener.accept(contact.serverState().datacenters()));

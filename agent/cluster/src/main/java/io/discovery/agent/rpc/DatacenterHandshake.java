@@ -183,7 +183,7 @@ final class DatacenterHandshake {
     String refusal =
         FoldedNames.fold(said.datacenter()).equals(datacenter)
             ? handler.refusal(peer)
-            : "it has named two datacenters";
+            : "it sent two different datacenter names in the handshake";
     if (refusal != null) {
       refuse(refusal);
       return;

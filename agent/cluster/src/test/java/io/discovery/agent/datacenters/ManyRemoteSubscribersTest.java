@@ -10,7 +10,7 @@ import io.discovery.agent.access.IdentitySource;
 import io.discovery.agent.catalog.LargeCatalog;
 import io.discovery.catalog.TopicView;
 import io.discovery.federation.Poll;
-import io.discovery.federation.Reach;
+import io.discovery.federation.Reachability;
 import io.discovery.federation.Update;
 import io.discovery.federation.Version;
 import java.time.Duration;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * As many agents in Rome as Paris has nodes, on three servers in one process and without sockets.
  */
 class ManyRemoteSubscribersTest {
-  private static final Reach PARIS = new Reach("paris", true, "10.0.0.1:8300", "");
+  private static final Reachability PARIS = new Reachability("paris", true, "10.0.0.1:8300", "");
 
   private static final IdentitySource WITHOUT_ACLS =
       new IdentitySource() {

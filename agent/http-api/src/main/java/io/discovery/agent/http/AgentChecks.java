@@ -100,7 +100,7 @@ final class AgentChecks {
                   local.register(accepted.value()), done -> exchange.answer(ResponseContent.EMPTY));
             }
             case ParseResult.Refused<CheckDefinition> refused ->
-                throw ConsulWords.refusal(refused.problems(), ConsulWords::ofCheck);
+                throw ConsulErrorTexts.refusal(refused.problems(), ConsulErrorTexts::ofCheck);
           }
         });
   }
@@ -172,7 +172,7 @@ final class AgentChecks {
             }
             report(exchange, id, status, output);
           } catch (DocumentException e) {
-            throw ConsulWords.refusal(List.of(e.problem()), _ -> ConsulWords.UNDECODED);
+            throw ConsulErrorTexts.refusal(List.of(e.problem()), _ -> ConsulErrorTexts.UNDECODED);
           }
         });
   }

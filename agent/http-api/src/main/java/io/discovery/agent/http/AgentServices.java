@@ -103,7 +103,7 @@ final class AgentServices {
                   done -> exchange.answer(ResponseContent.EMPTY));
             }
             case ParseResult.Refused<ServiceDefinition> refused ->
-                throw ConsulWords.refusal(refused.problems(), ConsulWords::ofService);
+                throw ConsulErrorTexts.refusal(refused.problems(), ConsulErrorTexts::ofService);
           }
         });
   }

@@ -50,7 +50,7 @@ final class CoordinateBody {
       }
       return command;
     } catch (DocumentException e) {
-      throw ConsulWords.refusal(List.of(e.problem()), _ -> ConsulWords.UNDECODED);
+      throw ConsulErrorTexts.refusal(List.of(e.problem()), _ -> ConsulErrorTexts.UNDECODED);
     }
   }
 

@@ -61,7 +61,7 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
   private final Connections connections;
   private final HttpCounters counters = new HttpCounters();
   private final List<HttpServer> servers = new ArrayList<>();
-  private @Nullable Recorder recorder;
+  private @Nullable HistoryRecorder recorder;
   private volatile MetricValues.@Nullable Source dns;
 
   /**
@@ -200,10 +200,10 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
     loop.runOnContext(_ -> loop.owner().setTimer(RECORD_AFTER_MILLIS, _ -> recorder().start(loop)));
   }
 
-  private Recorder recorder() {
+  private HistoryRecorder recorder() {
     if (recorder == null) {
       recorder =
-          new Recorder(
+          new HistoryRecorder(
               dependencies.catalog(), System::currentTimeMillis, counters::reads, this::dnsAnswers);
     }
     return recorder;

@@ -163,7 +163,7 @@ final class KeyringEndpoint {
       }
       return new Key(key);
     } catch (DocumentException e) {
-      throw ConsulWords.refusal(List.of(e.problem()), _ -> ConsulWords.UNDECODED);
+      throw ConsulErrorTexts.refusal(List.of(e.problem()), _ -> ConsulErrorTexts.UNDECODED);
     } catch (IllegalArgumentException e) {
       throw HttpProblem.bad(String.valueOf(e.getMessage()));
     }

@@ -47,7 +47,8 @@ final class OtherDatacenters {
                 ? servers
                 : _ ->
                     CompletableFuture.failedFuture(
-                        new IllegalStateException("a server has no server")),
+                        new IllegalStateException(
+                            "only a client agent forwards requests to a server")),
             of.catalog(),
             of.info().identity().nodeName());
   }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * {@code /v1/overview}: the health of the whole catalog in answers whose size does not depend on
  * its size.
  */
-record OverviewEndpoints(Supplier<Recorder> recorder, boolean onlyPassing) {
+record OverviewEndpoints(Supplier<HistoryRecorder> recorder, boolean onlyPassing) {
   /** Problems in an answer; more than an operator reads. The rest is counted. */
   static final int MAX_PROBLEMS = 100;
 

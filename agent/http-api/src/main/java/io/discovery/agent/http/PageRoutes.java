@@ -12,17 +12,21 @@ import java.util.function.Supplier;
 final class PageRoutes {
   private final HttpApi.Dependencies of;
   private final RemoteAgentRequests remoteAgents;
-  private final Supplier<Recorder> recorder;
+  private final Supplier<HistoryRecorder> recorder;
 
   private PageRoutes(
-      HttpApi.Dependencies of, RemoteAgentRequests remoteAgents, Supplier<Recorder> recorder) {
+      HttpApi.Dependencies of,
+      RemoteAgentRequests remoteAgents,
+      Supplier<HistoryRecorder> recorder) {
     this.of = of;
     this.remoteAgents = remoteAgents;
     this.recorder = recorder;
   }
 
   static List<Route> table(
-      HttpApi.Dependencies of, RemoteAgentRequests remoteAgents, Supplier<Recorder> recorder) {
+      HttpApi.Dependencies of,
+      RemoteAgentRequests remoteAgents,
+      Supplier<HistoryRecorder> recorder) {
     PageRoutes page = new PageRoutes(of, remoteAgents, recorder);
     Route.Scope agent = Route.Scope.AGENT;
     Route.Scope objects = Route.Scope.CLUSTER_OBJECTS;

@@ -56,11 +56,11 @@ final class RegistrationBody {
       @Nullable Command command = reading.read(fields);
       fields.finishLeniently();
       if (command == null || !problems.none()) {
-        throw ConsulWords.refusal(problems.all(), ConsulWords::ofRegistration);
+        throw ConsulErrorTexts.refusal(problems.all(), ConsulErrorTexts::ofRegistration);
       }
       return command;
     } catch (DocumentException e) {
-      throw ConsulWords.refusal(List.of(e.problem()), _ -> ConsulWords.UNDECODED);
+      throw ConsulErrorTexts.refusal(List.of(e.problem()), _ -> ConsulErrorTexts.UNDECODED);
     }
   }
 

@@ -16,7 +16,7 @@ final class Routes {
 
   private Routes() {}
 
-  static List<Route> table(HttpApi.Dependencies of, Supplier<Recorder> recorder) {
+  static List<Route> table(HttpApi.Dependencies of, Supplier<HistoryRecorder> recorder) {
     Routes routes = new Routes();
     routes.status(new Status(of.catalog(), of.info(), of.page().enabled()));
     DatacenterEndpoints datacenters = new DatacenterEndpoints(of);

@@ -40,7 +40,7 @@ final class TransactionBody {
       }
       return new TransactionBody().operations(list);
     } catch (DocumentException e) {
-      throw ConsulWords.refusal(List.of(e.problem()), _ -> "Failed to parse body");
+      throw ConsulErrorTexts.refusal(List.of(e.problem()), _ -> "Failed to parse body");
     }
   }
 

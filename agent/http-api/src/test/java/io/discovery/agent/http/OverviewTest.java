@@ -108,7 +108,8 @@ class OverviewTest {
   @Test
   void aStatusHasTheTimeAtWhichItWasFirstSeen() {
     AtomicLong now = new AtomicLong(1000);
-    Recorder recorder = new Recorder(api.catalog, now::getAndIncrement, () -> 0, () -> 0);
+    HistoryRecorder recorder =
+        new HistoryRecorder(api.catalog, now::getAndIncrement, () -> 0, () -> 0);
     set("A", "web", "warning");
     assertEquals(new HealthTimeline.Since(1000, false), recorder.timeline().since("A", "cweb"));
     now.set(2000);
@@ -124,7 +125,8 @@ class OverviewTest {
   @Test
   void activityIsCountedByIntervalAndOldIntervalsAreDropped() throws IOException {
     AtomicLong reads = new AtomicLong(100);
-    Recorder recorder = new Recorder(api.catalog, () -> 0, reads::get, () -> 2 * reads.get());
+    HistoryRecorder recorder =
+        new HistoryRecorder(api.catalog, () -> 0, reads::get, () -> 2 * reads.get());
     set("a", "web", "passing");
     recorder.sample();
     set("a", "web", "critical");
@@ -132,16 +134,16 @@ class OverviewTest {
     recorder.sample();
     String counted = "\"Writes\":1,\"HTTPReads\":7,\"DNSAnswers\":14,\"HealthChanges\":1}";
     assertTrue(activity(recorder).contains(counted), activity(recorder));
-    for (int i = 0; i < Recorder.MAX_INTERVALS; i++) {
+    for (int i = 0; i < HistoryRecorder.MAX_INTERVALS; i++) {
       recorder.sample();
     }
     assertEquals(
-        Recorder.MAX_INTERVALS,
+        HistoryRecorder.MAX_INTERVALS,
         Pattern.compile("\"Writes\":0").matcher(activity(recorder)).results().count());
     assertEquals(-1, activity(recorder).indexOf(counted));
   }
 
-  private static String activity(Recorder recorder) throws IOException {
+  private static String activity(HistoryRecorder recorder) throws IOException {
     JsonText out = new JsonText(false);
     recorder.writeActivity(out);
     return new String(out.finish(), StandardCharsets.UTF_8);

@@ -207,7 +207,7 @@ final class RunningApi implements AutoCloseable {
 
   List<Route> rows() {
     return Routes.table(
-        dependencies(null), () -> new Recorder(catalog, date::get, () -> 0, () -> 0));
+        dependencies(null), () -> new HistoryRecorder(catalog, date::get, () -> 0, () -> 0));
   }
 
   private HttpApi.Dependencies dependencies(@Nullable RequestForwarder forwarder) {

@@ -105,7 +105,7 @@ final class Announcements {
     if (announce == AnnouncePolicy.AFTER_RUN && !known) {
       Wait wait = new Wait(step.now);
       waiting.put(id, wait);
-      timers.set(new Due.Announced(id), step.now + Math.min(settleRun, LONGEST));
+      timers.set(new ScheduledEvent.Announced(id), step.now + Math.min(settleRun, LONGEST));
     }
   }
 
@@ -121,7 +121,7 @@ final class Announcements {
     if (waiting.remove(id) == null) {
       remember(id, now);
     } else {
-      timers.cancel(new Due.Announced(id));
+      timers.cancel(new ScheduledEvent.Announced(id));
       changed.accept(id);
     }
   }
@@ -198,14 +198,14 @@ final class Announcements {
     } else if (wait.reported && !wait.inProgress && (wait.runSeen || waited >= settleRun)) {
       step.notice("service announced id=" + id + " puppet_run_seen=" + wait.runSeen);
       announce(id);
-    } else if (!timers.has(new Due.Announced(id)) || wait.runSeen) {
-      timers.set(new Due.Announced(id), wait.since + LONGEST);
+    } else if (!timers.has(new ScheduledEvent.Announced(id)) || wait.runSeen) {
+      timers.set(new ScheduledEvent.Announced(id), wait.since + LONGEST);
     }
   }
 
   private void announce(String id) {
     if (waiting.remove(id) != null) {
-      timers.cancel(new Due.Announced(id));
+      timers.cancel(new ScheduledEvent.Announced(id));
       changed.accept(id);
     }
   }

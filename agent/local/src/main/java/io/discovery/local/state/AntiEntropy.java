@@ -127,7 +127,7 @@ final class AntiEntropy {
    * Whether no command may be sent now: after a failure, or before the first view of the catalog.
    */
   boolean waiting() {
-    return !catalog.seen() || timers.has(new Due.Retry());
+    return !catalog.seen() || timers.has(new ScheduledEvent.Retry());
   }
 
   /** Why the item cannot be written to the catalog now, or null. */
@@ -148,7 +148,7 @@ final class AntiEntropy {
     dirty.add(new SyncItem.OfNode());
     dirty.addAll(desired.all());
     catalog.each(dirty::add);
-    timers.set(new Due.Comparison(), comparison.after(now));
+    timers.set(new ScheduledEvent.Comparison(), comparison.after(now));
   }
 
   void update(long index, @Nullable NodeEntry entry) {
@@ -223,7 +223,7 @@ final class AntiEntropy {
 
   private void pause(SyncItem subject, long until) {
     dirty.remove(subject);
-    timers.set(new Due.RetryOf(subject), until);
+    timers.set(new ScheduledEvent.RetryOf(subject), until);
   }
 
   /**
@@ -247,7 +247,7 @@ final class AntiEntropy {
     }
     complete(command);
     lastFailure = why;
-    if (timers.has(new Due.Retry())) {
+    if (timers.has(new ScheduledEvent.Retry())) {
       return; // another command failed at the same time and started the pause
     }
     failures++;
@@ -256,7 +256,7 @@ final class AntiEntropy {
     if (failures == 1) {
       step.notice("catalog not reachable why=" + why + "; retrying until it is");
     }
-    timers.set(new Due.Retry(), step.now + pause);
+    timers.set(new ScheduledEvent.Retry(), step.now + pause);
   }
 
   void retry(SyncItem subject) {
@@ -266,7 +266,7 @@ final class AntiEntropy {
 
   private void complete(long command) {
     InFlightCommand flight = inFlightCommands.remove(command);
-    timers.cancel(new Due.Unanswered(command));
+    timers.cancel(new ScheduledEvent.Unanswered(command));
     if (flight != null) {
       itemsInFlight.removeAll(flight.subjects());
       dirty.addAll(flight.subjects());
@@ -394,7 +394,7 @@ final class AntiEntropy {
     itemsInFlight.addAll(subjects);
     subjects.forEach(notices::submitted);
     conflicts.sent(subjects);
-    timers.set(new Due.Unanswered(number), step.now + TIMEOUT);
+    timers.set(new ScheduledEvent.Unanswered(number), step.now + TIMEOUT);
     step.submit(number, command);
   }
 }

@@ -85,8 +85,8 @@ final class Checks {
       states.remove(id);
       flapping = flapping.minus(id);
       schedule.end(state, step);
-      timers.cancel(new Due.OutputShown(id));
-      timers.cancel(new Due.DeregisterCritical(id));
+      timers.cancel(new ScheduledEvent.OutputShown(id));
+      timers.cancel(new ScheduledEvent.DeregisterCritical(id));
       changed.accept(id);
     }
   }
@@ -127,7 +127,7 @@ final class Checks {
       if (soft) {
         retryLater(state, status, step);
       } else {
-        timers.cancel(new Due.Recheck(state.definition.id()));
+        timers.cancel(new ScheduledEvent.Recheck(state.definition.id()));
       }
       countChange(state, next, step);
       found(state, status, CheckOutput.head(output), step);
@@ -176,7 +176,7 @@ final class Checks {
     long pause = state.definition.handling().retryInterval().toNanos();
     step.notice("check result not confirmed yet id=" + id + " found=" + found.wireName());
     if (pause > 0) {
-      timers.set(new Due.Recheck(id), step.now + pause);
+      timers.set(new ScheduledEvent.Recheck(id), step.now + pause);
     }
   }
 
@@ -233,7 +233,7 @@ final class Checks {
       return;
     }
     state.lastReport = kept(state, report.output());
-    timers.set(new Due.Expiry(id), step.now + ttl.ttl().toNanos());
+    timers.set(new ScheduledEvent.Expiry(id), step.now + ttl.ttl().toNanos());
     apply(state, report.status(), state.lastReport, step);
   }
 
@@ -274,11 +274,11 @@ final class Checks {
     if (statusChanged) {
       show(state, step.now);
     } else if (output.equals(state.shownOutput)) {
-      timers.cancel(new Due.OutputShown(id));
+      timers.cancel(new ScheduledEvent.OutputShown(id));
     } else if (state.shownAt == Long.MIN_VALUE || step.now >= state.shownAt + OUTPUT_PAUSE) {
       show(state, step.now);
-    } else if (!timers.has(new Due.OutputShown(id))) {
-      timers.set(new Due.OutputShown(id), state.shownAt + OUTPUT_PAUSE);
+    } else if (!timers.has(new ScheduledEvent.OutputShown(id))) {
+      timers.set(new ScheduledEvent.OutputShown(id), state.shownAt + OUTPUT_PAUSE);
     }
   }
 
@@ -287,7 +287,8 @@ final class Checks {
    * result.
    */
   private void limit(CheckState state, long now) {
-    Due.DeregisterCritical end = new Due.DeregisterCritical(state.definition.id());
+    ScheduledEvent.DeregisterCritical end =
+        new ScheduledEvent.DeregisterCritical(state.definition.id());
     long after = state.definition.handling().deregisterAfter().toNanos();
     if (after == 0 || !state.measured || state.status != CheckStatus.CRITICAL) {
       timers.cancel(end);
@@ -319,7 +320,7 @@ final class Checks {
   }
 
   private void show(CheckState state, long now) {
-    timers.cancel(new Due.OutputShown(state.definition.id()));
+    timers.cancel(new ScheduledEvent.OutputShown(state.definition.id()));
     state.shownOutput = state.output;
     state.shownAt = now;
     changed.accept(state.definition.id());

@@ -71,7 +71,7 @@ final class Interventions {
 
   private void put(Intervention given, long wallClock, StepContext step) {
     inForce.put(given.key(), given);
-    Due end = new Due.Ended(given.key());
+    ScheduledEvent end = new ScheduledEvent.Ended(given.key());
     if (given.until() == Intervention.NO_EXPIRY) {
       timers.cancel(end);
     } else {
@@ -84,7 +84,7 @@ final class Interventions {
   /** Ends an intervention; does nothing if there is none with this key. */
   void end(Intervention.Key key, String why, StepContext step) {
     if (inForce.remove(key) != null) {
-      timers.cancel(new Due.Ended(key));
+      timers.cancel(new ScheduledEvent.Ended(key));
       step.store(new Output.Storing.DropIntervention(key));
       step.notice("intervention ended check=" + key.checkId() + " why=" + why);
       changed(key, step);
@@ -102,7 +102,7 @@ final class Interventions {
   /** Handles a service that is no longer declared. */
   void serviceGone(String serviceId, long now) {
     if (!serviceId.isEmpty() && !checksOf(serviceId).isEmpty()) {
-      timers.set(new Due.DropInterventions(serviceId), now + KEPT);
+      timers.set(new ScheduledEvent.DropInterventions(serviceId), now + KEPT);
     }
   }
 

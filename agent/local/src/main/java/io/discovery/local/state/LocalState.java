@@ -97,26 +97,27 @@ public final class LocalState {
     return antiEntropy.catalog().seen() && announcements.anyWaiting();
   }
 
-  private void handle(Due due, StepContext step) {
+  private void handle(ScheduledEvent due, StepContext step) {
     switch (due) {
-      case Due.Run run -> checks.runDue(run.checkId(), step.now);
-      case Due.Recheck again -> checks.retry(again.checkId());
-      case Due.Slow slow -> checks.markSlow(slow.run(), step.now);
-      case Due.DeregisterCritical end ->
+      case ScheduledEvent.Run run -> checks.runDue(run.checkId(), step.now);
+      case ScheduledEvent.Recheck again -> checks.retry(again.checkId());
+      case ScheduledEvent.Slow slow -> checks.markSlow(slow.run(), step.now);
+      case ScheduledEvent.DeregisterCritical end ->
           ownership.deregisterCritical(checks.serviceToDeregister(end.checkId(), step), step);
-      case Due.Overdue overdue -> checks.overdue(overdue.run(), step);
-      case Due.Expiry expiry -> checks.expired(expiry.checkId(), step);
-      case Due.OutputShown shown -> checks.outputShown(shown.checkId(), step.now);
-      case Due.Settled settled -> settle(settled.serviceId());
-      case Due.Announced announced -> announcements.due(announced.serviceId(), step);
-      case Due.Ended ended -> interventions.end(ended.key(), "its time has expired", step);
-      case Due.DropInterventions gone ->
+      case ScheduledEvent.Overdue overdue -> checks.overdue(overdue.run(), step);
+      case ScheduledEvent.Expiry expiry -> checks.expired(expiry.checkId(), step);
+      case ScheduledEvent.OutputShown shown -> checks.outputShown(shown.checkId(), step.now);
+      case ScheduledEvent.Settled settled -> settle(settled.serviceId());
+      case ScheduledEvent.Announced announced -> announcements.due(announced.serviceId(), step);
+      case ScheduledEvent.Ended ended ->
+          interventions.end(ended.key(), "its time has expired", step);
+      case ScheduledEvent.DropInterventions gone ->
           interventions.forgotten(gone.serviceId(), services.has(gone.serviceId()), step);
-      case Due.Unanswered command -> antiEntropy.unanswered(command.command(), step);
-      case Due.Retry _ -> {}
-      case Due.RetryOf retry -> antiEntropy.retry(retry.subject());
-      case Due.Comparison _ -> antiEntropy.compareAll(step.now);
-      case Due.CallerTimeout waited -> pendingCallers.waited(waited.ticket(), step);
+      case ScheduledEvent.Unanswered command -> antiEntropy.unanswered(command.command(), step);
+      case ScheduledEvent.Retry _ -> {}
+      case ScheduledEvent.RetryOf retry -> antiEntropy.retry(retry.subject());
+      case ScheduledEvent.Comparison _ -> antiEntropy.compareAll(step.now);
+      case ScheduledEvent.CallerTimeout waited -> pendingCallers.waited(waited.ticket(), step);
     }
   }
 
@@ -179,7 +180,7 @@ public final class LocalState {
   }
 
   private void nowComplete(long now) {
-    if (filesRead && storeRead && !timers.has(new Due.Comparison())) {
+    if (filesRead && storeRead && !timers.has(new ScheduledEvent.Comparison())) {
       antiEntropy.compareAll(now);
     }
   }
@@ -265,7 +266,7 @@ public final class LocalState {
       }
       services.remove(id);
       serviceView = serviceView.minus(id);
-      timers.cancel(new Due.Settled(id));
+      timers.cancel(new ScheduledEvent.Settled(id));
     } else {
       Service old = services.get(id);
       boolean added = old == null;
@@ -280,7 +281,7 @@ public final class LocalState {
       }
       if (added && mustSettle(id, owned.owner())) {
         services.unsettle(id);
-        timers.set(new Due.Settled(id), step.now + settings.settleNew().toNanos());
+        timers.set(new ScheduledEvent.Settled(id), step.now + settings.settleNew().toNanos());
       }
       if (added) {
         announcements.appeared(id, ownership.announce(id), antiEntropy.catalog(), step);
@@ -312,7 +313,7 @@ public final class LocalState {
   }
 
   private void settle(String id) {
-    timers.cancel(new Due.Settled(id));
+    timers.cancel(new ScheduledEvent.Settled(id));
     services.settle(id);
     antiEntropy.markDirty(new SyncItem.OfService(id));
     services.checksOf(id).forEach(check -> antiEntropy.markDirty(new SyncItem.OfCheck(check)));

@@ -24,7 +24,7 @@ final class PendingCallers {
 
   void open(long ticket, Set<SyncItem> subjects, long now) {
     waiting.put(ticket, Set.copyOf(subjects));
-    timers.set(new Due.CallerTimeout(ticket), now + MAX_WAIT);
+    timers.set(new ScheduledEvent.CallerTimeout(ticket), now + MAX_WAIT);
   }
 
   void waited(long ticket, StepContext step) {
@@ -37,7 +37,7 @@ final class PendingCallers {
     if (waiting.isEmpty()) {
       return;
     }
-    boolean unreachable = timers.has(new Due.Retry());
+    boolean unreachable = timers.has(new ScheduledEvent.Retry());
     List<Long> done = new ArrayList<>();
     waiting.forEach(
         (ticket, subjects) -> {
@@ -46,7 +46,7 @@ final class PendingCallers {
           }
         });
     for (long ticket : done) {
-      timers.cancel(new Due.CallerTimeout(ticket));
+      timers.cancel(new ScheduledEvent.CallerTimeout(ticket));
       waited(ticket, step);
     }
   }

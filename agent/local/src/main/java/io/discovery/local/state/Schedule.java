@@ -71,11 +71,11 @@ final class Schedule {
   void begin(CheckState check, boolean existed, long now) {
     CheckDefinition definition = check.definition;
     if (definition.kind() instanceof CheckKind.Ttl ttl) {
-      timers.set(new Due.Expiry(definition.id()), now + ttl.ttl().toNanos());
+      timers.set(new ScheduledEvent.Expiry(definition.id()), now + ttl.ttl().toNanos());
     } else if (definition.kind().runs()) {
       long first = existed ? now + startupDelay(now) % interval(definition) : now;
       if (first > now) {
-        timers.set(new Due.Run(definition.id()), first);
+        timers.set(new ScheduledEvent.Run(definition.id()), first);
       } else {
         due(check, now);
       }
@@ -92,9 +92,9 @@ final class Schedule {
   /** Ends the schedule of a check that is no longer active. */
   void end(CheckState check, StepContext step) {
     String id = check.definition.id();
-    timers.cancel(new Due.Run(id));
-    timers.cancel(new Due.Recheck(id));
-    timers.cancel(new Due.Expiry(id));
+    timers.cancel(new ScheduledEvent.Run(id));
+    timers.cancel(new ScheduledEvent.Recheck(id));
+    timers.cancel(new ScheduledEvent.Expiry(id));
     if (check.run != 0) {
       step.stop(check.run);
       finished(check.run);
@@ -115,7 +115,7 @@ final class Schedule {
     // After a first run, the next one must not follow immediately.
     long earliest = now + interval / 4;
     long next = earliest + Math.floorMod(phase - earliest, interval);
-    timers.set(new Due.Run(definition.id()), next);
+    timers.set(new ScheduledEvent.Run(definition.id()), next);
     runNow(check);
   }
 
@@ -169,7 +169,7 @@ final class Schedule {
     check.queued = false;
     check.run = ++runs;
     running.put(check.run, new Running(check.definition, false));
-    timers.set(new Due.Slow(check.run), step.now + SLOW_AFTER);
+    timers.set(new ScheduledEvent.Slow(check.run), step.now + SLOW_AFTER);
     step.start(check.run, check.definition);
   }
 
@@ -180,7 +180,8 @@ final class Schedule {
     CheckDefinition check = slow.check();
     queueOf(check).markSlow();
     running.put(run, new Running(check, true));
-    timers.set(new Due.Overdue(run), now - SLOW_AFTER + check.timeout().toNanos() + OVERDUE);
+    timers.set(
+        new ScheduledEvent.Overdue(run), now - SLOW_AFTER + check.timeout().toNanos() + OVERDUE);
   }
 
   /**
@@ -192,7 +193,7 @@ final class Schedule {
       return null;
     }
     queueOf(ended.check()).ended(ended.slow());
-    timers.cancel(ended.slow() ? new Due.Overdue(run) : new Due.Slow(run));
+    timers.cancel(ended.slow() ? new ScheduledEvent.Overdue(run) : new ScheduledEvent.Slow(run));
     return ended.check();
   }
 }

@@ -12,29 +12,29 @@ import org.jspecify.annotations.Nullable;
  */
 final class TimerQueue {
   /** A timer: its time, a number that orders timers with the same time, and its event. */
-  record Entry(long at, long order, Due due) {}
+  record Entry(long at, long order, ScheduledEvent due) {}
 
-  private final Map<Due, Entry> entries = new HashMap<>();
+  private final Map<ScheduledEvent, Entry> entries = new HashMap<>();
   private final TreeSet<Entry> sorted =
       new TreeSet<>(Comparator.comparingLong(Entry::at).thenComparingLong(Entry::order));
   private long order;
 
   /** Sets the timer of an event and replaces an earlier one. */
-  void set(Due due, long at) {
+  void set(ScheduledEvent due, long at) {
     cancel(due);
     Entry entry = new Entry(at, order++, due);
     entries.put(due, entry);
     sorted.add(entry);
   }
 
-  void cancel(Due due) {
+  void cancel(ScheduledEvent due) {
     Entry entry = entries.remove(due);
     if (entry != null) {
       sorted.remove(entry);
     }
   }
 
-  boolean has(Due due) {
+  boolean has(ScheduledEvent due) {
     return entries.containsKey(due);
   }
 

@@ -91,7 +91,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
             settings.listen(),
             keys -> new GossipCore(member(keys), events.snapshot()),
             codec,
-            new Admission(settings, access.enforcement(), known(), addresses::resolveAgain),
+            new SenderPolicy(settings, access.enforcement(), known(), addresses::resolveAgain),
             events);
     thread = started;
     encryption.started(started);

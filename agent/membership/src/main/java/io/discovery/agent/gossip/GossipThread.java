@@ -66,7 +66,7 @@ final class GossipThread implements AutoCloseable {
   private final Selector selector;
   private final Function<Keyring, GossipCore> cores;
   private final Codec codec;
-  private final Admission admission;
+  private final SenderPolicy policy;
   private final Events events;
   private final BlockingQueue<Runnable> tasks = new ArrayBlockingQueue<>(MAX_TASKS);
   private final Deque<Input> inputs = new ArrayDeque<>();
@@ -85,9 +85,9 @@ final class GossipThread implements AutoCloseable {
       Selector selector,
       Function<Keyring, GossipCore> cores,
       Codec codec,
-      Admission admission,
+      SenderPolicy policy,
       Events events) {
-    this.admission = admission;
+    this.policy = policy;
     this.datagrams = datagrams;
     this.streams = streams;
     this.selector = selector;
@@ -107,7 +107,7 @@ final class GossipThread implements AutoCloseable {
       InetSocketAddress at,
       Function<Keyring, GossipCore> cores,
       Codec codec,
-      Admission admission,
+      SenderPolicy policy,
       Events events)
       throws IOException {
     Streams streams = Streams.bind(at);
@@ -122,7 +122,7 @@ final class GossipThread implements AutoCloseable {
     streams.register(selector);
     datagrams.register(selector);
     GossipThread started =
-        new GossipThread(datagrams, streams, selector, cores, codec, admission, events);
+        new GossipThread(datagrams, streams, selector, cores, codec, policy, events);
     // So the member list contains this member as soon as this method returns.
     started.updateTimeOfDay();
     events.iterationEnded(started.core);
@@ -254,11 +254,11 @@ final class GossipThread implements AutoCloseable {
       malformed.add(from, "packet", "a bug in this agent: " + e);
       return;
     }
-    if (codec.requiresKey() || admission.admitsPacket(now(), from)) {
+    if (codec.requiresKey() || policy.admitsPacket(now(), from)) {
       step(new Input.Received(from, messages));
       return;
     }
-    Output.Packet answer = admission.answer(from, messages);
+    Output.Packet answer = policy.answer(from, messages);
     if (answer != null) {
       datagrams.send(from, codec.encode(answer));
     }
@@ -267,8 +267,8 @@ final class GossipThread implements AutoCloseable {
   private void received(StreamConnection connection, Input input) {
     if (input instanceof Input.StreamRequest(long stream, Endpoint from, StreamMessage message)
         && !connection.requiresKey()
-        && !admission.admitsStream(now(), from, connection.local(), message)) {
-      streams.answer(new Output.Answer(stream, admission.answer(from, message)), codec);
+        && !policy.admitsStream(now(), from, connection.local(), message)) {
+      streams.answer(new Output.Answer(stream, policy.answer(from, message)), codec);
     } else {
       step(input);
     }

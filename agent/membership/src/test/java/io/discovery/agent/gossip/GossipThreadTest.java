@@ -58,7 +58,7 @@ class GossipThreadTest {
             at,
             this::core,
             codec,
-            AdmissionTest.admission(new FixedEnforcement(true), new KnownAddresses(() -> 1)),
+            SenderPolicyTest.policy(new FixedEnforcement(true), new KnownAddresses(() -> 1)),
             events);
     thread.close();
     assertEquals(2, cores);

@@ -117,7 +117,8 @@ public final class ConfigKeys {
     live("queries", "Prepared queries, read by servers: docs/queries.md.");
     act(
         "ports",
-        "Ports: dns, http, https, server, serf_lan, serf_wan, ui; -1: off, as are https and ui.");
+        "Ports: dns, http, https, server, serf_lan, serf_wan, ui. -1 turns a port off; https and ui"
+            + " are off by default.");
     act("puppet_state_dir", "Directory of Puppet's state. Default: /run/discovery/puppet.");
     act("reconnect_timeout", "Time after which a failed member is removed. Default: 72h.");
     act(
@@ -155,7 +156,10 @@ public final class ConfigKeys {
     act("tls_cipher_suites", "Cipher suites of TLS 1.2, separated by commas.");
     act("tls_min_version", "TLSv1_2 or TLSv1_3. Default: TLSv1_2.");
     act("ui", "Whether the HTTP API serves the web page at /ui/. Default: true.");
-    act("ui_config", "enabled: like ui; show_values (false) of keys on the port ui: docs/web.md.");
+    act(
+        "ui_config",
+        "enabled is the same as ui. show_values (default: false) shows the values of keys on"
+            + " ports.ui: docs/web.md.");
     act("ui_dir", "Turns the built-in web page on, like ui; the directory is not read.");
     act("verify_incoming", "Whether clients of every TLS port must present a certificate.");
     act("verify_incoming_https", "The same for HTTPS only.");

@@ -47,7 +47,7 @@ final class DatacentersSection implements SectionFiles.Section<DatacenterSetting
       fields.refuse(
           "crl_file",
           "is set without ca_file",
-          "add ca_file; the lists of this datacenter's authority hold without it");
+          "add ca_file, or remove crl_file to use the revocation lists of the local datacenter");
     }
     return new DatacenterSettings(
         name,

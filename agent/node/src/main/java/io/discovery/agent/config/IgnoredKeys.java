@@ -108,7 +108,7 @@ final class IgnoredKeys {
               "rename keys that contain them"),
           new Row(
               "disable_kv_key_validation",
-              "names of keys are not restricted in that way",
+              "the agent does not apply Consul's validation of key names",
               HARMLESS),
           new Row("disable_remote_exec", "agents never run commands that others send", HARMLESS),
           new Row("enable_debug", "there are no profiling endpoints", HARMLESS),

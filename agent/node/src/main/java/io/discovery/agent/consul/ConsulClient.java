@@ -67,7 +67,7 @@ public final class ConsulClient {
   public static HttpUrl url(String address) throws URISyntaxException {
     HttpUrl url = HttpUrl.of(address.contains("://") ? address : "http://" + address);
     if (!url.user().isEmpty() || url.target().contains("?")) {
-      throw new URISyntaxException("", "it has a user or a query");
+      throw new URISyntaxException("", "it contains a user name or a query string");
     }
     return url;
   }

@@ -4,7 +4,7 @@ import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.PublishedState;
 import io.discovery.catalog.Instance;
 import io.discovery.catalog.Topic;
-import io.discovery.federation.Reach;
+import io.discovery.federation.Reachability;
 import io.discovery.local.document.Durations;
 import io.discovery.local.explanation.Explainer;
 import io.discovery.local.explanation.Explanation;
@@ -28,7 +28,7 @@ final class RemoteExplainer {
   private RemoteExplainer() {}
 
   static CompletableFuture<Explanation> explain(
-      ExplanationRequest request, Reach reach, CatalogAccess catalog, boolean onlyPassing) {
+      ExplanationRequest request, Reachability reach, CatalogAccess catalog, boolean onlyPassing) {
     List<Topic> topics = List.of(new Topic.OfService(request.service()));
     return catalog
         .fetch(topics)
@@ -56,7 +56,7 @@ final class RemoteExplainer {
 
   private static Explanation explain(
       ExplanationRequest request,
-      Reach reach,
+      Reachability reach,
       List<Instance> instances,
       long ageMillis,
       boolean onlyPassing) {
@@ -98,6 +98,6 @@ final class RemoteExplainer {
         ExplanationStep.Link.CLUSTER,
         finding,
         text,
-        "check the line and its servers: discovery operator datacenters");
+        "check the network to that datacenter and its servers; run discovery operator datacenters");
   }
 }

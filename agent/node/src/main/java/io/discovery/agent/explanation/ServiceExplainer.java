@@ -12,7 +12,7 @@ import io.discovery.catalog.Instance;
 import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.ServiceEntry;
 import io.discovery.catalog.Topic;
-import io.discovery.federation.Reach;
+import io.discovery.federation.Reachability;
 import io.discovery.local.definition.CheckKind;
 import io.discovery.local.document.Problem;
 import io.discovery.local.explanation.Explainer;
@@ -128,7 +128,7 @@ public final class ServiceExplainer {
   public @Nullable CompletableFuture<Explanation> explainRemote(
       ExplanationRequest request, Datacenters others) {
     String name = FoldedNames.fold(request.datacenter());
-    Reach reach = others.reach(name);
+    Reachability reach = others.reach(name);
     CatalogAccess copy = others.catalog(name);
     return reach == null || copy == null
         ? null

@@ -141,7 +141,7 @@ public final class QuerySync implements AutoCloseable {
     if (result.result() instanceof Command.Result.Refused refused) {
       warn("queries refused why=" + refused.why());
     } else {
-      LOG.log(Level.INFO, "queries of files in force count=" + command.queries().size());
+      LOG.log(Level.INFO, "prepared queries from files applied count=" + command.queries().size());
     }
     resume();
   }

@@ -60,7 +60,7 @@ public enum Metric {
   DATACENTER_AGE(
       "discovery_datacenter_age_seconds",
       Kind.GAUGE,
-      "Age of the oldest of them; below 5 while the other datacenter works.",
+      "Age of the oldest data cached from another datacenter; below 5 while that datacenter works.",
       "name"),
   CATALOG_NODES("discovery_catalog_nodes", Kind.GAUGE, "Nodes in the catalog."),
   CATALOG_SERVICES(

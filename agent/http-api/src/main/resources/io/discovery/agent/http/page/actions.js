@@ -44,7 +44,7 @@ function Intervention({ target, active, name, label, title, effect, fields }) {
   if (active) {
     return html`<${FormButton} key="end" label="End ${name}" title="End ${name} of ${title}" verb="End ${name}"
       submit=${() => put(target, { enable: false })}>
-      <p>DNS and the API answer by its checks and declared weights again.</p>
+      <p>Its checks and declared weights determine the answers of DNS and the API again.</p>
     <//>`;
   }
   return html`<${FormButton} key="start" label=${label} title="${label}: ${title}" verb="Start ${name}"

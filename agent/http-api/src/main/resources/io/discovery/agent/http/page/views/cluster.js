@@ -111,7 +111,7 @@ function Activity() {
   const intervals = activity.data.Intervals.filter((each) => Date.parse(each.End) - Date.parse(each.Start) >= MIN_INTERVAL);
   if (!intervals.length) return html`<p class="muted">${activity.data.Server} has just started to record.</p>`;
   return html`
-    <p class="muted">As ${activity.data.Server} has seen it since <${Time} at=${intervals[0].Start} />. Reads are those of this server alone.</p>
+    <p class="muted">Recorded by ${activity.data.Server} since <${Time} at=${intervals[0].Start} />. Reads are counted for this server only.</p>
     <div class="plots">
       <${Plot} title="Writes per second" intervals=${intervals} series=${{ Writes: 'Writes' }} unit=${1} />
       <${Plot} title="Reads per second" intervals=${intervals} series=${{ HTTP: 'HTTPReads', DNS: 'DNSAnswers' }} unit=${1} />

@@ -167,7 +167,7 @@ function Readable({ name, query }) {
         ${!edits && writes && html`<div class="buttons">
           ${editable && html`<button onClick=${() => setEditing(true)}>${version.index ? 'Edit' : 'Create'}</button>`}
           ${version.index > 0 && html`<${Delete} name=${name} index=${version.index} />`}
-          ${!editable && html`<span class="muted">An editor would change these bytes; use <code>discovery kv put</code>.</span>`}
+          ${!editable && html`<span class="muted">A browser cannot edit this value without changing its bytes; use <code>discovery kv put</code>.</span>`}
         </div>`}
       </div>
       ${version.index > 0 && html`<div><${LastChange} name=${name} version=${version} git=${git} /></div>`}

@@ -104,7 +104,7 @@ function Known({ node, services, checks }) {
         </div>
         <h2>Last Puppet run</h2>
         <div class="card">
-          ${hasLiveAgent(checks) ? html`<${PuppetRun} name=${name} />` : html`<p class="muted">Only a running agent knows it.</p>`}
+          ${hasLiveAgent(checks) ? html`<${PuppetRun} name=${name} />` : html`<p class="muted">Not available: this machine has no running agent.</p>`}
         </div>
         <h2>Round-trip times</h2>
         <div class="card"><${RoundTrips} name=${name} members=${members} /></div>

@@ -134,5 +134,5 @@ export function Problems() {
           <${Problem} key="${problem.Kind} ${problem.Name}" problem=${problem} explains=${i < MAX_EXPLAINED} incidents=${incidents} />`)}
       </ol>
       ${more(overview.Problems.length)}
-      ${overview.Omitted > 0 && html`<p class="muted">The lists of services and machines have ${number(overview.Omitted)} more.</p>`}`}`;
+      ${overview.Omitted > 0 && html`<p class="muted">Problems not shown here: ${number(overview.Omitted)}. See Services and Machines.</p>`}`}`;
 }

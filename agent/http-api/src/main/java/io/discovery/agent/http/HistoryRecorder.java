@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The recent past as one server has seen it: when checks changed their status, and its activity by
  * minute. It is kept in memory only. Belongs to one event loop.
  */
-final class Recorder {
+final class HistoryRecorder {
   /** Intervals that are kept: six hours, 20 KiB. */
   static final int MAX_INTERVALS = 360;
 
@@ -37,7 +37,7 @@ final class Recorder {
   /**
    * @param clock ms since the epoch
    */
-  Recorder(
+  HistoryRecorder(
       CatalogAccess catalog, LongSupplier clock, LongSupplier httpReads, LongSupplier dnsAnswers) {
     this.catalog = catalog;
     this.clock = clock;

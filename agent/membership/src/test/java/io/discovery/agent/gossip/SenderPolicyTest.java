@@ -25,7 +25,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class AdmissionTest {
+class SenderPolicyTest {
   private static final Endpoint SELF = new Endpoint(InetAddress.ofLiteral("192.0.2.1"), 8301);
   private static final Endpoint OTHER = new Endpoint(InetAddress.ofLiteral("192.0.2.2"), 8301);
   private static final InetSocketAddress LOCAL = new InetSocketAddress(SELF.address(), SELF.port());
@@ -35,10 +35,10 @@ class AdmissionTest {
   private long millis = 1;
   private final KnownAddresses known = new KnownAddresses(() -> millis);
   private final FixedEnforcement mode = new FixedEnforcement(true);
-  private final Admission admission = admission(mode, known);
+  private final SenderPolicy policy = policy(mode, known);
 
-  static Admission admission(Enforcement mode, KnownAddresses known) {
-    return new Admission(
+  static SenderPolicy policy(Enforcement mode, KnownAddresses known) {
+    return new SenderPolicy(
         new GossipSettings(
             "self",
             LOCAL,
@@ -61,37 +61,37 @@ class AdmissionTest {
 
   @Test
   void anUnknownSenderIsRefusedAtOnceAndReportedIfItStaysUnknown() {
-    assertFalse(admission.admitsPacket(0, OTHER));
+    assertFalse(policy.admitsPacket(0, OTHER));
     assertEquals(List.of(), mode.reported());
-    assertFalse(admission.admitsPacket(Admission.GRACE_NANOS, OTHER));
+    assertFalse(policy.admitsPacket(SenderPolicy.GRACE_NANOS, OTHER));
     assertEquals(List.of("host 192.0.2.2"), mode.reported());
   }
 
   @Test
   void aPermissiveAgentAdmitsAndReportsAnUnknownJoin() {
     FixedEnforcement permissive = new FixedEnforcement(false);
-    assertTrue(admission(permissive, known).admitsStream(0, OTHER, LOCAL, JOIN));
+    assertTrue(policy(permissive, known).admitsStream(0, OTHER, LOCAL, JOIN));
     assertEquals(List.of("host 192.0.2.2"), permissive.reported());
   }
 
   @Test
   void anInvitationExpiresAndAConfiguredAddressDoesNot() {
     known.invite(OTHER.address());
-    assertTrue(admission.admitsStream(0, OTHER, LOCAL, JOIN));
+    assertTrue(policy.admitsStream(0, OTHER, LOCAL, JOIN));
     millis += KnownAddresses.INVITATION_MILLIS;
-    assertFalse(admission.admitsStream(0, OTHER, LOCAL, JOIN));
+    assertFalse(policy.admitsStream(0, OTHER, LOCAL, JOIN));
     known.addConfigured(OTHER.address());
     millis += RECONNECT.toMillis();
-    assertTrue(admission.admitsStream(0, OTHER, LOCAL, JOIN));
+    assertTrue(policy.admitsStream(0, OTHER, LOCAL, JOIN));
   }
 
   @Test
   void aPrunedMemberIsUnknown() {
     known.addNamed(OTHER.address());
     known.setMembers(member(OTHER, Member.Status.FAILED));
-    assertTrue(admission.admitsPacket(0, OTHER));
+    assertTrue(policy.admitsPacket(0, OTHER));
     known.setMembers(List.of());
-    assertFalse(admission.admitsPacket(0, OTHER));
+    assertFalse(policy.admitsPacket(0, OTHER));
     assertFalse(known.isNamed(OTHER.address()));
   }
 
@@ -118,15 +118,15 @@ class AdmissionTest {
     Endpoint sender;
     try (DatagramSocket socket = new DatagramSocket(0, loopback)) {
       sender = new Endpoint(loopback, socket.getLocalPort());
-      assertTrue(admission.admitsPacket(0, sender));
+      assertTrue(policy.admitsPacket(0, sender));
     }
-    assertFalse(admission.admitsPacket(0, sender));
+    assertFalse(policy.admitsPacket(0, sender));
   }
 
   @Test
   void aRefusedProbeIsAnsweredOnlyToItsSender() {
-    Output.Packet answer = admission.answer(OTHER, List.of(new Message.Ping(7, "self", SELF, "")));
+    Output.Packet answer = policy.answer(OTHER, List.of(new Message.Ping(7, "self", SELF, "")));
     assertEquals(OTHER, Objects.requireNonNull(answer).to());
-    assertNull(admission.answer(OTHER, List.of(new Message.Ping(7, "", null, ""))));
+    assertNull(policy.answer(OTHER, List.of(new Message.Ping(7, "", null, ""))));
   }
 }

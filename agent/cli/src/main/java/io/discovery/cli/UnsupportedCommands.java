@@ -3,8 +3,8 @@ package io.discovery.cli;
 import org.jspecify.annotations.Nullable;
 
 /** The commands of Consul that do not exist here, each with the reason and an alternative. */
-final class AbsentCommands {
-  private AbsentCommands() {}
+final class UnsupportedCommands {
+  private UnsupportedCommands() {}
 
   /** Returns the explanation, or null if the name is not one of these commands. */
   static @Nullable String explanation(String name) {

@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
  * The words with which the handlers of Consul 1.8 refuse a request body. Clients recognise errors
  * by them, so they precede the explanation.
  */
-final class ConsulWords {
+final class ConsulErrorTexts {
   static final String UNDECODED = "Request decode failed";
 
-  private ConsulWords() {}
+  private ConsulErrorTexts() {}
 
   /**
    * Answers 400 with one line for each problem.

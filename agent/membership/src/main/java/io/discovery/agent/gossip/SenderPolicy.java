@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Decides whose messages reach the core while unencrypted gossip is accepted. Only the gossip
  * thread uses it.
  */
-final class Admission {
+final class SenderPolicy {
   /**
    * A new member sends messages before all others have learned of it. So an unknown sender is
    * reported only if it is still unknown after this time, ns, or if it tries to join.
@@ -43,7 +43,7 @@ final class Admission {
   /**
    * @param joinRefused called when an unknown address tries to join
    */
-  Admission(
+  SenderPolicy(
       GossipSettings settings,
       Enforcement enforcement,
       KnownAddresses known,

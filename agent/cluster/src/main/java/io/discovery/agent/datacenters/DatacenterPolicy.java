@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which servers may speak for another datacenter. Any thread, unless stated otherwise. */
-final class Admission {
-  private static final System.Logger LOG = System.getLogger(Admission.class.getName());
+final class DatacenterPolicy {
+  private static final System.Logger LOG = System.getLogger(DatacenterPolicy.class.getName());
 
   /** The certificates for a datacenter with an authority of its own, or why they cannot be read. */
   private record Authority(
@@ -44,7 +44,7 @@ final class Admission {
   /**
    * @param trusted whether an address is in {@code access.trusted_addresses}
    */
-  Admission(ServerDatacenters.Settings settings, Predicate<InetAddress> trusted) {
+  DatacenterPolicy(ServerDatacenters.Settings settings, Predicate<InetAddress> trusted) {
     this.settings = settings;
     this.trusted = trusted;
   }
@@ -204,7 +204,7 @@ final class Admission {
   }
 
   void close() {
-    authorities.values().forEach(Admission::close);
+    authorities.values().forEach(DatacenterPolicy::close);
   }
 
   private static void close(Authority authority) {

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * The data for one answer, in which a datacenter counts as unreachable because it has not delivered
  * a topic in time. Its list of datacenters is a new object, so that the answer is not used again.
  */
-record WithoutDatacenter(RegistrySource source, List<KnownDatacenter> datacenters)
+record UnreachableDatacenterSource(RegistrySource source, List<KnownDatacenter> datacenters)
     implements RegistrySource {
   static RegistrySource of(RegistrySource source, String skipped) {
-    return new WithoutDatacenter(
+    return new UnreachableDatacenterSource(
         source,
         source.datacenters().stream()
             .map(each -> each.name().equals(skipped) ? new KnownDatacenter(skipped, false) : each)
