@@ -11,7 +11,6 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.LongUnaryOperator;
 
 /**
  * A model of one server's log: what its core has requested, and what its disk has confirmed as
@@ -37,7 +36,7 @@ final class DurableLogModel {
   private record IndexedConfiguration(long index, Configuration configuration) {}
 
   private final LogMatchingChecker logMatching;
-  private final LongUnaryOperator committed;
+  private final CommittedHistory history;
   private final Watcher watcher;
   private final LogTerms requested;
   private final LogTerms durable;
@@ -51,15 +50,12 @@ final class DurableLogModel {
 
   private boolean mayHaveLostTail;
 
-  /**
-   * @param committed returns the term of a committed entry, or {@link LogTerms#NONE}
-   */
-  DurableLogModel(LogMatchingChecker logMatching, LongUnaryOperator committed, Watcher watcher) {
+  DurableLogModel(LogMatchingChecker logMatching, CommittedHistory history, Watcher watcher) {
     this.logMatching = logMatching;
-    this.committed = committed;
+    this.history = history;
     this.watcher = watcher;
-    requested = new LogTerms(committed);
-    durable = new LogTerms(committed);
+    requested = new LogTerms(history::term);
+    durable = new LogTerms(history::term);
   }
 
   /** The log as the core has requested it. */
@@ -194,7 +190,7 @@ final class DurableLogModel {
         first <= requested.last() + 1,
         () -> "entry %d cannot follow entry %d".formatted(first, requested.last()));
     if (first <= requested.last()) {
-      checkReplacement(persist.entries().getFirst(), leads, applied);
+      checkReplacement(persist.entries().getFirst(), persist.term(), leads, applied);
       cutAfter(first - 1);
     }
     for (Entry entry : persist.entries()) {
@@ -214,7 +210,11 @@ final class DurableLogModel {
     }
   }
 
-  private void checkReplacement(Entry first, boolean leads, long applied) {
+  /**
+   * A delayed message of a deposed leader may replace an entry that a later leader has committed
+   * without this server: Leader Completeness binds only the terms after a commit.
+   */
+  private void checkReplacement(Entry first, long term, boolean leads, long applied) {
     Violation.unless(
         !leads, () -> "a leader replaces entry %d of its log".formatted(first.index()));
     Violation.unless(
@@ -222,7 +222,9 @@ final class DurableLogModel {
         () -> "entry %d is replaced, but was applied".formatted(first.index()));
     long here = requested.term(first.index());
     Violation.unless(
-        here == first.term() || here != committed.applyAsLong(first.index()),
+        here == first.term()
+            || here != history.term(first.index())
+            || first.index() > history.committedIn(term),
         () -> "entry %d of term %d is replaced, but was committed".formatted(first.index(), here));
   }
 

@@ -41,7 +41,7 @@ final class ServerChecker {
     this.server = server;
     checks = server.checks();
     coverage = server.coverage();
-    logModel = new DurableLogModel(checks.logMatching(), checks.history()::term, checks.changes());
+    logModel = new DurableLogModel(checks.logMatching(), checks.history(), checks.changes());
     lease = new Lease(server);
   }
 

@@ -98,6 +98,12 @@ class SimulationTest {
     var _ = SimulationRunner.seed(805_989);
   }
 
+  /** A paused learner reads an Append of term 19 after term 20 has committed another entry. */
+  @Test
+  void aDeposedLeaderMayReplaceAnEntryThatALaterTermCommitted() {
+    var _ = SimulationRunner.seed(41_021_813);
+  }
+
   @Test
   void printsTheWholeTraceOfASeed() {
     Long seed = Long.getLong("simulator.seed");
