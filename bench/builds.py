@@ -4,7 +4,7 @@
 A shared machine changes its speed by more than two builds differ. So both clusters run all the time and take each
 load in turns of one second. Two processes of one build differ too, so the comparison is repeated with new clusters.
 
-    bench/builds.py --peer COMMAND [--ours COMMAND] [--only PATTERN] [--clusters 5] [--turns 6] [--warm 4]
+    bench/builds.py --peer COMMAND [--ours COMMAND] [--only PATTERN] [--clusters 6] [--turns 6] [--warm 4]
 """
 import argparse
 import collections
@@ -52,8 +52,8 @@ def in_turns(measure, pair, turns):
 def compare(commands, options):
     """Yields the name of each figure with its value for both builds."""
     if re.search(options.only, "start"):
-        ours, peer = in_turns(lambda command: summary.start(command).values(), commands, STARTS)
-        yield from zip(("start of a server, s", "start of a server: CPU, s"), ours, peer)
+        first, second = in_turns(lambda command: summary.start(command).values(), commands, STARTS)
+        yield from zip(("start of a server, s", "start of a server: CPU, s"), first, second)
     loads = {name: load for name, load in LOADS.items() if re.search(options.only, name)}
     if not loads:
         return
@@ -64,13 +64,13 @@ def compare(commands, options):
             started += clusters[-1].members
             summary.fill(clusters[-1])
         # In one piece: in turns, each cluster would compile while the other one is measured.
-        ours, peer = (http_load("leader", 32, PUT)(cluster, COMPILE_S) for cluster in clusters)
-        yield from zip((f"writes in the first {COMPILE_S} s: per s", f"writes in the first {COMPILE_S} s: CPU, µs"), ours, peer)
+        first, second = (http_load("leader", 32, PUT)(cluster, COMPILE_S) for cluster in clusters)
+        yield from zip((f"writes in the first {COMPILE_S} s: per s", f"writes in the first {COMPILE_S} s: CPU, µs"), first, second)
         for name, load in loads.items():
             for cluster in clusters:
                 load(cluster, options.warm)
-            ours, peer = in_turns(lambda cluster, load=load: load(cluster, TURN_S), clusters, options.turns)
-            yield from zip((f"{name}: per s", f"{name}: CPU, µs"), ours, peer)
+            first, second = in_turns(lambda cluster, load=load: load(cluster, TURN_S), clusters, options.turns)
+            yield from zip((f"{name}: per s", f"{name}: CPU, µs"), first, second)
 
 
 def main():
@@ -79,14 +79,16 @@ def main():
     parser.add_argument("--ours", default=os.path.join(ROOT, "agent/dist/target/discovery/bin/discovery"))
     parser.add_argument("--peer", required=True, help="the command of the other build")
     parser.add_argument("--only", default="", help="a regular expression for the names of the loads, or start")
-    parser.add_argument("--clusters", type=int, default=5, help="number of clusters of each build")
+    parser.add_argument("--clusters", type=int, default=6, help="number of clusters of each build; an even one")
     parser.add_argument("--turns", type=int, default=6, help="seconds of each load that are measured in each cluster")
     parser.add_argument("--warm", type=int, default=4, help="seconds of each load before it is measured")
     options = parser.parse_args()
     figures = collections.defaultdict(list)
-    for _ in range(options.clusters):
-        for name, ours, peer in compare((options.ours, options.peer), options):
-            figures[name].append((ours, peer))
+    for number in range(options.clusters):
+        # The cluster that is loaded first shares the cores with the start of the other one, so the builds take turns.
+        step = 1 if number % 2 == 0 else -1
+        for name, *values in compare((options.ours, options.peer)[::step], options):
+            figures[name].append(values[::step])
     print("| | ours | peer | ours / peer: median | lowest, highest |\n| --- | --- | --- | --- | --- |")
     for name, pairs in figures.items():
         ours, peer = (shown(statistics.median(side)) for side in zip(*pairs))
