@@ -33,7 +33,8 @@ final class AppendSender {
   /**
    * While a message is in flight, only a full one follows (Nagle's algorithm, RFC 896). The
    * follower's disk writes one group after another, so entries sent singly would wait as long and
-   * cost more.
+   * cost more. If no entry waits, a new commit index is sent at once: the follower can then apply
+   * its entries as soon as they are durable, one round trip earlier.
    */
   void replicate(Progress to) {
     while (to.maySend()) {
@@ -41,7 +42,7 @@ final class AppendSender {
         to.needsSnapshot();
         return;
       }
-      if (to.isBusy() && !isFull(to)) {
+      if (to.isBusy() && to.next() <= server.log.lastIndex() && !isFull(to)) {
         return;
       }
       int most = (int) Math.min(MAX_BATCH_ENTRIES, followers.lastIndexToSend(to) - to.next() + 1);

@@ -79,8 +79,8 @@
  *   <li>A server whose log cannot grow steps down and takes no part until it can. Writes that a
  *       leader had in progress are indeterminate then, because other servers have received them.
  *   <li>Heartbeats are separate messages, which never wait behind entries.
- *   <li>A new commit index is sent at once, one time for each step. A follower that has not
- *       acknowledged the newest entries gets it after its acknowledgement. A message that only
+ *   <li>A new commit index is sent at once, one time for each step. If entries wait for a
+ *       follower's acknowledgement of earlier ones, it is sent with them. A message that only
  *       raises the commit index is not answered.
  *   <li>A leader that sends a pre-vote no longer leads, so its followers may vote for it at once.
  *   <li>A voter that refuses a candidate only because its own log has more entries soon runs for

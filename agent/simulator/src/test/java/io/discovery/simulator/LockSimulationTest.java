@@ -45,7 +45,7 @@ class LockSimulationTest {
 
   @Test
   void clusterTimeDoesNotJumpAfterTheTermOfARestartedLeader() {
-    long seed = 1_013_000_010L;
+    long seed = 1_013_000_007L;
     Violation violation =
         assertThrows(
             Violation.class,

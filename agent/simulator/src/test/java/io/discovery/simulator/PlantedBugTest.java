@@ -12,8 +12,11 @@ import org.junit.jupiter.api.Test;
 
 /** Plants bugs and verifies that the simulation detects each of them. */
 class PlantedBugTest {
-  /** The number of runs in which each bug must be detected; the seeds are always the same. */
-  private static final int RUNS = 100;
+  /**
+   * The number of runs in which each bug must be detected. About two runs in a hundred detect the
+   * rarest bugs, and every change of the protocol gives the seeds other runs.
+   */
+  private static final int RUNS = 500;
 
   private static final long FIRST = 1_000_000;
 
@@ -28,13 +31,16 @@ class PlantedBugTest {
    */
   private static final Map<String, Integer> DETECTED_AT =
       Map.ofEntries(
-          Map.entry("leaving server does not object", 17),
-          Map.entry("learner not asked for consent", 14),
-          Map.entry("persisted without its term", 18),
-          Map.entry("valid tail cut", 70),
-          Map.entry("recovered from the longest log", 46),
-          Map.entry("recovery ignores damage", 65),
-          Map.entry("registration confirmed before it is stored", 11));
+          Map.entry("votes twice in a term", 14),
+          Map.entry("removed server not asked for consent", 17),
+          Map.entry("leaving server does not object", 16),
+          Map.entry("persisted without its term", 24),
+          Map.entry("replaces committed entries", 158),
+          Map.entry("lease kept over a pause", 69),
+          Map.entry("valid tail cut", 103),
+          Map.entry("wiped server keeps its id", 23),
+          Map.entry("recovered from the longest log", 12),
+          Map.entry("recovery ignores damage", 59));
 
   @Test
   void everyPlantedBugIsDetected() throws InterruptedException {
