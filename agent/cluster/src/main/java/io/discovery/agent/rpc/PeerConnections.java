@@ -45,6 +45,7 @@ public final class PeerConnections implements MetricValues.Source {
   private static final int MAX_BATCHES = 4096;
 
   private final Connector connector;
+  private final TaskBatch tasks;
   private final Supplier<PeerIdentity> self;
   private final Map<String, Map<ConnectionPurpose, PeerConnection>> byAddress = new HashMap<>();
   private final Map<UUID, Set<PeerConnection>> byServer = new HashMap<>();
@@ -80,6 +81,7 @@ public final class PeerConnections implements MetricValues.Source {
       Supplier<Vertx> vertx, String bindAddress, Supplier<PeerIdentity> self, @Nullable Tls tls) {
     this.connector = new Connector(vertx, bindAddress, tls);
     this.self = self;
+    tasks = new TaskBatch(all -> connector.loop().runOnContext(_ -> all.run()));
   }
 
   /**
@@ -118,7 +120,7 @@ public final class PeerConnections implements MetricValues.Source {
   }
 
   private void run(Runnable what) {
-    connector.loop().runOnContext(_ -> what.run());
+    tasks.add(what);
   }
 
   /** Sets the members of the cluster and their addresses. */
