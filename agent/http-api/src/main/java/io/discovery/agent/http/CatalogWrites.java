@@ -41,8 +41,12 @@ final class CatalogWrites {
         .thenApply(
             applied -> {
               if (applied.result() instanceof Command.Result.Done) {
-                lines(command, before, catalog.published().snapshot(), applied.index())
-                    .forEach(line -> LOG.log(System.Logger.Level.INFO, line));
+                // This is the thread raft, which must not wait for the reader of the log.
+                Snapshot after = catalog.published().snapshot();
+                exchange.onLoop(
+                    () ->
+                        lines(command, before, after, applied.index())
+                            .forEach(line -> LOG.log(System.Logger.Level.INFO, line)));
               }
               return applied;
             });
