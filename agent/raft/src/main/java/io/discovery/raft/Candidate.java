@@ -105,6 +105,11 @@ final class Candidate implements RoleHandler {
     startPreVote(server);
   }
 
+  @Override
+  public boolean ignoresPersisted() {
+    return false;
+  }
+
   /** Its own vote counts once it is durable. */
   @Override
   public void persisted() {

@@ -62,6 +62,11 @@ final class Follower implements RoleHandler {
   @Override
   public void persisted() {}
 
+  @Override
+  public boolean ignoresPersisted() {
+    return true;
+  }
+
   /**
    * A server that is no voter does not run for election. One that has just become a voter waits for
    * a full timeout.

@@ -187,6 +187,11 @@ final class Leader implements RoleHandler {
     advanceCommitIndex();
   }
 
+  @Override
+  public boolean ignoresPersisted() {
+    return followers.reached(server.log.lastIndex(), Progress::match) <= server.commitIndex;
+  }
+
   /**
    * Commits what a majority has made durable, if it is of the leader's own term, and with it all
    * earlier entries (paper §5.3, §5.4.2).

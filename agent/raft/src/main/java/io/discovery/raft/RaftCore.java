@@ -86,6 +86,16 @@ public final class RaftCore {
   }
 
   /**
+   * Whether {@link Input.Persisted} would cause no output. The caller may keep it until another
+   * input arrives, but must send the messages that wait for it at once.
+   */
+  public boolean delaysPersisted() {
+    return server.commitIndex <= server.durable.index
+        && !server.hardState.tailCut()
+        && server.roleHandler.ignoresPersisted();
+  }
+
+  /**
    * The last index that is durable at each member, as far as this server knows; empty unless it
    * leads.
    */

@@ -18,6 +18,9 @@ sealed interface RoleHandler permits Follower, Candidate, Leader {
   /** Called once all requests of the current term so far are durable. */
   void persisted();
 
+  /** Whether {@link #persisted} would have no effect for any outstanding request. */
+  boolean ignoresPersisted();
+
   /** Called at the end of every step: sends what the step made possible. */
   void flush();
 

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * Keeps messages until the state that they depend on is durable. For the caller of one core; holds
- * no more messages than the core has requests in progress. Confined to one thread.
+ * no more messages than the core has requests in progress. Not thread-safe.
  */
 public final class WaitingMessages {
   private final Deque<Output.Waiting> waiting = new ArrayDeque<>();

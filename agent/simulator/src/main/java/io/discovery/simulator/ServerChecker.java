@@ -98,6 +98,19 @@ final class ServerChecker {
     }
   }
 
+  /** Checks a step that the agent would have delayed until the next input: nothing waits for it. */
+  void delayable(Status before, Output output) {
+    Violation.unless(
+        output.persist() == null
+            && output.messages().isEmpty()
+            && output.waiting().isEmpty()
+            && output.apply().isEmpty()
+            && output.outcomes().isEmpty()
+            && output.reads().isEmpty()
+            && output.status().equals(before),
+        () -> "a completed write may be delayed, but causes " + Trace.of(output));
+  }
+
   /** The process has carried out a step. */
   void stepped(ServerProcess process, Input input, Status before, Output output) {
     Status now = output.status();

@@ -273,7 +273,12 @@ final class ServerProcess {
 
   private StepEffects effects(Input input) {
     executor.before(input);
+    boolean delayable =
+        input instanceof Input.Persisted && clock.now() < wakeAt && core.delaysPersisted();
     Output output = core.step(clock.now(), input);
+    if (delayable) {
+      server.checker().delayable(status, output);
+    }
     if (server.world().isTraced()) {
       server.log(() -> Trace.of(input) + " > " + Trace.of(output));
     }

@@ -137,14 +137,15 @@ public final class Consensus<R> implements AutoCloseable {
       RestoredState restored = store.takeRestored();
       int entries = restored.entries().size();
       RaftCore core = new RaftCore(settings(identity, initialState), restored);
+      PendingWrites pendingWrites = new PendingWrites(transport, inputQueue::post, clock::now);
       writer =
           LogWriter.start(
               store,
               snapshot -> receive(snapshot, stateMachine),
-              inputQueue::post,
+              pendingWrites::completed,
               inputQueue::fail);
       RaftThread<R> raft =
-          new RaftThread<>(core, writer, stateMachine, transport, inputQueue, clock);
+          new RaftThread<>(core, writer, pendingWrites, stateMachine, transport, inputQueue, clock);
       raft.begin();
       LOG.log(
           System.Logger.Level.INFO,

@@ -66,6 +66,17 @@ final class RaftInputQueue<R> {
   record Contents<R>(
       List<Input> inputs, List<Request<R>> requests, @Nullable String failure, boolean closing) {}
 
+  /**
+   * Inputs that the core would not act on. They wait for another input, because waking the thread
+   * costs more than handling them.
+   *
+   * @param proposals whether a few proposals wait
+   * @param persisted whether {@link Input.Persisted} waits
+   */
+  record Delays(boolean proposals, boolean persisted) {
+    static final Delays NONE = new Delays(false, false);
+  }
+
   /** The result of adding a request. */
   enum PostResult {
     ACCEPTED,
@@ -85,7 +96,7 @@ final class RaftInputQueue<R> {
   /** Number of waiting proposals: the writes without the changes of members. */
   private int proposals;
 
-  private boolean delaysProposals;
+  private Delays delays = Delays.NONE;
 
   PostResult post(Request<R> request) {
     int size = request instanceof Request.Write<R> write ? write.payload().length : 0;
@@ -110,14 +121,16 @@ final class RaftInputQueue<R> {
   }
 
   private boolean hasDueRequests() {
-    boolean delayed = delaysProposals && proposals < MAX_DELAYED && bytes < MAX_DELAYED_BYTES;
+    boolean delayed = delays.proposals() && proposals < MAX_DELAYED && bytes < MAX_DELAYED_BYTES;
     return requests.size() > (delayed ? proposals : 0);
   }
 
   void post(Input input) {
     synchronized (lock) {
       inputs.add(input);
-      lock.notifyAll();
+      if (!(input instanceof Input.Persisted && delays.persisted())) {
+        lock.notifyAll();
+      }
     }
   }
 
@@ -166,13 +179,12 @@ final class RaftInputQueue<R> {
    * @param clock returns nanoseconds
    * @param wakeAt time of that clock, or {@link Output#NEVER}
    * @param seenClosing whether the caller already knows that the queue is closed
-   * @param delaying whether a few proposals wait for another input, because waking the thread costs
-   *     more than a proposal does
+   * @param delayed inputs that do not end the wait
    */
-  Contents<R> take(Clock clock, long wakeAt, boolean seenClosing, boolean delaying)
+  Contents<R> take(Clock clock, long wakeAt, boolean seenClosing, Delays delayed)
       throws InterruptedException {
     synchronized (lock) {
-      delaysProposals = delaying;
+      delays = delayed;
       while (inputs.isEmpty()
           && !hasDueRequests()
           && failure == null

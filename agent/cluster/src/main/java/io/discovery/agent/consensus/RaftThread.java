@@ -12,7 +12,6 @@ import io.discovery.raft.RaftCore;
 import io.discovery.raft.Role;
 import io.discovery.raft.Status;
 import io.discovery.raft.UnsupportedFeatureLevel;
-import io.discovery.raft.WaitingMessages;
 import io.discovery.raft.log.LogWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,9 +34,7 @@ final class RaftThread<R> {
   private final RaftInputQueue<R> inputQueue;
   private final RaftInputQueue.Clock clock;
   private final PendingRequests<R> requests = new PendingRequests<>();
-  private final WaitingMessages waitingMessages = new WaitingMessages();
-  private final DurationHistogram writes = new DurationHistogram();
-  private final WriteLatency writeLatency = new WriteLatency(writes);
+  private final PendingWrites pendingWrites;
 
   private volatile Status status = new Status(0, Role.FOLLOWER, null, Configuration.NONE, true);
 
@@ -65,12 +62,14 @@ final class RaftThread<R> {
   RaftThread(
       RaftCore core,
       LogWriter writer,
+      PendingWrites pendingWrites,
       StateMachine<R> stateMachine,
       Transport transport,
       RaftInputQueue<R> inputQueue,
       RaftInputQueue.Clock clock) {
     this.core = core;
     this.writer = writer;
+    this.pendingWrites = pendingWrites;
     this.stateMachine = stateMachine;
     this.transport = transport;
     this.inputQueue = inputQueue;
@@ -97,7 +96,7 @@ final class RaftThread<R> {
 
   /** Returns the durations of writes to the log. Any thread. */
   DurationHistogram writes() {
-    return writes;
+    return pendingWrites.durations();
   }
 
   /** Returns the index up to which each member had the log at the previous call. Any thread. */
@@ -130,8 +129,8 @@ final class RaftThread<R> {
   @Nullable String run() {
     try {
       while (!(closing && requests.isEmpty())) {
-        RaftInputQueue.Contents<R> taken =
-            inputQueue.take(clock, wakeAt, closing, core.delaysProposals());
+        var delays = new RaftInputQueue.Delays(core.delaysProposals(), core.delaysPersisted());
+        RaftInputQueue.Contents<R> taken = inputQueue.take(clock, wakeAt, closing, delays);
         List<Input> requestInputs = requests.register(taken.requests());
         if (taken.failure() != null) {
           return fail(taken.failure());
@@ -186,7 +185,7 @@ final class RaftThread<R> {
   }
 
   private void step(Input input) {
-    release(input);
+    pendingWrites.release(input);
     Output output = core.step(clock.now(), input);
     wakeAt = output.wakeAt();
     if (indexes.last() != core.lastIndex() || indexes.committed() != core.commitIndex()) {
@@ -196,9 +195,9 @@ final class RaftThread<R> {
       matchedWanted = false;
       matched = core.matched();
     }
+    pendingWrites.add(output);
     Persist persist = output.persist();
     if (persist != null) {
-      writeLatency.started(persist, clock.now());
       writer.persist(persist);
     }
     if (output.probeStorage()) {
@@ -221,7 +220,6 @@ final class RaftThread<R> {
     if (!output.messages().isEmpty()) {
       transport.send(output.messages());
     }
-    waitingMessages.add(output.waiting());
     boolean replaced = output.restored() != Output.NOTHING_RESTORED;
     if (replaced) {
       stateMachine.installReceived(output.restored());
@@ -236,20 +234,6 @@ final class RaftThread<R> {
     snapshots(output);
     if (!output.apply().isEmpty()) {
       step(new Input.Applied(output.apply().getLast().index()));
-    }
-  }
-
-  /** Sends the messages that waited for this write, or drops them if the write failed. */
-  private void release(Input input) {
-    if (input instanceof Input.Persisted done) {
-      writeLatency.durable(done, clock.now());
-      List<Message> ready = waitingMessages.persisted(done);
-      if (!ready.isEmpty()) {
-        transport.send(ready);
-      }
-    } else if (input instanceof Input.NotPersisted) {
-      writeLatency.refused();
-      waitingMessages.notPersisted();
     }
   }
 

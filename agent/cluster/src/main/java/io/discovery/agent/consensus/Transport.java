@@ -4,7 +4,10 @@ import io.discovery.raft.Message;
 import io.discovery.raft.Status;
 import java.util.List;
 
-/** Sends messages to the other servers. Called on the thread {@code raft}; must not block. */
+/**
+ * Sends messages to the other servers. Called on the threads {@code raft} and {@code raft-log};
+ * must not block.
+ */
 public interface Transport {
   /** For a cluster of one server. */
   Transport NONE =

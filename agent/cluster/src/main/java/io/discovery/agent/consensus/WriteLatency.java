@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how long the log takes to make a write durable, including the waiting time. It measures
- * one write at a time, which is representative and needs no memory. Used by the thread {@code
- * raft}.
+ * one write at a time, which is representative and needs no memory. Not thread-safe.
  */
 final class WriteLatency {
   private final DurationHistogram durations;

@@ -3,10 +3,14 @@ package io.discovery.agent.consensus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.agent.consensus.RaftInputQueue.Delays;
 import io.discovery.raft.Input;
 import io.discovery.raft.Output;
 import io.discovery.raft.ReadConsistency;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,7 +28,7 @@ class RaftInputQueueTest {
   }
 
   private int taken(long wakeAt, boolean delaying) throws InterruptedException {
-    return queue.take(clock, wakeAt, false, delaying).requests().size();
+    return queue.take(clock, wakeAt, false, new Delays(delaying, false)).requests().size();
   }
 
   @Test
@@ -49,6 +53,39 @@ class RaftInputQueueTest {
     propose(2, 1);
     queue.close();
     assertEquals(2, taken(Output.NEVER, true));
+  }
+
+  /** Starts a {@code take} on another thread, and returns once that thread waits. */
+  private FutureTask<List<Input>> waiting(long wakeAt, Delays delays) {
+    var taken = new FutureTask<>(() -> queue.take(clock, wakeAt, false, delays).inputs());
+    Thread thread = Thread.ofPlatform().daemon().start(taken);
+    while (thread.getState() == Thread.State.RUNNABLE) {
+      Thread.onSpinWait();
+    }
+    return taken;
+  }
+
+  @Test
+  void aCompletedWriteWakesTheThreadUnlessTheCoreDelaysIt()
+      throws InterruptedException, ExecutionException {
+    Input persisted = new Input.Persisted(1, 1);
+    FutureTask<List<Input>> taken = waiting(Output.NEVER, new Delays(true, false));
+    queue.post(persisted);
+    assertEquals(List.of(persisted), taken.get());
+
+    long wakeAt = clock.now() + TimeUnit.MILLISECONDS.toNanos(500);
+    taken = waiting(wakeAt, new Delays(false, true));
+    queue.post(persisted);
+    var _ = taken.get();
+    assertTrue(clock.now() >= wakeAt);
+  }
+
+  @Test
+  void aRefusedWriteIsNeverDelayed() throws InterruptedException, ExecutionException {
+    Input refused = new Input.NotPersisted(1, "the disk is full");
+    FutureTask<List<Input>> taken = waiting(Output.NEVER, new Delays(true, true));
+    queue.post(refused);
+    assertEquals(List.of(refused), taken.get());
   }
 
   @Test
