@@ -5,8 +5,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.ParseException;
+import org.eclipse.jgit.api.errors.GitAPIException;
 import org.eclipse.jgit.internal.storage.file.FileRepository;
+import org.eclipse.jgit.internal.storage.file.GC;
 import org.eclipse.jgit.lib.ObjectInserter;
+import org.eclipse.jgit.lib.ProgressMonitor;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 import org.eclipse.jgit.transport.PackParser;
 
@@ -18,11 +22,39 @@ final class BoundedRepository extends FileRepository {
   /** Largest object, bytes. A delta is resolved in memory, beside its base. */
   static final long MAX_OBJECT_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
+  private static final System.Logger LOG = System.getLogger(BoundedRepository.class.getName());
+
   private final Path directory;
+  private boolean collectionFailed;
 
   BoundedRepository(Path directory) throws IOException {
     super(new FileRepositoryBuilder().setGitDir(directory.toFile()).setBare().setup());
     this.directory = directory;
+  }
+
+  /**
+   * Merges the packs once there are many; JGit calls it after each fetch. JGit itself would use
+   * another thread, which keeps writing after the clone was closed, deleted or opened again.
+   */
+  @Override
+  public void autoGC(ProgressMonitor monitor) {
+    if (collectionFailed) {
+      return;
+    }
+    GC collection = new GC(this);
+    collection.setAuto(true);
+    // Packs that are kept for an hour would start a collection at each fetch of that hour.
+    collection.setPackExpireAgeMillis(0);
+    try {
+      var _ = collection.gc();
+    } catch (IOException | ParseException | GitAPIException e) {
+      // The fetch has succeeded, and another attempt would delay each of the next ones.
+      collectionFailed = true;
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "git clone not compacted directory=%s: %s; check the disk, then restart the agent"
+              .formatted(directory, e));
+    }
   }
 
   @Override

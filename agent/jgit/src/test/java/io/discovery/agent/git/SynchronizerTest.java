@@ -12,12 +12,14 @@ import io.discovery.catalog.Snapshot;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Commits of a real repository reach the store whole, or wait with a reason. */
@@ -148,6 +150,20 @@ class SynchronizerTest extends SyncFixture {
       store = following;
     }
     assertTrue(applied > 30 && applied < 110, "applied: " + applied);
+  }
+
+  /** Each fetch adds a pack, and JGit's limit is 50. */
+  @Test
+  void aFetchMergesManyPacksBeforeItReturns() throws IOException {
+    for (int i = 0; i < 60; i++) {
+      origin.files.put("a", Integer.toString(i));
+      assertTrue(commitAndSync());
+    }
+    try (Stream<Path> files = Files.list(home.resolve("clone/objects/pack"))) {
+      long packs = files.filter(file -> file.toString().endsWith(".pack")).count();
+      assertTrue(packs < 20, "packs: " + packs);
+    }
+    assertEquals(Map.of("p/a", "59"), store.values());
   }
 
   @Test
