@@ -54,8 +54,7 @@ final class SessionBody {
       Value.Obj object = JsonDocument.readObject(BodyProblems.SOURCE, text);
       Fields fields = Fields.of(object, problems);
       Dispatcher.requireDatacenter(fields.text("Datacenter", ""), datacenter);
-      Session session =
-          session(fields, Checks.of(fields, object), originNode == null ? node : originNode);
+      Session session = session(fields, Checks.of(fields, object), defaultNode(originNode));
       fields.finishLeniently();
       if (!problems.none()) {
         throw undecoded(problems.all());
@@ -68,6 +67,11 @@ final class SessionBody {
 
   private static HttpProblem undecoded(List<Problem> problems) {
     return HttpProblem.bad("Request decode failed: " + BodyProblems.of(problems).responseText());
+  }
+
+  /** Returns the node of a session that names none; see {@link #read}. */
+  String defaultNode(@Nullable String originNode) {
+    return originNode == null ? node : originNode;
   }
 
   private Session session(Fields fields, Checks checks, String originNode) {

@@ -3,6 +3,7 @@ package io.discovery.agent.http;
 import io.discovery.access.CommandRequirements;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.sessions.Renewals;
+import io.discovery.catalog.Check;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Session;
 import io.discovery.catalog.Snapshot;
@@ -12,10 +13,15 @@ import io.discovery.raft.ReadConsistency;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** {@code /v1/session}: sessions, which hold the locks on keys. */
 final class SessionEndpoints {
   private static final String MISSING = "Missing session";
+
+  /** How long a new session waits until the leader has registered the agent's node, s. */
+  private static final long REGISTRATION_SECONDS = 2;
 
   private final CatalogAccess catalog;
   private final Renewals renewals;
@@ -31,17 +37,61 @@ final class SessionEndpoints {
     exchange.body(
         HttpLimits.BODY,
         body -> {
-          Session session = bodies.read(body, exchange.request().originNode());
-          exchange.after(
-              exchange.submit(catalog, new Command.SessionCreate(session)),
-              applied -> {
-                if (applied.result() instanceof Command.Result.Refused refused) {
-                  throw HttpProblem.asConsul(refused.why());
-                }
-                exchange.answer(
-                    ResponseContent.json(exchange.json().object().text("ID", session.id()).end()));
-              });
+          String origin = exchange.request().originNode();
+          Session session = bodies.read(body, origin);
+          boolean early =
+              session.node().equalsIgnoreCase(bodies.defaultNode(origin))
+                  && session.nodeChecks().contains(Check.SERF_HEALTH)
+                  && !isMember(catalog.published().snapshot(), session.node());
+          create(exchange, session, early);
         });
+  }
+
+  /**
+   * @param early whether the agent may be so new that the leader has not registered it yet. Then a
+   *     refused session is created again after the registration
+   */
+  private void create(HttpExchange exchange, Session session, boolean early) {
+    exchange.after(
+        exchange.submit(catalog, new Command.SessionCreate(session)),
+        applied -> {
+          if (!(applied.result() instanceof Command.Result.Refused refused)) {
+            exchange.answer(
+                ResponseContent.json(exchange.json().object().text("ID", session.id()).end()));
+          } else if (early) {
+            CompletableFuture<Boolean> registered = new CompletableFuture<>();
+            awaitMember(exchange, session.node(), registered);
+            exchange.after(
+                registered.completeOnTimeout(false, REGISTRATION_SECONDS, TimeUnit.SECONDS),
+                _ -> create(exchange, session, false));
+          } else {
+            throw HttpProblem.asConsul(refused.why());
+          }
+        });
+  }
+
+  private void awaitMember(
+      HttpExchange exchange, String node, CompletableFuture<Boolean> registered) {
+    Snapshot state = catalog.published().snapshot();
+    if (isMember(state, node)) {
+      registered.complete(true);
+    } else if (!registered.isDone()) {
+      Topic topic = new Topic.OfNode(node);
+      CatalogAccess.Watch watch =
+          catalog.watch(
+              topic,
+              state.indexOf(topic),
+              () -> exchange.onLoop(() -> awaitMember(exchange, node, registered)));
+      var _ = registered.whenComplete((_, _) -> watch.cancel());
+    }
+  }
+
+  private static boolean isMember(Snapshot state, String node) {
+    return state
+        .registry()
+        .node(node)
+        .filter(entry -> entry.checks().containsKey(Check.SERF_HEALTH))
+        .isPresent();
   }
 
   /** Succeeds even if the session does not exist. */

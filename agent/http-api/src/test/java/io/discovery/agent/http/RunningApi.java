@@ -293,7 +293,7 @@ final class RunningApi implements AutoCloseable {
     }
   }
 
-  private static Command ownNode() {
+  static Command ownNode() {
     SortedMap<String, String> addresses =
         sorted(
             Map.of(

@@ -58,6 +58,25 @@ class SessionEndpointsTest {
   }
 
   @Test
+  void aSessionOnANewAgentWaitsUntilTheLeaderHasRegisteredItsNode() throws InterruptedException {
+    api.catalog.submit(new Command.DeregisterNode(RunningApi.NODE));
+    CompletableFuture<String> id = CompletableFuture.supplyAsync(() -> create(""));
+    api.catalog.watched.acquire();
+    api.catalog.submit(RunningApi.ownNode());
+    assertEquals(shown(id.join(), "", 15_000_000_000L, DEFAULTS, ALIVE), info(id.join()));
+    api.catalog.awaitNoWatch();
+  }
+
+  @Test
+  void aSessionOnAnAgentThatIsNeverRegisteredIsRefused() throws InterruptedException {
+    api.catalog.submit(new Command.DeregisterNode(RunningApi.NODE));
+    HttpResponse<String> response = api.put("/v1/session/create", "");
+    assertEquals(500, response.statusCode());
+    assertTrue(response.body().startsWith("Missing node registration"), response::body);
+    api.catalog.awaitNoWatch();
+  }
+
+  @Test
   void allFieldsCanBeSet() {
     String id =
         create(
