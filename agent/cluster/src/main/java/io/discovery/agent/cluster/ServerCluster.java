@@ -38,6 +38,8 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServerCluster
     implements Transport, BootstrapLoop.Events, MetricValues.Source, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(ServerCluster.class.getName());
+  private static final long CLOSE_TIMEOUT_MS = 800;
 
   /**
    * Highest feature level of this server. Tests of an upgrade set a lower one, so that this version
@@ -342,7 +345,7 @@ public final class ServerCluster
     bootstrap.close();
     RpcServer listening = server;
     if (listening != null) {
-      var _ = listening.close();
+      stopListening(listening);
     }
     connections.close();
     try {
@@ -351,6 +354,17 @@ public final class ServerCluster
       }
     } catch (IOException e) {
       LOG.log(System.Logger.Level.DEBUG, "lock file not closed", e);
+    }
+  }
+
+  /** Waits here, because Vert.x does not wait for a server that has already begun to close. */
+  private static void stopListening(RpcServer listening) {
+    try {
+      var _ = listening.close().await(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    } catch (TimeoutException e) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "the server port did not close within " + CLOSE_TIMEOUT_MS + " ms");
     }
   }
 }
