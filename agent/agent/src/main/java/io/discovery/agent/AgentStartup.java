@@ -74,6 +74,10 @@ final class AgentStartup implements AutoCloseable {
 
   /** Starts the agent. Each part is added to {@link #parts} with the way to stop it. */
   AgentControl start() throws IOException {
+    return parts.start(this::startParts);
+  }
+
+  private AgentControl startParts() throws IOException {
     logConfigurationProblems();
     // Stopped last: a process that waits until the file is removed finds the ports free.
     parts.started(pid::remove);
@@ -143,10 +147,11 @@ final class AgentStartup implements AutoCloseable {
   /** Opens the catalog while the event loops load: a server reads its log without them. */
   private AgentBackend openBackend(Path data, ListenerTls tls, CompletableFuture<Vertx> loading)
       throws IOException {
+    // Closed after the server port, whose calls they handle until the leadership is handed over.
+    parts.started(() -> ShutdownStack.await(loading.join().close()));
     ServerBackend server =
         config.server() ? ServerBackend.open(config, data, tls, parts, exit::failed) : null;
     Vertx vertx = loading.join();
-    parts.started(() -> ShutdownStack.await(vertx.close()));
     HeapTrimmer trimmer = new HeapTrimmer();
     vertx.setPeriodic(HeapTrimmer.CHECK_INTERVAL_MILLIS, _ -> trimmer.trimIfNeeded());
     return server == null ? ClientBackend.open(config, data, tls, parts, vertx) : server;

@@ -7,6 +7,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /** Stops the started parts in the opposite order. Any thread. */
 final class ShutdownStack {
@@ -15,39 +17,79 @@ final class ShutdownStack {
   /** How long to wait for a part to stop, ms. After that, the end of the process stops it. */
   static final long STOP_TIMEOUT_MS = 800;
 
+  /** How long to wait for a start to end, ms. Opening a large log may take longer. */
+  private static final long START_TIMEOUT_MS = 2000;
+
   private final Deque<Part> started = new ArrayDeque<>();
-  private boolean closed;
+  private final Lock starting = new ReentrantLock();
+  private volatile boolean stopRequested;
+  private boolean stopped;
 
   /** Stops one part. */
   interface Part {
     void stop() throws Exception;
   }
 
+  /** Starts parts and adds each one with {@link #started}. */
+  interface Start<T> {
+    T run() throws IOException;
+  }
+
+  /**
+   * Runs a start. If {@link #stop} is called meanwhile, the start ends when it adds its next part,
+   * and the parts are stopped after that: the start still uses them.
+   */
+  <T> T start(Start<T> start) throws IOException {
+    starting.lock();
+    try {
+      return start.run();
+    } finally {
+      starting.unlock();
+    }
+  }
+
   /**
    * Adds a part that was started.
    *
-   * @throws IOException if the agent is already stopping; the part has then been stopped, too
+   * @throws IOException if the agent is stopping; the part is then stopped, too
    */
   void started(Part part) throws IOException {
+    boolean late;
     synchronized (started) {
-      if (!closed) {
+      late = stopped;
+      if (!late) {
         started.push(part);
-        return;
       }
     }
-    stop(part);
-    throw new IOException("it was stopped during its start");
+    if (late) {
+      stop(part);
+    }
+    if (stopRequested) {
+      throw new IOException("it was stopped during its start");
+    }
   }
 
   /** Stops all parts. A part that is added later is stopped at once. */
   void stop() {
+    stopRequested = true;
+    awaitEndOfStart();
     List<Part> parts;
     synchronized (started) {
-      closed = true;
+      stopped = true;
       parts = List.copyOf(started);
       started.clear();
     }
     parts.forEach(ShutdownStack::stop);
+  }
+
+  private void awaitEndOfStart() {
+    try {
+      if (starting.tryLock(START_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+        starting.unlock();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Waits until a part has stopped, but not longer than {@link #STOP_TIMEOUT_MS}. */

@@ -1,8 +1,8 @@
 /**
  * The agent as a process: it connects the parts to sockets, files, threads and signals.
  *
- * <p>Begin reading with {@code AgentStartup.start}, which starts the parts in order. Each part has
- * a package or module of its own and does not access the state of another part.
+ * <p>Begin reading with {@code AgentStartup.startParts}, which starts the parts in order. Each part
+ * has a package or module of its own and does not access the state of another part.
  */
 @NullMarked
 package io.discovery.agent;

@@ -54,6 +54,9 @@ public final class ConfigDirectories implements AutoCloseable {
   /** One of this many scans reads all contents: one every ten minutes. */
   private static final int RESCANS_PER_REREAD = 60;
 
+  /** How long {@link #close} waits for a scan, which a network file system can block. */
+  private static final long STOP_MILLIS = 800;
+
   /**
    * The state of all definition files.
    *
@@ -96,8 +99,8 @@ public final class ConfigDirectories implements AutoCloseable {
   private final FileStates states;
   private final UnreadFiles unread = new UnreadFiles();
 
-  /** Whether the files thread has ended, so that no message is processed any more. */
-  private volatile boolean ended;
+  /** Completes when the files thread has ended, so that no message is processed any more. */
+  private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
   private volatile Definitions latest =
       new Definitions(
@@ -194,7 +197,7 @@ public final class ConfigDirectories implements AutoCloseable {
     CompletableFuture<SortedMap<String, List<Problem>>> done = new CompletableFuture<>();
     Message.Rescan rescan = new Message.Rescan(done);
     inbox.add(rescan);
-    if (ended) {
+    if (ended.isDone()) {
       reject(rescan);
     }
     return done;
@@ -205,10 +208,11 @@ public final class ConfigDirectories implements AutoCloseable {
     return latest;
   }
 
-  /** Stops watching. Definitions that were passed on stay in force. */
+  /** Stops watching; waits for a running scan. Definitions that were passed on stay in force. */
   @Override
   public void close() {
     inbox.add(new Message.Stop());
+    var _ = ended.copy().completeOnTimeout(false, STOP_MILLIS, TimeUnit.MILLISECONDS).join();
   }
 
   private void run() {
@@ -226,7 +230,7 @@ public final class ConfigDirectories implements AutoCloseable {
       }
       // Messages that are added from now on are failed by their sender; earlier ones are failed
       // here.
-      ended = true;
+      ended.complete(true);
       inbox.forEach(ConfigDirectories::reject);
     }
   }
