@@ -7,6 +7,7 @@ import io.discovery.agent.forwarding.ForwardingCodec;
 import io.discovery.agent.forwarding.LocalAgentHandler;
 import io.discovery.agent.forwarding.RequestForwarder;
 import io.discovery.agent.forwarding.ResponsePart;
+import io.discovery.agent.host.Failures;
 import io.discovery.agent.rpc.Call;
 import io.discovery.agent.rpc.CallFailure;
 import io.discovery.agent.rpc.PeerConnections;
@@ -112,15 +113,9 @@ public final class ConnectedAgents implements RequestForwarder {
                 return ForwardingCodec.decodeResponse(reply.body(), _ -> NO_CONTINUATION);
               }
               throw new CommandFailure(
-                  CommandFailure.Kind.BUSY, reply == null ? why(failure) : reply.text());
+                  CommandFailure.Kind.BUSY,
+                  reply == null ? Failures.reason(failure) : reply.text());
             });
-  }
-
-  private static String why(@Nullable Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    return cause instanceof CallFailure call
-        ? String.valueOf(call.getMessage())
-        : String.valueOf(cause);
   }
 
   private static Call call(ForwardedRequest request) {
@@ -152,7 +147,8 @@ public final class ConnectedAgents implements RequestForwarder {
     if (cause instanceof CallFailure call && !call.sent()) {
       return ABSENT;
     }
-    throw new CommandFailure(CommandFailure.Kind.BUSY, reply == null ? why(failure) : reply.text());
+    throw new CommandFailure(
+        CommandFailure.Kind.BUSY, reply == null ? Failures.reason(failure) : reply.text());
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.discovery.agent.cluster;
 
+import io.discovery.agent.host.Failures;
 import io.discovery.agent.rpc.Call;
 import io.discovery.agent.rpc.PeerConnections;
 import io.discovery.agent.rpc.Reply;
@@ -91,7 +92,7 @@ final class JoinRequest {
   /** Returns whether the request was accepted. The reply contains the members of the cluster. */
   private boolean accepted(@Nullable Reply reply, @Nullable Throwable failure) {
     if (reply == null || reply.status() != Reply.Status.DONE) {
-      String why = reply == null ? String.valueOf(failure) : reply.text();
+      String why = reply == null ? Failures.reason(failure) : reply.text();
       LOG.log(System.Logger.Level.DEBUG, "not accepted yet: " + why);
       return false;
     }

@@ -1,6 +1,5 @@
 package io.discovery.agent.datacenters;
 
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -48,14 +47,5 @@ final class DatacenterThread implements Executor {
 
   void close() {
     executor.shutdownNow();
-  }
-
-  /** Returns the message of a future's failure. */
-  static String reason(Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    return cause.getMessage() == null ? cause.toString() : cause.getMessage();
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.agent.datacenters;
 
+import io.discovery.agent.host.Failures;
 import io.discovery.agent.rpc.DatacenterConnection;
 import io.discovery.agent.rpc.DatacenterPort;
 import io.discovery.federation.Directory;
@@ -90,7 +91,7 @@ final class Dialer {
               if (failure == null) {
                 connected(connection, attempts);
               } else {
-                failed(target, attempts, DatacenterThread.reason(failure));
+                failed(target, attempts, Failures.reason(failure));
               }
             },
             thread);

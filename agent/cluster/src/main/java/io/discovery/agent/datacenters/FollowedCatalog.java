@@ -4,6 +4,7 @@ import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.CommandFailure;
 import io.discovery.agent.catalog.PublishedState;
 import io.discovery.agent.catalog.TopicWatches;
+import io.discovery.agent.host.Failures;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
@@ -217,7 +218,7 @@ final class FollowedCatalog implements CatalogAccess {
                 take(
                     failure == null
                         ? cache.answered(poll, updates, now)
-                        : cache.failed(poll, DatacenterThread.reason(failure), now));
+                        : cache.failed(poll, Failures.reason(failure), now));
               },
               thread);
     }

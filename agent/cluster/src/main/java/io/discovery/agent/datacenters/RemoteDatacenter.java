@@ -5,6 +5,7 @@ import io.discovery.agent.forwarding.ForwardedRequest;
 import io.discovery.agent.forwarding.ForwardedResponse;
 import io.discovery.agent.forwarding.ForwardingCodec;
 import io.discovery.agent.forwarding.ResponsePart;
+import io.discovery.agent.host.Failures;
 import io.discovery.agent.rpc.Call;
 import io.discovery.agent.rpc.CallFailure;
 import io.discovery.agent.rpc.DatacenterConnection;
@@ -238,7 +239,7 @@ final class RemoteDatacenter {
                   "server "
                       + connection.peer().node()
                       + ": "
-                      + (failure == null ? reply.text() : DatacenterThread.reason(failure));
+                      + (failure == null ? reply.text() : Failures.reason(failure));
               boolean mayHaveArrived =
                   failure != null && !(failure instanceof CallFailure known && !known.sent());
               if (ConnectionOrder.mayRepeat(isRead, mayHaveArrived)) {

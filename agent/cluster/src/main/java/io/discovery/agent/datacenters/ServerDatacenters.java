@@ -7,6 +7,7 @@ import io.discovery.agent.catalog.CommandFailure;
 import io.discovery.agent.catalog.Datacenters;
 import io.discovery.agent.clientrpc.ClientRpcHandler;
 import io.discovery.agent.forwarding.RequestForwarder;
+import io.discovery.agent.host.Failures;
 import io.discovery.agent.metrics.MetricValues;
 import io.discovery.agent.rpc.Call;
 import io.discovery.agent.rpc.DatacenterConnection;
@@ -226,7 +227,7 @@ public final class ServerDatacenters
             .whenComplete(
                 (_, failure) -> {
                   if (failure != null) {
-                    connection.close(DatacenterThread.reason(failure));
+                    connection.close(Failures.reason(failure));
                   }
                 });
   }
@@ -278,7 +279,7 @@ public final class ServerDatacenters
                         CommandFailure.Kind.NO_SERVER,
                         address
                             + " is not joined yet, and is tried again: "
-                            + DatacenterThread.reason(failure))));
+                            + Failures.reason(failure))));
   }
 
   CompletableFuture<?> remove(String datacenter) {

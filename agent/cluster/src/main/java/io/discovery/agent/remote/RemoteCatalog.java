@@ -14,6 +14,7 @@ import io.discovery.agent.forwarding.ForwardedResponse;
 import io.discovery.agent.forwarding.ForwardingCodec;
 import io.discovery.agent.forwarding.RequestForwarder;
 import io.discovery.agent.forwarding.ServerState;
+import io.discovery.agent.host.Failures;
 import io.discovery.agent.rpc.Call;
 import io.discovery.agent.rpc.PeerConnections;
 import io.discovery.agent.rpc.Reply;
@@ -189,7 +190,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     if (answer != null && reachable) {
       reached(answer.server(), ForwardingCodec.decodeState(answer.reply().body()));
     } else {
-      unreachable(String.valueOf(answer == null ? failure : answer.reply().text()));
+      unreachable(answer == null ? Failures.reason(failure) : answer.reply().text());
     }
   }
 

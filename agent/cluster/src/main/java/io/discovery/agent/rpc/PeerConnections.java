@@ -1,5 +1,6 @@
 package io.discovery.agent.rpc;
 
+import io.discovery.agent.host.Failures;
 import io.discovery.agent.metrics.Metric;
 import io.discovery.agent.metrics.MetricValues;
 import io.discovery.agent.rpc.wire.Frame;
@@ -112,7 +113,7 @@ public final class PeerConnections implements MetricValues.Source {
     try {
       return handler
           .apply(Call.of(request))
-          .exceptionally(failure -> Reply.of(Reply.Status.UNKNOWN, String.valueOf(failure)));
+          .exceptionally(failure -> Reply.of(Reply.Status.UNKNOWN, Failures.reason(failure)));
     } catch (IllegalArgumentException e) {
       return CompletableFuture.completedStage(
           Reply.of(Reply.Status.REFUSED, String.valueOf(e.getMessage())));

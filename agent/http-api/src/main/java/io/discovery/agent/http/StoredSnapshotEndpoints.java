@@ -2,6 +2,7 @@ package io.discovery.agent.http;
 
 import io.discovery.agent.forwarding.ForwardedRequest;
 import io.discovery.agent.forwarding.ForwardedResponse;
+import io.discovery.agent.host.Failures;
 import io.discovery.agent.snapshots.AutomaticSnapshots;
 import io.discovery.agent.snapshots.StoredSnapshot;
 import io.discovery.local.document.Durations;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -137,7 +137,7 @@ final class StoredSnapshotEndpoints {
               // The answer is a list with one element; return the element.
               return body.substring(1, body.length() - 1).getBytes(StandardCharsets.UTF_8);
             })
-        .exceptionally(failure -> unavailable(server.node(), reason(failure)));
+        .exceptionally(failure -> unavailable(server.node(), Failures.reason(failure)));
   }
 
   private static byte[] unavailable(String server, String why) {
@@ -148,14 +148,6 @@ final class StoredSnapshotEndpoints {
     } catch (IOException e) {
       throw new IllegalStateException("writing to memory failed", e);
     }
-  }
-
-  private static String reason(Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    return String.valueOf(cause.getMessage());
   }
 
   private CompletionStage<ForwardedResponse> ask(
@@ -214,7 +206,7 @@ final class StoredSnapshotEndpoints {
               String why =
                   failure == null
                       ? ""
-                      : "; %s does not answer: %s".formatted(next.node(), reason(failure));
+                      : "; %s does not answer: %s".formatted(next.node(), Failures.reason(failure));
               return restoreRemotely(name, otherServers, failures + why);
             })
         .thenCompose(stage -> stage);

@@ -1,9 +1,9 @@
 package io.discovery.agent.local;
 
 import io.discovery.agent.catalog.CatalogAccess;
+import io.discovery.agent.host.Failures;
 import io.discovery.catalog.Command;
 import io.discovery.local.state.CommandOutcome;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the result of a command for the local state. */
@@ -13,19 +13,12 @@ final class CommandOutcomes {
   /** Converts the result of a stage: exactly one of the arguments is not null. */
   static CommandOutcome of(CatalogAccess.@Nullable Applied applied, @Nullable Throwable failure) {
     if (applied == null) {
-      return new CommandOutcome.Failed(failure == null ? "no result" : reason(failure));
+      return new CommandOutcome.Failed(failure == null ? "no result" : Failures.reason(failure));
     }
     return switch (applied.result()) {
       case Command.Result.Done _, Command.Result.Conflict _ ->
           new CommandOutcome.Done(applied.index());
       case Command.Result.Refused refused -> new CommandOutcome.Refused(refused.why());
     };
-  }
-
-  private static String reason(Throwable failure) {
-    Throwable cause = failure.getCause();
-    Throwable reported = failure instanceof CompletionException && cause != null ? cause : failure;
-    String message = reported.getMessage();
-    return message == null ? reported.toString() : message;
   }
 }
