@@ -1,4 +1,4 @@
-/** Tests of the Debian package: its content, and its scripts that run as root. */
+/** Tests of the launcher and the Debian package: its content, and its scripts that run as root. */
 @NullMarked
 package io.discovery.dist;
 
