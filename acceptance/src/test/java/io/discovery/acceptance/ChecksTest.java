@@ -179,6 +179,8 @@ class ChecksTest {
           each.close();
         }
       }
+      // A process that another test starts may keep the closed socket for a moment.
+      awaits(agent, "port", "critical", "connection refused");
       try (Listener again = new Listener(host, port)) {
         assertEquals(port, again.port());
         awaits(agent, "port", "passing", "Success");
