@@ -43,7 +43,7 @@ public final class DnsResponder {
   private static final int CLASS_IN = 1;
   private static final int CLASS_ANY = 255;
 
-  private final Answers answers;
+  private final CatalogResolver resolver;
   private final AnswerCache cache = new AnswerCache();
   private final Query query = new Query();
   private final boolean forwards;
@@ -63,7 +63,7 @@ public final class DnsResponder {
    * @param forwards whether queries for names outside the zones are forwarded to other servers
    */
   public DnsResponder(DnsSettings settings, boolean forwards) {
-    this.answers = new Answers(settings);
+    this.resolver = new CatalogResolver(settings);
     this.forwards = forwards;
     this.datagram = new Message(MAX_UDP, forwards);
   }
@@ -214,7 +214,7 @@ public final class DnsResponder {
   private @Nullable EncodedAnswer encode(RegistrySource source, @Nullable InetAddress client) {
     WireName name = WireName.copyOf(query.foldedName(), 0, query.nameLength());
     Lookup lookup = new Lookup(source, client);
-    Answer answer = answers.answer(name, query.type(), lookup);
+    Answer answer = resolver.answer(name, query.type(), lookup);
     awaited = lookup.missing();
     awaitedIsDispensable = lookup.isDispensable();
     return awaited == null ? EncodedAnswer.of(answer, name, lookup) : null;

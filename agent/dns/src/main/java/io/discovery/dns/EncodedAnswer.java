@@ -179,7 +179,7 @@ final class EncodedAnswer {
         return;
       }
       message.authorityRecords += authority.records(i);
-      stamp(message.bytes, message.end - RecordData.Authority.SERIAL_BEFORE_END, serial);
+      stamp(message.bytes, message.end - RecordData.Soa.SERIAL_BEFORE_END, serial);
     }
     if (!message.truncated && glue.count() > 0) {
       writeGlue(message, placed);

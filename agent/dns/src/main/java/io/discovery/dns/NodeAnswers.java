@@ -18,12 +18,12 @@ final class NodeAnswers {
   private static final String VERBATIM = "rfc1035-";
 
   private final DnsSettings settings;
-  private final Answers answers;
+  private final CatalogResolver resolver;
   private final NodeBranches branches = new NodeBranches();
 
-  NodeAnswers(DnsSettings settings, Answers answers) {
+  NodeAnswers(DnsSettings settings, CatalogResolver resolver) {
     this.settings = settings;
-    this.answers = answers;
+    this.resolver = resolver;
   }
 
   Answer answer(Question question, QueryName.Node name) {
@@ -63,9 +63,9 @@ final class NodeAnswers {
       return Answer.of(List.of(), dependencies);
     }
     List<ResourceRecord> records = new ArrayList<>();
-    records.add(record(question, new RecordData.Alias(target)));
+    records.add(record(question, new RecordData.Cname(target)));
     if (question.wantsAddresses()) {
-      records.addAll(answers.follow(question, target, question.type()));
+      records.addAll(resolver.follow(question, target, question.type()));
     }
     return Answer.of(List.of(new Answer.Choice(List.copyOf(records), List.of())), dependencies);
   }
@@ -82,9 +82,9 @@ final class NodeAnswers {
   private static RecordData text(Map.Entry<String, String> meta) {
     String key = meta.getKey();
     if (key.toLowerCase(Locale.ROOT).startsWith(VERBATIM)) {
-      return new RecordData.Text(meta.getValue());
+      return new RecordData.Txt(meta.getValue());
     }
-    return new RecordData.Text(quotedKey(key) + "=" + meta.getValue().replace("`", "``"));
+    return new RecordData.Txt(quotedKey(key) + "=" + meta.getValue().replace("`", "``"));
   }
 
   private static String quotedKey(String key) {

@@ -137,7 +137,7 @@ final class Query {
       } else if (u16(at) == RecordType.TSIG && i >= before && signatureAt < 0) {
         signatureAt = owner;
       } else if (u16(at) == RecordType.SOA && i < before) {
-        int serialAt = next - RecordData.Authority.SERIAL_BEFORE_END;
+        int serialAt = next - RecordData.Soa.SERIAL_BEFORE_END;
         if (serialAt >= at + RECORD_FIXED) {
           clientSerial = ((long) u16(serialAt) << Short.SIZE) | u16(serialAt + Short.BYTES);
         }

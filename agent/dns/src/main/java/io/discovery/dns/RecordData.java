@@ -58,7 +58,7 @@ sealed interface RecordData {
   }
 
   /** CNAME (RFC 1035 §3.3.1). */
-  record Alias(WireName target) implements RecordData {
+  record Cname(WireName target) implements RecordData {
     @Override
     public int type() {
       return RecordType.CNAME;
@@ -71,7 +71,7 @@ sealed interface RecordData {
   }
 
   /** PTR (RFC 1035 §3.3.12). */
-  record Pointer(WireName name) implements RecordData {
+  record Ptr(WireName name) implements RecordData {
     @Override
     public int type() {
       return RecordType.PTR;
@@ -84,7 +84,7 @@ sealed interface RecordData {
   }
 
   /** NS (RFC 1035 §3.3.11). */
-  record NameServer(WireName target) implements RecordData {
+  record Ns(WireName target) implements RecordData {
     @Override
     public int type() {
       return RecordType.NS;
@@ -99,7 +99,7 @@ sealed interface RecordData {
   /**
    * SOA (RFC 1035 §3.3.13); {@code minimum} is the time to live of negative answers (RFC 2308 §4).
    */
-  record Authority(WireName primary, WireName mailbox, int serial, SoaTimers timers, int minimum)
+  record Soa(WireName primary, WireName mailbox, int serial, SoaTimers timers, int minimum)
       implements RecordData {
     /** The position of the serial, in bytes before the end of the data. */
     static final int SERIAL_BEFORE_END = 5 * Integer.BYTES;
@@ -122,7 +122,7 @@ sealed interface RecordData {
   }
 
   /** TXT (RFC 1035 §3.3.14): one text, split into strings of at most 255 bytes. */
-  record Text(String text) implements RecordData {
+  record Txt(String text) implements RecordData {
     private static final int MAX_STRING = 255;
 
     @Override

@@ -61,6 +61,6 @@ final class ReverseAnswers {
     }
     return target == null
         ? null
-        : new ResourceRecord(question.name(), ttl, new RecordData.Pointer(target));
+        : new ResourceRecord(question.name(), ttl, new RecordData.Ptr(target));
   }
 }

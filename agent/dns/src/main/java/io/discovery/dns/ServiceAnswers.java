@@ -31,11 +31,11 @@ final class ServiceAnswers {
   private static final int MAX_WEIGHT = 65_535;
 
   private final DnsSettings settings;
-  private final Answers answers;
+  private final CatalogResolver resolver;
 
-  ServiceAnswers(DnsSettings settings, Answers answers) {
+  ServiceAnswers(DnsSettings settings, CatalogResolver resolver) {
     this.settings = settings;
-    this.answers = answers;
+    this.resolver = resolver;
   }
 
   Answer answer(Question question, QueryName.Service name) {
@@ -133,9 +133,9 @@ final class ServiceAnswers {
         continue;
       }
       List<ResourceRecord> records = new ArrayList<>();
-      records.add(record(each, question.name(), new RecordData.Alias(target)));
+      records.add(record(each, question.name(), new RecordData.Cname(target)));
       if (question.wantsAddresses()) {
-        records.addAll(answers.follow(question, target, question.type()));
+        records.addAll(resolver.follow(question, target, question.type()));
       }
       choices.add(new Answer.Choice(List.copyOf(records), List.of(), each.rank()));
     }
@@ -160,7 +160,7 @@ final class ServiceAnswers {
       }
       List<ResourceRecord> glue =
           address == null
-              ? answers.follow(question, target, RecordType.ANY)
+              ? resolver.follow(question, target, RecordType.ANY)
               : List.of(record(each, target, new RecordData.Address(address)));
       followed |= address == null;
       RecordData srv = new RecordData.Srv(each.priority(), weight(instance), port, target);

@@ -143,7 +143,7 @@ public final class TransferRequest {
     return new ResourceRecord(
         zone.apex(),
         ttl,
-        new RecordData.Authority(zone.primary(), zone.mailbox(), serial, settings.timers(), ttl));
+        new RecordData.Soa(zone.primary(), zone.mailbox(), serial, settings.timers(), ttl));
   }
 
   private void add(ResourceRecord record) {

@@ -46,7 +46,7 @@ final class ZoneAnswers {
       if (name != null && address != null) {
         choices.add(
             new Answer.Choice(
-                List.of(record(zone.apex(), new RecordData.NameServer(name))),
+                List.of(record(zone.apex(), new RecordData.Ns(name))),
                 List.of(record(name, new RecordData.Address(address)))));
       }
     }
@@ -88,7 +88,7 @@ final class ZoneAnswers {
     return new ResourceRecord(
         zone.apex(),
         ttl,
-        new RecordData.Authority(
+        new RecordData.Soa(
             zone.primary(), zone.mailbox(), serial(question.registry()), SoaTimers.UNUSED, ttl));
   }
 

@@ -12,7 +12,8 @@ import java.util.function.Consumer;
 
 /**
  * Lists the records of a zone, without its SOA record. It lists the names that the catalog implies
- * and asks {@link Answers} for each, so a secondary answers what an agent would answer. Used once.
+ * and asks {@link CatalogResolver} for each, so a secondary answers what an agent would answer.
+ * Used once.
  */
 final class ZoneContent {
   /** The longest text, in characters; at three bytes each it fits into a message. */
@@ -21,7 +22,7 @@ final class ZoneContent {
   private static final List<String> PROTOCOLS = List.of("tcp", "udp");
 
   private final DnsSettings settings;
-  private final Answers answers;
+  private final CatalogResolver resolver;
   private final NameGrammar grammar;
   private final Zone zone;
   private final Registry registry;
@@ -36,7 +37,7 @@ final class ZoneContent {
       int maxRecords,
       Consumer<ResourceRecord> out) {
     this.settings = settings;
-    this.answers = new Answers(settings);
+    this.resolver = new CatalogResolver(settings);
     this.grammar = new NameGrammar(settings);
     this.zone = zone;
     this.registry = registry;
@@ -46,7 +47,7 @@ final class ZoneContent {
 
   void list() {
     // Secondaries send NOTIFY to port 53 of every name server except that of the SOA record.
-    RecordData server = new RecordData.NameServer(zone.primary());
+    RecordData server = new RecordData.Ns(zone.primary());
     out.accept(new ResourceRecord(zone.apex(), settings.nodeTtlSeconds(), server));
     list(zone.primary(), RecordType.ANY);
     for (String datacenter : List.of("", "." + settings.datacenter())) {
@@ -90,10 +91,10 @@ final class ZoneContent {
     }
     Set<ResourceRecord> records = new LinkedHashSet<>();
     for (int type : types) {
-      Answer answer = answers.answer(name, type, new Lookup(_ -> registry));
+      Answer answer = resolver.answer(name, type, new Lookup(_ -> registry));
       for (Answer.Choice choice : answer.choices()) {
         ResourceRecord record = choice.records().getFirst();
-        if (record.data() instanceof RecordData.Alias) {
+        if (record.data() instanceof RecordData.Cname) {
           // A name with an alias has no other record (RFC 1034 §3.6.2).
           emit(record);
           return;
@@ -103,7 +104,7 @@ final class ZoneContent {
     }
     int[] byType = new int[RecordType.ANY];
     for (ResourceRecord record : records) {
-      boolean fits = !(record.data() instanceof RecordData.Text t) || t.text().length() <= MAX_TEXT;
+      boolean fits = !(record.data() instanceof RecordData.Txt t) || t.text().length() <= MAX_TEXT;
       if (fits && byType[record.data().type()]++ < maxRecords) {
         emit(record);
       }

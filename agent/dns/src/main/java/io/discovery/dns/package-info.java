@@ -2,8 +2,8 @@
  * DNS: parses names, and answers queries from the catalog.
  *
  * <p>Begin reading with {@link io.discovery.dns.DnsResponder}, which connects the parts: {@link
- * io.discovery.dns.NameGrammar} parses a name, {@link io.discovery.dns.Answers} finds the answer in
- * the catalog, {@link io.discovery.dns.EncodedAnswer} contains it as bytes, and {@link
+ * io.discovery.dns.NameGrammar} parses a name, {@link io.discovery.dns.CatalogResolver} finds the
+ * answer in the catalog, {@link io.discovery.dns.EncodedAnswer} contains it as bytes, and {@link
  * io.discovery.dns.AnswerCache} stores these. A new record type is a new record in {@link
  * io.discovery.dns.RecordData}. A new form of name is a rule in {@code NameGrammar} and a record in
  * {@link io.discovery.dns.QueryName}.

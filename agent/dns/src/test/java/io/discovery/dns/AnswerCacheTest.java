@@ -109,7 +109,7 @@ class AnswerCacheTest {
     read(query, name, type);
     WireName wire = WireName.copyOf(query.foldedName(), 0, query.nameLength());
     Lookup lookup = new Lookup(_ -> cluster.registry());
-    Answer answer = new Answers(DnsSettings.of("home")).answer(wire, type, lookup);
+    Answer answer = new CatalogResolver(DnsSettings.of("home")).answer(wire, type, lookup);
     cache.put(query, EncodedAnswer.of(answer, wire, lookup));
   }
 

@@ -64,12 +64,11 @@ final class DnsjavaEncoder {
               s.weight(),
               s.port(),
               new Name(s.target().bytes()));
-      case RecordData.Alias a ->
+      case RecordData.Cname a ->
           new CNAMERecord(owner, DClass.IN, ttl, new Name(a.target().bytes()));
-      case RecordData.Pointer p -> new PTRRecord(owner, DClass.IN, ttl, new Name(p.name().bytes()));
-      case RecordData.NameServer n ->
-          new NSRecord(owner, DClass.IN, ttl, new Name(n.target().bytes()));
-      case RecordData.Authority a ->
+      case RecordData.Ptr p -> new PTRRecord(owner, DClass.IN, ttl, new Name(p.name().bytes()));
+      case RecordData.Ns n -> new NSRecord(owner, DClass.IN, ttl, new Name(n.target().bytes()));
+      case RecordData.Soa a ->
           new SOARecord(
               owner,
               DClass.IN,
@@ -81,7 +80,7 @@ final class DnsjavaEncoder {
               600,
               86_400,
               a.minimum());
-      case RecordData.Text t -> text(owner, ttl, t.text());
+      case RecordData.Txt t -> text(owner, ttl, t.text());
     };
   }
 

@@ -60,7 +60,7 @@ class OracleTest {
 
   private final DnsSettings settings = DnsSettings.of("home");
   private final DnsClient client = new DnsClient(settings);
-  private final Answers answers = new Answers(settings);
+  private final CatalogResolver resolver = new CatalogResolver(settings);
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
@@ -81,7 +81,7 @@ class OracleTest {
     Message query = DnsClient.query(name, type);
     Message actual = client.ask(cluster.registry(), query, Transport.TCP);
     Answer answer =
-        answers.answer(
+        resolver.answer(
             WireName.copyOf(wire(query), 0, wire(query).length),
             type,
             new Lookup(_ -> cluster.registry()));
@@ -186,7 +186,7 @@ class OracleTest {
     TestCatalog cluster = new TestCatalog().instance("n1", "10.0.0.1", "web", 80);
     Message query = DnsClient.query("web.service.consul.", Type.SRV);
     Answer answer =
-        answers.answer(
+        resolver.answer(
             WireName.copyOf(wire(query), 0, wire(query).length),
             Type.SRV,
             new Lookup(_ -> cluster.registry()));

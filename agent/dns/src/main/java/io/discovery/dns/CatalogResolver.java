@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Answers questions from the catalog; contains the rules that all kinds of names share. */
-final class Answers {
+final class CatalogResolver {
   /** Most names that are followed from a name to addresses, so that loops end. */
   static final int MAX_CHAIN = 3;
 
@@ -29,7 +29,7 @@ final class Answers {
   /** The topic that records of the zone itself depend on: its name servers. */
   private final Topic zoneTopic;
 
-  Answers(DnsSettings settings) {
+  CatalogResolver(DnsSettings settings) {
     this.settings = settings;
     this.grammar = new NameGrammar(settings);
     this.services = new ServiceAnswers(settings, this);
