@@ -20,7 +20,7 @@ class discovery::declarations {
     default => $own,
   }
   $of_servers = $discovery::may_be_server ? {
-    true    => { 'policy' => $discovery::policies, 'git_sync' => $discovery::git_syncs, 'datacenter' => $discovery::datacenters },
+    true    => { 'policy' => $discovery::policies, 'git_sync' => $discovery::git_syncs, 'remote_datacenter' => $discovery::datacenters },
     default => {},
   }
   ($declared + $of_servers).each |$kind, $resources| {

@@ -136,7 +136,7 @@
 # @param git_syncs
 #   Titles and parameters of `discovery::git_sync` resources. Client agents ignore them.
 # @param datacenters
-#   Titles and parameters of `discovery::datacenter` resources. Client agents ignore them.
+#   Titles and parameters of `discovery::remote_datacenter` resources. Client agents ignore them.
 # @param notifications
 #   Who is told when a service fails, and how: the agent's key `notify`. Client agents ignore it. Logs
 #   and diffs do not show it.
@@ -267,7 +267,7 @@ class discovery (
   Hash[String[1], Hash[String[1], Any]]                          $datacenters                = {},
   Optional[Discovery::Notifications]                             $notifications              = undef,
   Optional[Discovery::Id]                                        $node_name                  = undef,
-  Optional[Discovery::Datacenter_name]                           $datacenter                 = undef,
+  Optional[Discovery::Datacenter]                                $datacenter                 = undef,
   Optional[Discovery::Absolute_path]                             $data_dir                   = undef,
   Optional[Discovery::Meta]                                      $node_meta                  = undef,
   Optional[String[1]]                                            $bind_addr                  = undef,

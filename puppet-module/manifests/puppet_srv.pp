@@ -34,14 +34,14 @@
 #   for certificates to any of the servers. Default: the one that the machine uses now.
 #
 class discovery::puppet_srv (
-  Enum['present', 'absent']         $ensure          = 'present',
-  Boolean                           $server          = false,
-  Optional[Discovery::Zone]         $hostname        = undef,
-  Integer[1, 65535]                 $port            = 8140,
-  Discovery::Interval               $check_interval  = '10s',
-  Array[Discovery::Datacenter_name] $datacenters     = [],
-  Boolean                           $configure_agent = true,
-  Optional[Discovery::Zone]         $ca_server       = undef,
+  Enum['present', 'absent']    $ensure          = 'present',
+  Boolean                      $server          = false,
+  Optional[Discovery::Zone]    $hostname        = undef,
+  Integer[1, 65535]            $port            = 8140,
+  Discovery::Interval          $check_interval  = '10s',
+  Array[Discovery::Datacenter] $datacenters     = [],
+  Boolean                      $configure_agent = true,
+  Optional[Discovery::Zone]    $ca_server       = undef,
 ) {
   include discovery
 

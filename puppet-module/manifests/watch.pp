@@ -76,7 +76,7 @@ define discovery::watch (
   Optional[Boolean]                                                                     $passingonly     = undef,
   Optional[Variant[Discovery::Check_status, Enum['any']]]                               $state           = undef,
   Optional[Discovery::Id]                                                               $event_name      = undef,
-  Optional[Discovery::Datacenter_name]                                                  $datacenter      = undef,
+  Optional[Discovery::Datacenter]                                                       $datacenter      = undef,
   Optional[Boolean]                                                                     $stale           = undef,
   Optional[Enum['agent', 'cluster']]                                                    $scope           = undef,
   Optional[Variant[Discovery::Args, Sensitive[Discovery::Args]]]                        $args            = undef,

@@ -108,7 +108,7 @@ final class DatacenterEndpoints {
           "datacenter "
               + name
               + " is declared in the configuration; remove its entry of datacenters, or its"
-              + " discovery::datacenter, and it is forgotten at once");
+              + " discovery::remote_datacenter, and it is forgotten at once");
     }
     boolean known = others.reach(name) != null;
     exchange.after(

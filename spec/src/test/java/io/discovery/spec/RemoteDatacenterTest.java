@@ -10,9 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The resource type {@code discovery::datacenter}. */
+/** The resource type {@code discovery::remote_datacenter}. */
 @Tag("puppet")
-class DatacenterTest {
+class RemoteDatacenterTest {
   private static final String FILE = "/etc/discovery/puppet.d/datacenter_paris.json";
   private static final String SERVER = "class { 'discovery': server => true }\n";
 
@@ -23,8 +23,8 @@ class DatacenterTest {
         Puppet.of(version)
             .compile(
                 SERVER
-                    + "discovery::datacenter { 'paris': servers => 'a.paris', dial => false, ca =>"
-                    + " '-----BEGIN CERTIFICATE-----' }")
+                    + "discovery::remote_datacenter { 'paris': servers => 'a.paris', dial => false,"
+                    + " ca => '-----BEGIN CERTIFICATE-----' }")
             .catalog();
     assertEquals(
         Json.read(
@@ -60,7 +60,8 @@ class DatacenterTest {
         "'paris': servers => 'a', ca => '/paris.pem' | has a ca without a certificate"
       })
   void aMistakeFailsTheCatalog(String resource, String message) {
-    String error = Puppet.any().refuse(SERVER + "discovery::datacenter { " + resource + " }");
+    String error =
+        Puppet.any().refuse(SERVER + "discovery::remote_datacenter { " + resource + " }");
     assertTrue(error.contains(message), error);
   }
 }

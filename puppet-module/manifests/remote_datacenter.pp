@@ -5,7 +5,7 @@
 #
 # @example Both datacenters have the same Puppet CA
 #   class { 'discovery': server => true, bootstrap_expect => 1, datacenter => 'rome' }
-#   discovery::datacenter { 'paris':
+#   discovery::remote_datacenter { 'paris':
 #     servers => ['a.paris.example.lan', 'b.paris.example.lan', 'c.paris.example.lan'],
 #   }
 #
@@ -27,7 +27,7 @@
 # @param tls
 #   `false` if its servers have no certificates.
 #
-define discovery::datacenter (
+define discovery::remote_datacenter (
   Enum['present', 'absent']          $ensure           = 'present',
   Optional[Discovery::Host_list]     $servers          = undef,
   Optional[String[1]]                $ca               = undef,
@@ -39,8 +39,8 @@ define discovery::datacenter (
 ) {
   include discovery
 
-  $what = "discovery: Discovery::Datacenter['${title}']"
-  if $title !~ /\A[A-Za-z0-9_-]{1,63}\z/ {
+  $what = "discovery: Discovery::Remote_datacenter['${title}']"
+  if $title !~ Discovery::Datacenter {
     fail("${what} has an invalid name: use the value of datacenter on its servers")
   }
 
