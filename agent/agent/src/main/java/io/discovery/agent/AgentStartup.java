@@ -19,9 +19,9 @@ import io.discovery.agent.local.RegistrationStore;
 import io.discovery.agent.metrics.MetricsCollector;
 import io.discovery.agent.metrics.ProcessMetrics;
 import io.discovery.agent.notifications.Notifications;
-import io.discovery.agent.policies.PolicySync;
+import io.discovery.agent.declarations.PolicySync;
 import io.discovery.agent.puppet.PuppetRuns;
-import io.discovery.agent.queries.QuerySync;
+import io.discovery.agent.declarations.QuerySync;
 import io.discovery.agent.snapshots.AutomaticSnapshots;
 import io.discovery.agent.tls.RevocationPoller;
 import io.discovery.agent.tls.Tls;
@@ -186,9 +186,9 @@ final class AgentStartup implements AutoCloseable {
     PolicySync policies = new PolicySync(backend.catalog(), config.nodeName(), config.server());
     parts.started(policies::close);
     var _ = backend.ready().thenRunAsync(policies::caughtUp);
-    QuerySync queries =
-        QuerySync.start(backend.catalog(), backend.ready(), config.nodeName(), config.server());
+    QuerySync queries = new QuerySync(backend.catalog(), config.nodeName(), config.server());
     parts.started(queries::close);
+    var _ = backend.ready().thenRunAsync(queries::caughtUp);
     ConfigDirectories directories =
         ConfigDirectories.start(
             sources,

@@ -1,4 +1,4 @@
 @NullMarked
-package io.discovery.agent.policies;
+package io.discovery.agent.declarations;
 
 import org.jspecify.annotations.NullMarked;

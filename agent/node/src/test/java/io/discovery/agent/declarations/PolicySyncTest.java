@@ -1,4 +1,4 @@
-package io.discovery.agent.policies;
+package io.discovery.agent.declarations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -38,7 +38,7 @@ class PolicySyncTest implements CatalogAccess {
   private int submitted;
 
   private PolicySync start(boolean server) {
-    return new PolicySync(this, "a", server, soon::add, later::add);
+    return new PolicySync(this, "a", server, new DeclarationSync.Scheduler(soon::add, later::add));
   }
 
   @Override
