@@ -2,6 +2,7 @@ package io.discovery.agent.checks;
 
 import io.discovery.agent.host.HostPort;
 import io.netty.channel.ConnectTimeoutException;
+import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -67,6 +68,9 @@ final class DialFailure extends Exception {
     }
     if (why instanceof SSLException) {
       return "tls: " + innermost(why);
+    }
+    if (why instanceof Http2Exception) {
+      return "the server does not offer HTTP/2";
     }
     String message = String.valueOf(why.getMessage());
     // Netty appends the address to the system's message: "Connection refused: /127.0.0.1:80".

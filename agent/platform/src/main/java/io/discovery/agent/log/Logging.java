@@ -30,6 +30,27 @@ public final class Logging {
     static final Logger LOGGER = Logger.getLogger("io.discovery");
   }
 
+  /**
+   * Vert.x reports here that a connection has failed, without its address, and for a failing check
+   * at every run. The result of the check has the cause, so these lines are for debugging only.
+   */
+  private static final class ConnectionLoggers {
+    static final List<Logger> LOGGERS =
+        List.of(
+            Logger.getLogger("io.vertx.core.net.impl.ConnectionBase"),
+            Logger.getLogger("io.vertx.core.http.impl.HttpClientConnectionInternal"));
+
+    static void lowerToDebug() {
+      for (Logger each : LOGGERS) {
+        each.setFilter(
+            event -> {
+              event.setLevel(Level.FINE);
+              return true;
+            });
+      }
+    }
+  }
+
   private Logging() {}
 
   /**
@@ -62,6 +83,7 @@ public final class Logging {
     Logger root = Logger.getLogger("");
     root.addHandler(handler);
     root.setLevel(Level.WARNING);
+    ConnectionLoggers.lowerToDebug();
     change(level);
     ShutdownLogManager.keep();
   }
