@@ -11,6 +11,7 @@ import io.discovery.agent.host.Signals;
 import io.discovery.agent.log.Logging;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -51,9 +52,16 @@ public final class Agent {
     AtomicReference<@Nullable Attempt> current = new AtomicReference<>(attempt);
     Runtime.getRuntime()
         .addShutdownHook(new Thread(() -> end(current.getAndSet(null)), "shutdown"));
+    // A reload during the start takes place after it; by default, SIGHUP ends the process.
+    CompletableFuture<AgentControl> started = new CompletableFuture<>();
+    Signals.handle(
+        "HUP",
+        () -> {
+          var _ = started.thenCompose(AgentControl::reload);
+        });
     while (true) {
       try {
-        handleSignals(attempt.config(), attempt.startup().start());
+        attempt.start(started);
         LastGoodConfiguration.keep(attempt.config());
         return attempt.exit().await();
       } catch (IOException | RuntimeException e) {
@@ -82,6 +90,15 @@ public final class Agent {
       ProcessExit exit = new ProcessExit();
       ConfigReload reloading = new ConfigReload(() -> ConfigReader.read(options), config);
       return new Attempt(config, new AgentStartup(config, reloading, exit), exit);
+    }
+
+    /** Starts the agent; whoever learns that it is ready may send a signal at once. */
+    void start(CompletableFuture<AgentControl> started) throws IOException {
+      startup.start(
+          control -> {
+            handleStopSignals(config, control);
+            started.complete(control);
+          });
     }
   }
 
@@ -122,10 +139,9 @@ public final class Agent {
     }
   }
 
-  private static void handleSignals(AgentConfig config, AgentControl agent) {
+  private static void handleStopSignals(AgentConfig config, AgentControl agent) {
     // A server stays if the others need it for a quorum; a client agent always leaves.
     Runnable leave = () -> agent.leaveBySignal(!config.server());
-    Signals.handle("HUP", agent::reload);
     Signals.handle(RESTART, agent::restartBySignal);
     if (config.gossip().leaveOnTerminate()) {
       Signals.handle("TERM", leave);

@@ -4,6 +4,8 @@ import io.discovery.agent.checks.CheckRunners;
 import io.discovery.agent.config.AgentConfig;
 import io.discovery.agent.config.ConfigFile;
 import io.discovery.agent.config.ConfigKeys;
+import io.discovery.agent.declarations.PolicySync;
+import io.discovery.agent.declarations.QuerySync;
 import io.discovery.agent.dns.DnsServer;
 import io.discovery.agent.explanation.ServiceExplainer;
 import io.discovery.agent.files.ConfigDirectories;
@@ -19,9 +21,7 @@ import io.discovery.agent.local.RegistrationStore;
 import io.discovery.agent.metrics.MetricsCollector;
 import io.discovery.agent.metrics.ProcessMetrics;
 import io.discovery.agent.notifications.Notifications;
-import io.discovery.agent.declarations.PolicySync;
 import io.discovery.agent.puppet.PuppetRuns;
-import io.discovery.agent.declarations.QuerySync;
 import io.discovery.agent.snapshots.AutomaticSnapshots;
 import io.discovery.agent.tls.RevocationPoller;
 import io.discovery.agent.tls.Tls;
@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,12 +73,16 @@ final class AgentStartup implements AutoCloseable {
     pid = new PidFile(config.pidFile());
   }
 
-  /** Starts the agent. Each part is added to {@link #parts} with the way to stop it. */
-  AgentControl start() throws IOException {
-    return parts.start(this::startParts);
+  /**
+   * Starts the agent. Each part is added to {@link #parts} with the way to stop it.
+   *
+   * @param beforeReady runs after all parts have started, before the agent reports that
+   */
+  void start(Consumer<AgentControl> beforeReady) throws IOException {
+    parts.start(() -> startParts(beforeReady));
   }
 
-  private AgentControl startParts() throws IOException {
+  private void startParts(Consumer<AgentControl> beforeReady) throws IOException {
     logConfigurationProblems();
     // Stopped last: a process that waits until the file is removed finds the ports free.
     parts.started(pid::remove);
@@ -122,12 +127,12 @@ final class AgentStartup implements AutoCloseable {
     followKeysAndRevocations(backend, members, tls.servers(), revocations, data);
     startWatches(watches, api);
     startNotifications(backend.notifications(), vertx, runners, api);
+    beforeReady.accept(control);
     status.serving(loaded);
     LOG.log(
         System.Logger.Level.INFO,
         "agent started node=%s datacenter=%s version=%s"
             .formatted(config.nodeName(), config.datacenter(), Version.CURRENT));
-    return control;
   }
 
   private void logConfigurationProblems() {

@@ -31,18 +31,18 @@ final class ShutdownStack {
   }
 
   /** Starts parts and adds each one with {@link #started}. */
-  interface Start<T> {
-    T run() throws IOException;
+  interface Start {
+    void run() throws IOException;
   }
 
   /**
    * Runs a start. If {@link #stop} is called meanwhile, the start ends when it adds its next part,
    * and the parts are stopped after that: the start still uses them.
    */
-  <T> T start(Start<T> start) throws IOException {
+  void start(Start start) throws IOException {
     starting.lock();
     try {
-      return start.run();
+      start.run();
     } finally {
       starting.unlock();
     }

@@ -97,6 +97,15 @@ final class AgentProcess implements AutoCloseable {
     throw new AssertionError("no \"" + text + "\" in " + lines);
   }
 
+  /** Sends a signal, by its name without SIG. */
+  void signal(String name) throws IOException, InterruptedException {
+    Process kill =
+        new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).inheritIO().start();
+    if (kill.waitFor() != 0) {
+      throw new AssertionError("the agent has ended: " + lines);
+    }
+  }
+
   /** Sends SIGTERM and waits until the process has ended; returns all lines of the log. */
   List<String> terminate() throws IOException, InterruptedException {
     // Process.destroy() would close the pipe before the log is read completely.

@@ -3,8 +3,11 @@ package io.discovery.agent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,6 +53,36 @@ class ProcessLifecycleTest {
       agent.awaitLog("agent started");
       List<String> log = agent.terminate();
       assertTrue(log.getLast().endsWith("[INFO]  agent: agent stopped"), log::toString);
+    }
+  }
+
+  @Test
+  void aReloadSignalDuringTheStartDoesNotEndTheAgent() throws Exception {
+    try (AgentProcess agent = new AgentProcess(definitions(), Map.of())) {
+      agent.awaitLog("log opened");
+      agent.signal("HUP");
+      agent.awaitLog("agent started");
+      agent.awaitAnswer("/v1/agent/services", "web");
+    }
+  }
+
+  @Test
+  void aFailingHttp2CheckHasItsCauseInTheResultAndNoErrorInTheLog() throws Exception {
+    Path definitions = Files.createDirectory(directory.resolve("definitions"));
+    HttpServer http1 =
+        HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+    http1.start();
+    Files.writeString(
+        definitions.resolve("rpc.json"),
+        "{\"check\": {\"name\": \"rpc\", \"grpc\": \"127.0.0.1:%d\", \"interval\": \"1s\"}}"
+            .formatted(http1.getAddress().getPort()));
+    try (AgentProcess agent = new AgentProcess(definitions, Map.of())) {
+      agent.awaitLog("agent started");
+      agent.awaitAnswer("/v1/agent/checks", "the server does not offer HTTP/2");
+      List<String> log = agent.terminate();
+      assertEquals(List.of(), log.stream().filter(line -> line.contains("io.vertx")).toList());
+    } finally {
+      http1.stop(0);
     }
   }
 

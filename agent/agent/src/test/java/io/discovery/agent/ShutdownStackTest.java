@@ -39,7 +39,7 @@ class ShutdownStackTest {
                   }
                   events.add("event loops used");
                   add("listener");
-                  return events.add("start continued");
+                  events.add("start continued");
                 }));
     stopping.join();
     assertEquals(List.of("event loops used", "listener stopped", "event loops stopped"), events);
