@@ -55,16 +55,16 @@ final class AclImport {
       return;
     }
     run.kinds("policies", "roles", "tokens");
-    policies = Entries.by("ID", state.policies);
-    roles = Entries.by("ID", state.roles);
+    policies = JsonEntries.by("ID", state.policies);
+    roles = JsonEntries.by("ID", state.roles);
     // A policy from a file may have the same name, and cannot be changed.
     Map<String, Value> ourPolicies =
-        Entries.by(
+        JsonEntries.by(
             "Name", list("policies").stream().filter(p -> Json.text(p, "File").isEmpty()).toList());
     state.policies.forEach(each -> policy(each, ourPolicies));
-    Map<String, Value> ourRoles = Entries.by("Name", list("roles"));
+    Map<String, Value> ourRoles = JsonEntries.by("Name", list("roles"));
     state.roles.forEach(each -> role(each, ourRoles));
-    Map<String, Value> ourTokens = Entries.by("AccessorID", list("tokens"));
+    Map<String, Value> ourTokens = JsonEntries.by("AccessorID", list("tokens"));
     state.tokens.forEach(each -> token(each, ourTokens, now));
   }
 
@@ -77,7 +77,7 @@ final class AclImport {
       return;
     }
     UnaryOperator<Value> content =
-        of -> Entries.only(of, "Name", "Description", "Rules", "Datacenters");
+        of -> JsonEntries.only(of, "Name", "Description", "Rules", "Datacenters");
     String name = Json.text(theirs, "Name");
     Value listed = existing.get(name);
     String path = "/v1/acl/policy" + (listed == null ? "" : "/" + Json.text(listed, "ID"));
@@ -138,7 +138,7 @@ final class AclImport {
     }
     Value body = grants;
     for (String key : List.of("AccessorID", "SecretID", "Local", "ExpirationTime")) {
-      body = Entries.with(body, key, Json.member(theirs, key));
+      body = JsonEntries.with(body, key, Json.member(theirs, key));
     }
     String refusal = run.put("/v1/acl/token", body);
     if (!refusal.isEmpty() && isValidHere(secret)) {
@@ -184,12 +184,13 @@ final class AclImport {
         String id = Json.text(link, "ID");
         Value target = (key.equals(POLICIES) ? policies : roles).get(id);
         if (id.equals(MANAGEMENT_POLICY)) {
-          links.add(Entries.with(Entries.EMPTY, "Name", Entries.text("global-management")));
+          links.add(
+              JsonEntries.with(JsonEntries.EMPTY, "Name", JsonEntries.text("global-management")));
         } else if (target != null) {
           links.add(target);
         }
       }
-      linked = Entries.with(linked, key, Entries.list(links));
+      linked = JsonEntries.with(linked, key, JsonEntries.list(links));
     }
     return linked;
   }
@@ -204,14 +205,14 @@ final class AclImport {
               .map(
                   each ->
                       links
-                          ? Entries.only(each, "Name")
-                          : Entries.only(
+                          ? JsonEntries.only(each, "Name")
+                          : JsonEntries.only(
                               each, "ServiceName", "Datacenters", "NodeName", "Datacenter"))
               .sorted(Comparator.comparing(Json::write))
               .toList();
-      grants = Entries.with(grants, key, Entries.list(items));
+      grants = JsonEntries.with(grants, key, JsonEntries.list(items));
     }
-    return Entries.only(
+    return JsonEntries.only(
         grants, "Name", "Description", POLICIES, ROLES, "ServiceIdentities", "NodeIdentities");
   }
 }

@@ -69,7 +69,7 @@ final class Comparison {
                       .computeIfAbsent(name, _ -> new TreeSet<>())
                       .addAll(Json.items(tags).stream().map(Json::text).toList()));
       Set<String> names =
-          Entries.by("Node", Json.items(side.api().get("/v1/catalog/nodes"))).keySet();
+          JsonEntries.by("Node", Json.items(side.api().get("/v1/catalog/nodes"))).keySet();
       if (names.isEmpty()) {
         // Two empty catalogs would be equal.
         throw new ApiException(
@@ -88,7 +88,7 @@ final class Comparison {
         });
     nodes.forEach(name -> ask(questions, name + ".node", DnsProbe.Type.A, DnsProbe.Type.AAAA));
     for (Value query : Json.items(consul.api().get("/v1/query"))) {
-      Value plain = Entries.only(query, "Template", "Session");
+      Value plain = JsonEntries.only(query, "Template", "Session");
       // A template has no name of its own to ask for, and a query of a session is not imported.
       if (Json.members(plain).isEmpty()) {
         ask(questions, Json.text(query, "Name") + ".query", DnsProbe.Type.SRV);
@@ -148,8 +148,8 @@ final class Comparison {
   private static SortedMap<String, Map<String, String>> instances(Side side, String name) {
     SortedMap<String, Map<String, String>> instances = new TreeMap<>();
     for (Value entry : Json.items(side.api().get("/v1/health/service/" + ApiClient.encode(name)))) {
-      Value node = Json.members(entry).getOrDefault("Node", Entries.EMPTY);
-      Value service = Json.members(entry).getOrDefault("Service", Entries.EMPTY);
+      Value node = Json.members(entry).getOrDefault("Node", JsonEntries.EMPTY);
+      Value service = Json.members(entry).getOrDefault("Service", JsonEntries.EMPTY);
       if (!Json.text(service, "Kind").isEmpty()) {
         // Proxies and gateways of the service mesh have no health list here.
         continue;
@@ -159,9 +159,9 @@ final class Comparison {
         String text = Json.text(check, "Status");
         status = status.worst(CheckStatus.ofWireName(text).orElse(CheckStatus.CRITICAL));
       }
-      Value meta = Json.members(service).getOrDefault("Meta", Entries.EMPTY);
+      Value meta = Json.members(service).getOrDefault("Meta", JsonEntries.EMPTY);
       if (Json.text(meta, Mirrored.SOURCE).equals("consul")) {
-        meta = Entries.with(meta, Mirrored.SOURCE, null);
+        meta = JsonEntries.with(meta, Mirrored.SOURCE, null);
       }
       String address = Json.text(service, "Address");
       Map<String, String> fields = new TreeMap<>();

@@ -111,7 +111,8 @@ final class ConsulSnapshot {
     ConsulState.Machine machine =
         state.nodes.computeIfAbsent(
             Json.text(of, "Node"),
-            _ -> new ConsulState.Machine(Entries.with(of, "Meta", Json.member(of, "NodeMeta"))));
+            _ ->
+                new ConsulState.Machine(JsonEntries.with(of, "Meta", Json.member(of, "NodeMeta"))));
     if (Json.member(of, "Service") instanceof Value.Obj service) {
       machine.services().add(service);
     }
@@ -125,7 +126,8 @@ final class ConsulSnapshot {
         record instanceof Map<?, ?> map && map.get("Value") instanceof byte[] raw
             ? raw
             : new byte[0];
-    return Entries.with(value, "Value", Entries.text(Base64.getEncoder().encodeToString(bytes)));
+    return JsonEntries.with(
+        value, "Value", JsonEntries.text(Base64.getEncoder().encodeToString(bytes)));
   }
 
   private static Value json(String name, @Nullable Object value) {
@@ -135,7 +137,7 @@ final class ConsulSnapshot {
       case Boolean flag -> new Value.Bool(at, flag);
       case Long flags when name.equals("Flags") -> new Value.Num(at, Long.toUnsignedString(flags));
       case Number number -> new Value.Num(at, number.toString());
-      case byte[] raw -> Entries.text(new String(raw, StandardCharsets.UTF_8));
+      case byte[] raw -> JsonEntries.text(new String(raw, StandardCharsets.UTF_8));
       case List<?> list -> new Value.Arr(at, list.stream().map(each -> json("", each)).toList());
       case Map<?, ?> map -> {
         LinkedHashMap<String, Value.Member> members = new LinkedHashMap<>();
@@ -144,7 +146,7 @@ final class ConsulSnapshot {
               boolean time = key.equals("ExpirationTime") && map.containsKey("AccessorID");
               Value member =
                   time && each instanceof byte[] raw
-                      ? Entries.text(time(raw))
+                      ? JsonEntries.text(time(raw))
                       : json(key.toString(), each);
               members.put(key.toString(), new Value.Member(at, member));
             });

@@ -24,9 +24,9 @@ final class ImportRun {
     EQUAL,
     REFUSED;
 
-    /** Compares two results of {@link Entries#only}; ours is null if there is none. */
+    /** Compares two results of {@link JsonEntries#only}; ours is null if there is none. */
     static Outcome of(Value theirs, @Nullable Value ours) {
-      return ours == null ? NEW : Entries.isSame(theirs, ours) ? EQUAL : CHANGED;
+      return ours == null ? NEW : JsonEntries.isSame(theirs, ours) ? EQUAL : CHANGED;
     }
   }
 

@@ -33,7 +33,7 @@ final class KeyImport {
 
   void copy(ConsulState state) {
     run.kinds(KIND);
-    Map<String, Value> sessions = Entries.by("ID", state.sessions);
+    Map<String, Value> sessions = JsonEntries.by("ID", state.sessions);
     for (Value each : state.sessions) {
       run.omitted(
           "sessions: their clients renew them in Consul; here they create new ones, and all keys"
@@ -56,15 +56,15 @@ final class KeyImport {
       } else if (ours != null && !Json.text(ours, "Session").isEmpty()) {
         run.omitted("keys that a session of discovery holds", key);
       } else {
-        Value set = Entries.with(entry, "Verb", Entries.text("set"));
-        add(new Write(entry, outcome, Json.write(Entries.with(Entries.EMPTY, "KV", set))));
+        Value set = JsonEntries.with(entry, "Verb", JsonEntries.text("set"));
+        add(new Write(entry, outcome, Json.write(JsonEntries.with(JsonEntries.EMPTY, "KV", set))));
       }
     }
     flush();
   }
 
   private static Value content(Value entry) {
-    return Entries.only(entry, "Key", "Flags", "Value");
+    return JsonEntries.only(entry, "Key", "Flags", "Value");
   }
 
   private Map<String, Value> existing() {
@@ -74,7 +74,7 @@ final class KeyImport {
     }
     return answer.status() == 404
         ? Map.of()
-        : Entries.by("Key", Json.items(ApiClient.parse(answer)));
+        : JsonEntries.by("Key", Json.items(ApiClient.parse(answer)));
   }
 
   private void add(Write write) {

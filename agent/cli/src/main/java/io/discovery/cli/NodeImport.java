@@ -65,9 +65,10 @@ final class NodeImport {
     }
     Value node = node(theirs.node());
     Value found = Json.member(entry, "Node");
-    Map<String, Value> ourChecks = Entries.by("CheckID", checks);
+    Map<String, Value> ourChecks = JsonEntries.by("CheckID", checks);
     Value registration =
-        Entries.with(Entries.with(node, "Meta", null), "NodeMeta", Json.member(node, "Meta"));
+        JsonEntries.with(
+            JsonEntries.with(node, "Meta", null), "NodeMeta", Json.member(node, "Meta"));
     Part whole =
         new Part("", registration, Outcome.of(node, found == null ? null : node(found)), theirs);
     // A new node comes first, with the checks that apply to its services. A mirrored one comes
@@ -76,14 +77,14 @@ final class NodeImport {
       return;
     }
     Map<String, Value> ourServices = Json.members(Json.member(entry, "Services"));
-    Value on = Entries.only(node, "Node", "Address");
-    on = Entries.with(on, "SkipNodeUpdate", new Value.Bool(Position.START, true));
+    Value on = JsonEntries.only(node, "Node", "Address");
+    on = JsonEntries.with(on, "SkipNodeUpdate", new Value.Bool(Position.START, true));
     for (Value each : theirs.services()) {
       String id = Json.text(each, "ID");
       if (Json.text(each, "Kind").isEmpty()) {
         Value ours = ourServices.get(id);
         Outcome outcome = Outcome.of(service(each), ours == null ? null : service(ours));
-        Part part = new Part(id, Entries.with(on, "Service", service(each)), outcome, theirs);
+        Part part = new Part(id, JsonEntries.with(on, "Service", service(each)), outcome, theirs);
         write(SERVICES, name + "/" + id, part, ourChecks);
       } else {
         run.omitted("proxies and gateways: there is no service mesh", name + "/" + id);
@@ -112,28 +113,30 @@ final class NodeImport {
     String marker = Mirrored.markerId(part.serviceId());
     boolean differs = ourChecks.containsKey(marker);
     if (differs) {
-      Value node = Entries.only(part.registration(), "Node");
+      Value node = JsonEntries.only(part.registration(), "Node");
       String refusal =
-          run.put("/v1/catalog/deregister", Entries.with(node, "CheckID", Entries.text(marker)));
+          run.put(
+              "/v1/catalog/deregister",
+              JsonEntries.with(node, "CheckID", JsonEntries.text(marker)));
       if (!refusal.isEmpty()) {
         return run.count(kind, name, Outcome.CHANGED, refusal);
       }
     }
     for (Value each : checks) {
       Value ours = ourChecks.get(Json.text(each, "CheckID"));
-      differs |= ours == null || !Entries.isSame(each, check(ours));
+      differs |= ours == null || !JsonEntries.isSame(each, check(ours));
     }
     Outcome outcome = differs && part.outcome() == Outcome.EQUAL ? Outcome.CHANGED : part.outcome();
-    Value body = Entries.with(part.registration(), "Checks", Entries.list(checks));
+    Value body = JsonEntries.with(part.registration(), "Checks", JsonEntries.list(checks));
     return run.write(kind, name, outcome, REGISTER, body);
   }
 
   private static Value node(Value of) {
-    return Entries.only(of, "ID", "Node", "Address", "TaggedAddresses", "Meta");
+    return JsonEntries.only(of, "ID", "Node", "Address", "TaggedAddresses", "Meta");
   }
 
   private static Value service(Value of) {
-    return Entries.only(
+    return JsonEntries.only(
         of,
         "ID",
         "Service",
@@ -149,19 +152,21 @@ final class NodeImport {
   /** The check as our catalog stores it. */
   private static Value check(Value of) {
     String name = Json.text(of, "Name").isEmpty() ? "CheckID" : "Name";
-    Value check = Entries.with(of, "Name", Json.member(of, name));
-    check = Entries.with(check, "Output", Entries.text(CheckOutput.head(Json.text(of, "Output"))));
+    Value check = JsonEntries.with(of, "Name", Json.member(of, name));
+    check =
+        JsonEntries.with(
+            check, "Output", JsonEntries.text(CheckOutput.head(Json.text(of, "Output"))));
     if (Json.member(of, "Definition") instanceof Value.Obj given) {
       Value definition = given;
       for (String key : List.of("Interval", "Timeout", "DeregisterCriticalServiceAfter")) {
         // The API writes a duration as text, a snapshot in nanoseconds.
         if (Json.member(given, key) instanceof Value.Text text) {
-          definition = Entries.with(definition, key, nanoseconds(text));
+          definition = JsonEntries.with(definition, key, nanoseconds(text));
         }
       }
-      check = Entries.with(check, "Definition", definition);
+      check = JsonEntries.with(check, "Definition", definition);
     }
-    return Entries.only(
+    return JsonEntries.only(
         check, "CheckID", "Name", "Status", "Notes", "Output", "ServiceID", "Type", "Definition");
   }
 

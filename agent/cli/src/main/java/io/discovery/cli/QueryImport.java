@@ -20,7 +20,7 @@ final class QueryImport {
     if (state.queries.isEmpty()) {
       return;
     }
-    Map<String, Value> existing = Entries.by("ID", Json.items(run.ours.json("/v1/query")));
+    Map<String, Value> existing = JsonEntries.by("ID", Json.items(run.ours.json("/v1/query")));
     for (Value each : state.queries) {
       String id = Json.text(each, "ID");
       String name = Json.text(each, "Name").isEmpty() ? id : Json.text(each, "Name");
@@ -39,12 +39,12 @@ final class QueryImport {
   }
 
   private static Value content(Value of) {
-    return Entries.only(of, "Name", "Token", "Service", "DNS", "Template");
+    return JsonEntries.only(of, "Name", "Token", "Service", "DNS", "Template");
   }
 
   /** Only a hash of a query's token is stored here, so only its presence can be compared. */
   private static Value compared(Value of) {
     boolean hasToken = !Json.text(of, "Token").isEmpty();
-    return content(Entries.with(of, "Token", Entries.text(hasToken ? HIDDEN : "")));
+    return content(JsonEntries.with(of, "Token", JsonEntries.text(hasToken ? HIDDEN : "")));
   }
 }

@@ -19,7 +19,7 @@ final class NodeAnswers {
 
   private final DnsSettings settings;
   private final CatalogResolver resolver;
-  private final NodeBranches branches = new NodeBranches();
+  private final EmptyNonTerminals branches = new EmptyNonTerminals();
 
   NodeAnswers(DnsSettings settings, CatalogResolver resolver) {
     this.settings = settings;

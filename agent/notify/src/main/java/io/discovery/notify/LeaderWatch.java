@@ -59,7 +59,7 @@ public final class LeaderWatch {
     if (open != null && hasLeader && now - since >= timing.hold()) {
       reported = null;
       String summary =
-          server + " has a leader again after " + Words.duration(since - open.sinceMillis());
+          server + " has a leader again after " + Phrases.duration(since - open.sinceMillis());
       return new Notification(
           incident(open.id(), open.sinceMillis(), summary, now, 2, open.contacts()),
           Event.RECOVERY,

@@ -129,7 +129,7 @@ final class MachineIncidents {
                 Health.failingServices(node).forEach(each -> stillFailing.add(each.name()));
               });
     }
-    String after = Words.duration(back - incident.sinceMillis());
+    String after = Phrases.duration(back - incident.sinceMillis());
     List<String> names = present.isEmpty() ? incident.members() : present;
     String verb =
         present.isEmpty()
@@ -137,11 +137,11 @@ final class MachineIncidents {
             : (names.size() == 1 ? "is back" : "are back");
     out.end(
         incident,
-        "%s %s after %s".formatted(Words.list(names, NAMED), verb, after),
+        "%s %s after %s".formatted(Phrases.list(names, NAMED), verb, after),
         stillFailing.isEmpty()
             ? List.of()
             : List.of(
-                "These services still fail: " + Words.list(stillFailing, SERVICES_LISTED) + "."));
+                "These services still fail: " + Phrases.list(stillFailing, SERVICES_LISTED) + "."));
   }
 
   private Report report(List<String> names, String beginning) {
@@ -179,15 +179,15 @@ final class MachineIncidents {
     }
     List<String> notes = new ArrayList<>();
     if (!unanswered.isEmpty()) {
-      notes.add("Nobody answers for: " + Words.list(unanswered, SERVICES_LISTED) + ".");
+      notes.add("Nobody answers for: " + Phrases.list(unanswered, SERVICES_LISTED) + ".");
     }
     if (!others.isEmpty()) {
-      notes.add("Affected services: " + Words.list(others, SERVICES_LISTED) + ".");
+      notes.add("Affected services: " + Phrases.list(others, SERVICES_LISTED) + ".");
     }
     String effect =
         unanswered.isEmpty()
-            ? (others.isEmpty() ? "" : "; " + Words.list(others, 2))
-            : "; nobody answers for " + Words.list(unanswered, NAMED);
+            ? (others.isEmpty() ? "" : "; " + Phrases.list(others, 2))
+            : "; nobody answers for " + Phrases.list(unanswered, NAMED);
     return new Report(
         beginning + cause(items, unreachable, flapping) + effect,
         !unanswered.isEmpty() && !flapping,
@@ -197,7 +197,7 @@ final class MachineIncidents {
   }
 
   private String cause(List<Item> items, int unreachable, boolean flapping) {
-    String names = Words.list(items.stream().map(Item::node).toList(), NAMED);
+    String names = Phrases.list(items.stream().map(Item::node).toList(), NAMED);
     String verb = items.size() == 1 ? " is " : " are ";
     if (flapping) {
       return names + verb + "flapping";
@@ -215,6 +215,6 @@ final class MachineIncidents {
             .map(each -> each.id())
             .distinct()
             .toList();
-    return names + verb + "failing: " + Words.list(checks, NAMED);
+    return names + verb + "failing: " + Phrases.list(checks, NAMED);
   }
 }

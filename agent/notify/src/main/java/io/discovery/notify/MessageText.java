@@ -87,8 +87,8 @@ public record MessageText(String subject, String body) {
             "severity", severity.toUpperCase(Locale.ROOT),
             "event", event,
             "services", String.join(", ", services),
-            "since", Words.time(incident.sinceMillis()),
-            "duration", Words.duration(last.timeMillis() - incident.sinceMillis()),
+            "since", Phrases.time(incident.sinceMillis()),
+            "duration", Phrases.duration(last.timeMillis() - incident.sinceMillis()),
             "datacenter", datacenter,
             "details", details(notification, findings),
             "commands", commands(notification));
@@ -119,7 +119,7 @@ public record MessageText(String subject, String body) {
       String name = item.id().isEmpty() ? item.node() : item.id() + " on " + item.node();
       text.append(line(name))
           .append(", since ")
-          .append(Words.time(item.sinceMillis()))
+          .append(Phrases.time(item.sinceMillis()))
           .append('\n');
       findings
           .getOrDefault(item, List.of())
@@ -138,7 +138,7 @@ public record MessageText(String subject, String body) {
     if (items.size() > MAX_ITEMS) {
       List<String> others =
           items.subList(MAX_ITEMS, items.size()).stream().map(Item::node).toList();
-      text.append("Also: ").append(printable(Words.list(others, SERVICES_NAMED))).append("\n\n");
+      text.append("Also: ").append(printable(Phrases.list(others, SERVICES_NAMED))).append("\n\n");
     }
     return text.toString();
   }

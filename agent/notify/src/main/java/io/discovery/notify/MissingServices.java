@@ -91,8 +91,8 @@ final class MissingServices {
             incident,
             "no service is missing on %s any more, after %s"
                 .formatted(
-                    Words.list(incident.members(), NAMED),
-                    Words.duration(out.now - incident.sinceMillis())),
+                    Phrases.list(incident.members(), NAMED),
+                    Phrases.duration(out.now - incident.sinceMillis())),
             List.of());
       } else if (out.isReminderDue(incident)) {
         out.report(incident.withMembers(left), Event.REMINDER, report(left));
@@ -123,7 +123,7 @@ final class MissingServices {
                 .map(
                     each ->
                         "Missing on %s: %s."
-                            .formatted(each, Words.list(ids(each), MACHINES_LISTED)))
+                            .formatted(each, Phrases.list(ids(each), MACHINES_LISTED)))
                 .toList());
     notes.add(
         "Check on the machine that its agent runs and has joined: systemctl status discovery;"
@@ -133,7 +133,7 @@ final class MissingServices {
             + certnames.getFirst());
     return new Report(
         "%s: declared by Puppet on %s, but not registered"
-            .formatted(Words.list(ids, NAMED), Words.list(certnames, NAMED)),
+            .formatted(Phrases.list(ids, NAMED), Phrases.list(certnames, NAMED)),
         false,
         ids,
         List.of(),

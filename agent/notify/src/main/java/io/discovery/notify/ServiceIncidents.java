@@ -150,7 +150,7 @@ final class ServiceIncidents {
     String name = incident.services().getFirst();
     Health.Count count = Health.count(registry, service);
     int all = count.down() + count.answering();
-    String after = Words.duration(now - timing.hold() - incident.sinceMillis());
+    String after = Phrases.duration(now - timing.hold() - incident.sinceMillis());
     return registry.service(service).isEmpty()
         ? "%s was removed after %s".formatted(name, after)
         : "%s has recovered after %s: %d of %d answer"
@@ -173,11 +173,11 @@ final class ServiceIncidents {
                                 key.id(),
                                 signal.since(now, timing),
                                 Health.critical(node, key.id())))));
-    String nodes = Words.list(items.stream().map(Item::node).distinct().toList(), NODES_NAMED);
+    String nodes = Phrases.list(items.stream().map(Item::node).distinct().toList(), NODES_NAMED);
     if (failing.values().stream().noneMatch(each -> each.isSteady(now, timing))) {
       String quiet =
           "No further message follows until it has been stable for "
-              + Words.duration(timing.grace())
+              + Phrases.duration(timing.grace())
               + ".";
       return new Report(
           name + " is flapping on " + nodes, false, List.of(name), items, List.of(quiet));
@@ -199,7 +199,7 @@ final class ServiceIncidents {
         failing.values().stream().anyMatch(each -> each.isFlapping(now, timing))
             ? List.of(
                 "It is flapping. No further message follows until it has been stable for "
-                    + Words.duration(timing.grace())
+                    + Phrases.duration(timing.grace())
                     + ".")
             : List.of();
     return new Report(summary, count.answering() == 0, List.of(name), items, notes);

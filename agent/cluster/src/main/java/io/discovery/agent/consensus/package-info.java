@@ -9,7 +9,7 @@
  * publishes one state for readers, and only after that completes the proposals. Both threads sleep
  * without a timeout while nothing happens.
  *
- * <p><b>Reads</b> wait outside of this package ({@code SharedReadCheck}): one request is in
+ * <p><b>Reads</b> wait outside of this package ({@code ReadConsistencyBatcher}): one request is in
  * progress at a time, and the next one serves all reads that have arrived since.
  *
  * <p><b>Bounds.</b> {@link io.discovery.agent.consensus.RaftInputQueue} holds as many proposals as

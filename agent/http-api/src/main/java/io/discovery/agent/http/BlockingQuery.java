@@ -13,7 +13,7 @@ import java.util.List;
  * with an answer, at its timeout, or when the client disconnects. Belongs to one event loop.
  */
 final class BlockingQuery {
-  private final CatalogReads reads;
+  private final CatalogReadHandler reads;
   private final CatalogAccess catalog;
   private final Context loop;
   private final HttpExchange exchange;
@@ -24,7 +24,7 @@ final class BlockingQuery {
   private boolean ended;
 
   BlockingQuery(
-      CatalogReads reads,
+      CatalogReadHandler reads,
       CatalogAccess catalog,
       Context loop,
       HttpExchange exchange,

@@ -21,8 +21,8 @@ final class Dispatcher {
   private static final String GET = "GET";
 
   private final String datacenter;
-  private final RouteTable table;
-  private final CatalogReads reads;
+  private final RouteMatcher table;
+  private final CatalogReadHandler reads;
   private final NodeCoordinates coordinates;
   private final String node;
   private final @Nullable RequestForwarding forwarding;
@@ -41,8 +41,8 @@ final class Dispatcher {
    */
   Dispatcher(
       String datacenter,
-      RouteTable table,
-      CatalogReads reads,
+      RouteMatcher table,
+      CatalogReadHandler reads,
       NodeCoordinates coordinates,
       String node,
       @Nullable RequestForwarding forwarding,
@@ -132,7 +132,7 @@ final class Dispatcher {
       redirect(PercentEncoding.encodePath(clean), bare);
       return;
     }
-    RouteTable.Endpoint endpoint = table.find(path);
+    RouteMatcher.Endpoint endpoint = table.find(path);
     if (endpoint == null) {
       notFound(path, bare);
       return;
@@ -244,7 +244,7 @@ final class Dispatcher {
   }
 
   private static void methodNotAllowed(
-      Request request, RouteTable.Endpoint endpoint, HttpExchange bare) {
+      Request request, RouteMatcher.Endpoint endpoint, HttpExchange bare) {
     request.response().putHeader(HttpHeaders.ALLOW, endpoint.allow());
     if (request.method().equals("OPTIONS")) {
       bare.answer(ResponseContent.EMPTY);

@@ -64,7 +64,7 @@ enum FilterFields {
       case SERVICE -> CatalogShapes.service(out, Sample.SERVICE);
       case SERVICE_OF_AGENT -> CatalogShapes.openLocalService(out, Sample.SERVICE.value()).end();
       case INSTANCE -> CatalogShapes.instance(out, "", Sample.INSTANCE);
-      case INSTANCE_WITH_CHECKS -> Health.instance(out, "", Sample.INSTANCE, false);
+      case INSTANCE_WITH_CHECKS -> HealthEndpoints.instance(out, "", Sample.INSTANCE, false);
       case CHECK -> CatalogShapes.check(out, "", Sample.CHECK);
     }
   }

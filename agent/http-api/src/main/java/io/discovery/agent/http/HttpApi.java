@@ -56,7 +56,7 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
 
   private final Context loop;
   private final Dependencies dependencies;
-  private final RouteTable table;
+  private final RouteMatcher table;
   private final Dispatcher dispatcher;
   private final Connections connections;
   private final HttpCounters counters = new HttpCounters();
@@ -136,9 +136,10 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
     ContextInternal context = ((VertxInternal) vertx).createEventLoopContext();
     this.loop = context;
     this.connections = new Connections(context, clock, sweep, connectionsPerClient, counters);
-    CatalogReads reads = new CatalogReads(dependencies.catalog(), context, new Random());
+    CatalogReadHandler reads =
+        new CatalogReadHandler(dependencies.catalog(), context, new Random());
     this.dependencies = dependencies;
-    this.table = new RouteTable(Routes.table(dependencies, this::recorder));
+    this.table = new RouteMatcher(Routes.table(dependencies, this::recorder));
     RequestForwarder forwarder = dependencies.forwarder();
     String node = dependencies.info().identity().nodeName();
     RequestForwarding forwarding =

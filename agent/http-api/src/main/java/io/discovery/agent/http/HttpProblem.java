@@ -57,7 +57,7 @@ final class HttpProblem extends RuntimeException {
           new HttpProblem(403, message);
       case CommandFailure command ->
           switch (command.kind()) {
-            case NO_LEADER -> new HttpProblem(500, CatalogReads.NO_LEADER);
+            case NO_LEADER -> new HttpProblem(500, CatalogReadHandler.NO_LEADER);
             case NO_SERVER -> new HttpProblem(500, message);
             case BUSY ->
                 new HttpProblem(429, "too many requests in progress, retry later: " + message);

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** {@code /v1/kv}: keys and values. */
+/** {@code /v1/kv}: keys and values. {@link Routes} assigns the methods and paths. */
 final class KvEndpoints {
   private static final String MISSING = "Missing key name";
   private static final List<String> CONDITIONS = List.of("cas", "acquire", "release");

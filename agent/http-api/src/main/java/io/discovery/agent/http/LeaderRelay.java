@@ -39,7 +39,7 @@ final class LeaderRelay {
     if (leader != null && leader.id().equals(servers.self())) {
       here.run();
     } else if (leader == null || exchange.query().has(RELAYED)) {
-      throw new HttpProblem(500, CatalogReads.NO_LEADER);
+      throw new HttpProblem(500, CatalogReadHandler.NO_LEADER);
     } else {
       String query = "&" + RELAYED + (exchange.query().has("pretty") ? "&pretty" : "");
       ForwardedRequest request =

@@ -8,7 +8,7 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.Contacts;
 import io.discovery.catalog.Incident;
 import io.discovery.notify.MessageText;
-import io.discovery.notify.Words;
+import io.discovery.notify.Phrases;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -81,7 +81,7 @@ final class NotifyEndpoints {
       out.object()
           .text("Contact", each.contact())
           .text("Text", each.text())
-          .text("Since", Words.time(each.sinceMillis()))
+          .text("Since", Phrases.time(each.sinceMillis()))
           .end();
     }
     exchange.answer(ResponseContent.json(out.endList().end()));
@@ -93,8 +93,8 @@ final class NotifyEndpoints {
         .text("Kind", incident.kind().name().toLowerCase(Locale.ROOT))
         .text("Summary", incident.last().summary())
         .flag("Urgent", incident.last().urgent())
-        .text("Since", Words.time(incident.sinceMillis()))
-        .text("Notified", Words.time(incident.last().timeMillis()))
+        .text("Since", Phrases.time(incident.sinceMillis()))
+        .text("Notified", Phrases.time(incident.last().timeMillis()))
         .texts("Services", incident.services())
         .texts(
             "Machines", incident.kind() == Incident.Kind.SERVICE ? List.of() : incident.members())
@@ -107,7 +107,7 @@ final class NotifyEndpoints {
       out.object()
           .text("Author", given.author())
           .text("Reason", given.reason())
-          .text("Time", Words.time(given.timeMillis()))
+          .text("Time", Phrases.time(given.timeMillis()))
           .end();
     }
     out.end();

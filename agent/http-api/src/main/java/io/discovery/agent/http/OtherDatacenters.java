@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class OtherDatacenters {
   /** The reads of one datacenter's copy, with their cached answers. */
   private record Copy(
-      CatalogAccess catalog, CatalogReads reads, Map<String, Route.Reading> byPattern) {}
+      CatalogAccess catalog, CatalogReadHandler reads, Map<String, Route.Reading> byPattern) {}
 
   private final HttpApi.Dependencies of;
   private final RequestForwarding forwarding;
@@ -130,12 +130,12 @@ final class OtherDatacenters {
       return catalog == null ? null : known;
     }
     copies.keySet().removeIf(each -> of.datacenters().reach(each) == null);
-    CatalogList list = new CatalogList(datacenter);
-    Health health = new Health(datacenter);
+    CatalogListEndpoints list = new CatalogListEndpoints(datacenter);
+    HealthEndpoints health = new HealthEndpoints(datacenter);
     Copy made =
         new Copy(
             catalog,
-            new CatalogReads(catalog, loop, new Random()),
+            new CatalogReadHandler(catalog, loop, new Random()),
             Map.of(
                 "/v1/catalog/nodes", list::nodes,
                 "/v1/catalog/services", list::services,

@@ -204,7 +204,7 @@ final class QueryExecution {
     for (QueryFailover.Found each : result.found()) {
       for (Instance instance : each.instances()) {
         if (left-- > 0) {
-          Health.instance(out, each.datacenter(), instance, /* isProtected= */ false);
+          HealthEndpoints.instance(out, each.datacenter(), instance, /* isProtected= */ false);
         }
       }
     }

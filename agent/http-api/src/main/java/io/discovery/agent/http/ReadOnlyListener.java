@@ -49,7 +49,7 @@ final class ReadOnlyListener {
   /** Characters of a header that are repeated to the client: a DNS name with a port. */
   private static final int MAX_SHOWN = 260;
 
-  private final RouteTable table;
+  private final RouteMatcher table;
   private final Dispatcher dispatcher;
   private final Connections connections;
   private final HttpCounters counters;
@@ -61,7 +61,7 @@ final class ReadOnlyListener {
    * @param connections of this port alone, so that its clients cannot displace those of the API
    */
   ReadOnlyListener(
-      RouteTable table,
+      RouteMatcher table,
       Dispatcher dispatcher,
       Connections connections,
       HttpCounters counters,
@@ -110,7 +110,7 @@ final class ReadOnlyListener {
               .formatted(LogText.value(host.substring(0, Math.min(host.length(), MAX_SHOWN)))));
     }
     String path = PercentEncoding.decodePath(Objects.requireNonNullElse(request.path(), ""));
-    RouteTable.Endpoint endpoint = table.find(path.equals("/ui") ? "/ui/" : path);
+    RouteMatcher.Endpoint endpoint = table.find(path.equals("/ui") ? "/ui/" : path);
     String pattern = endpoint == null ? "" : endpoint.pattern();
     if (!WITH_VALUES.contains(pattern) && !OPEN.contains(pattern)) {
       throw HttpProblem.denied(

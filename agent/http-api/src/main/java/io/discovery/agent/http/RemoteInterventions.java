@@ -12,9 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * {@code /v1/operator/maintenance/NODE} and {@code /v1/operator/weight/NODE}: {@link Interventions}
- * on any node. A server checks the client's permission and passes the request to the node's agent,
- * which stores the decision and ends it in time.
+ * {@code /v1/operator/maintenance/NODE} and {@code /v1/operator/weight/NODE}: {@link
+ * InterventionEndpoints} on any node. A server checks the client's permission and passes the
+ * request to the node's agent, which stores the decision and ends it in time.
  */
 record RemoteInterventions(Registry registry, RemoteAgentRequests remoteAgents) {
   private static final List<String> PARAMETERS =

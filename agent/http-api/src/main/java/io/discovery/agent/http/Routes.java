@@ -18,39 +18,41 @@ final class Routes {
 
   static List<Route> table(HttpApi.Dependencies of, Supplier<HistoryRecorder> recorder) {
     Routes routes = new Routes();
-    routes.status(new Status(of.catalog(), of.info(), of.page().enabled()));
+    routes.status(new StatusEndpoints(of.catalog(), of.info(), of.page().enabled()));
     DatacenterEndpoints datacenters = new DatacenterEndpoints(of);
-    routes.agent(new AgentSelf(of.info(), of.members(), of.lifecycle(), of.gossip(), datacenters));
-    routes.metrics(new AgentMetrics(of.metrics()));
+    routes.agent(
+        new AgentEndpoints(of.info(), of.members(), of.lifecycle(), of.gossip(), datacenters));
+    routes.metrics(new AgentMetricsEndpoint(of.metrics()));
     routes.agentServices(
-        new AgentServices(of.local(), of.info(), of.scriptChecks()),
-        new AgentServiceEndpoint(of.local()));
+        new AgentServiceEndpoints(of.local(), of.info(), of.scriptChecks()),
+        new AgentServiceReadEndpoint(of.local()));
     RemoteAgentRequests remoteAgents =
         new RemoteAgentRequests(of.agents(), of.info().identity().nodeName());
-    routes.agentChecks(new AgentChecks(of.local(), of.info(), of.scriptChecks(), remoteAgents));
-    routes.interventions(new Interventions(of.local()));
+    routes.agentChecks(
+        new AgentCheckEndpoints(of.local(), of.info(), of.scriptChecks(), remoteAgents));
+    routes.interventions(new InterventionEndpoints(of.local()));
     routes.why(new WhyEndpoint(of.explainer(), remoteAgents, of.git(), of.datacenters()));
     routes.rows.addAll(datacenters.table());
-    routes.catalog(new CatalogList(of.datacenter()));
+    routes.catalog(new CatalogListEndpoints(of.datacenter()));
     CatalogWrites writes = new CatalogWrites(of.catalog(), of.info().identity().nodeName());
-    routes.registration(new Registration(writes, of.datacenter()));
-    routes.health(new Health(of.datacenter()));
+    routes.registration(new CatalogRegistrationEndpoints(writes, of.datacenter()));
+    routes.health(new HealthEndpoints(of.datacenter()));
     routes.keys(new KvEndpoints(of.catalog()));
     routes.rows.addAll(GitRoutes.table(of));
     routes.rows.addAll(NotifyEndpoints.table(of, remoteAgents));
-    routes.transactions(new Transactions(writes, of.datacenter()));
-    routes.operator(new Operator(of.servers(), of.catalog()));
-    routes.autopilot(new Autopilot(of.servers(), of.catalog(), of.info()));
+    routes.transactions(new TransactionEndpoint(writes, of.datacenter()));
+    routes.operator(new OperatorEndpoints(of.servers(), of.catalog()));
+    routes.autopilot(new AutopilotEndpoints(of.servers(), of.catalog(), of.info()));
     routes.sessions(
         new SessionEndpoints(
             of.catalog(),
             of.renewals(),
             new SessionBody(of.datacenter(), of.info().identity().nodeName(), of.shortestTtl())));
-    routes.membership(new Membership(of.gossip(), of.catalog(), datacenters));
+    routes.membership(new MembershipEndpoints(of.gossip(), of.catalog(), datacenters));
     routes.keyring(new KeyringEndpoint(of.gossip(), of.catalog(), of.datacenter()));
     routes.events(new EventEndpoints(of.gossip()));
-    routes.coordinates(new Coordinates(of.gossip(), of.catalog(), of.datacenter()));
-    Snapshots snapshots = new Snapshots(of.catalog(), of.info(), of.servers());
+    routes.coordinates(new CoordinateEndpoints(of.gossip(), of.catalog(), of.datacenter()));
+    SnapshotEndpoints snapshots = new SnapshotEndpoints(of.catalog(), of.info(), of.servers());
     routes.snapshot(
         snapshots, new StoredSnapshotEndpoints(of.snapshots(), of.servers(), of.info(), snapshots));
     routes.rows.addAll(QueryRoutes.table(of));
@@ -61,14 +63,14 @@ final class Routes {
     return List.copyOf(routes.rows);
   }
 
-  private void status(Status status) {
+  private void status(StatusEndpoints status) {
     Route.Scope scope = Route.Scope.CLUSTER;
     call("", "/", Permission.NONE, Route.Scope.AGENT, status::index, "The product's name.");
     call("GET", "/v1/status/leader", Permission.NONE, scope, status::leader, "The leader.");
     call("GET", "/v1/status/peers", Permission.NONE, scope, status::peers, "The voters.");
   }
 
-  private void agent(AgentSelf agent) {
+  private void agent(AgentEndpoints agent) {
     Route.Scope scope = Route.Scope.AGENT;
     Permission read = Permission.AGENT_READ;
     Permission write = Permission.AGENT_WRITE;
@@ -84,7 +86,13 @@ final class Routes {
         "Problems of definition files.");
     call("GET", "/v1/agent/host", files, scope, HostInfo::answer, "Memory, CPUs, system, disk.");
     call("GET", "/v1/agent/members", nodes, scope, agent::members, "Gossip members.");
-    call("GET", "/v1/agent/monitor", files, scope, new Monitor()::monitor, "Streams the log.");
+    call(
+        "GET",
+        "/v1/agent/monitor",
+        files,
+        scope,
+        new MonitorEndpoint()::monitor,
+        "Streams the log.");
     call("PUT", "/v1/agent/reload", write, scope, agent::reload, "Reads all files again.");
     call("PUT", "/v1/agent/leave", write, scope, agent::leave, "Leaves the cluster, stops.");
     call(
@@ -98,7 +106,7 @@ final class Routes {
     call("PUT", "/v1/agent/token/", write, scope, AgentTokenEndpoint::set, "Sets a token.");
   }
 
-  private void metrics(AgentMetrics metrics) {
+  private void metrics(AgentMetricsEndpoint metrics) {
     call(
         "GET",
         "/v1/agent/metrics",
@@ -108,7 +116,7 @@ final class Routes {
         "Metrics, also for Prometheus.");
   }
 
-  private void agentServices(AgentServices services, AgentServiceEndpoint service) {
+  private void agentServices(AgentServiceEndpoints services, AgentServiceReadEndpoint service) {
     Route.Scope scope = Route.Scope.AGENT_OBJECTS;
     Permission read = Permission.SERVICE_READ;
     Permission write = Permission.SERVICE_WRITE;
@@ -121,7 +129,7 @@ final class Routes {
     call("PUT", at + "service/deregister/", write, scope, services::deregister, "Removes it.");
   }
 
-  private void agentChecks(AgentChecks checks) {
+  private void agentChecks(AgentCheckEndpoints checks) {
     Route.Scope scope = Route.Scope.AGENT_OBJECTS;
     Permission write = Permission.CATALOG_WRITE;
     String at = "/v1/agent/check/";
@@ -141,7 +149,7 @@ final class Routes {
     call("PUT", at + "update/", write, scope, checks::update, "Reports with status and output.");
   }
 
-  private void interventions(Interventions interventions) {
+  private void interventions(InterventionEndpoints interventions) {
     Route.Scope scope = Route.Scope.AGENT_OBJECTS;
     Permission node = Permission.NODE_WRITE;
     Permission service = Permission.SERVICE_WRITE;
@@ -166,7 +174,7 @@ final class Routes {
     call("GET", "/v1/agent/why/", read, scope, why::explain, "Explains a service's answers.");
   }
 
-  private void catalog(CatalogList catalog) {
+  private void catalog(CatalogListEndpoints catalog) {
     Route.Scope objects = Route.Scope.CLUSTER_OBJECTS;
     Permission nodes = Permission.NODE_READ;
     Permission services = Permission.SERVICE_READ;
@@ -178,7 +186,7 @@ final class Routes {
     read(at + "node-services/", nodes, objects, catalog::nodeServices, "A node, its services.");
   }
 
-  private void registration(Registration registration) {
+  private void registration(CatalogRegistrationEndpoints registration) {
     Route.Scope scope = Route.Scope.CLUSTER_OBJECTS;
     Permission write = Permission.CATALOG_WRITE;
     String at = "/v1/catalog/";
@@ -186,7 +194,7 @@ final class Routes {
     call("PUT", at + "deregister", write, scope, registration::deregister, "Removes them.");
   }
 
-  private void health(Health health) {
+  private void health(HealthEndpoints health) {
     Route.Scope scope = Route.Scope.CLUSTER_OBJECTS;
     Permission nodes = Permission.NODE_READ;
     Permission services = Permission.SERVICE_READ;
@@ -205,13 +213,13 @@ final class Routes {
     call("DELETE", "/v1/kv/", write, scope, keys::delete, "Deletes an entry or a tree.");
   }
 
-  private void transactions(Transactions transactions) {
+  private void transactions(TransactionEndpoint transactions) {
     Permission write = Permission.TRANSACTION;
     Route.Scope scope = Route.Scope.CLUSTER_OBJECTS;
     call("PUT", "/v1/txn", write, scope, transactions::run, "Runs a transaction.");
   }
 
-  private void operator(Operator operator) {
+  private void operator(OperatorEndpoints operator) {
     Route.Scope scope = Route.Scope.CLUSTER;
     Permission read = Permission.OPERATOR_READ;
     Permission write = Permission.OPERATOR_WRITE;
@@ -222,7 +230,7 @@ final class Routes {
     call("PUT", at + "transfer-leader", write, scope, operator::transfer, "Changes leader.");
   }
 
-  private void autopilot(Autopilot autopilot) {
+  private void autopilot(AutopilotEndpoints autopilot) {
     Route.Scope scope = Route.Scope.CLUSTER;
     Permission read = Permission.OPERATOR_READ;
     Permission write = Permission.OPERATOR_WRITE;
@@ -251,7 +259,7 @@ final class Routes {
     read(at + "list", read, scope, sessions::list, "All sessions.");
   }
 
-  private void membership(Membership membership) {
+  private void membership(MembershipEndpoints membership) {
     Route.Scope scope = Route.Scope.AGENT;
     Permission write = Permission.AGENT_WRITE;
     String at = "/v1/agent/";
@@ -286,7 +294,7 @@ final class Routes {
     call("GET", at + "list", Permission.EVENT_READ, scope, events::list, "Recent events.");
   }
 
-  private void coordinates(Coordinates coordinates) {
+  private void coordinates(CoordinateEndpoints coordinates) {
     Route.Scope scope = Route.Scope.CLUSTER;
     Permission read = Permission.NODE_READ;
     String at = "/v1/coordinate/";
@@ -308,7 +316,7 @@ final class Routes {
         "Coordinates of servers.");
   }
 
-  private void snapshot(Snapshots snapshots, StoredSnapshotEndpoints kept) {
+  private void snapshot(SnapshotEndpoints snapshots, StoredSnapshotEndpoints kept) {
     Route.Scope scope = Route.Scope.CLUSTER;
     Permission all = Permission.MANAGEMENT;
     call("GET", "/v1/snapshot", all, scope, snapshots::save, "Saves the state.");

@@ -41,13 +41,16 @@ final class StoredSnapshotEndpoints {
   private final @Nullable AutomaticSnapshots kept;
   private final ServerView servers;
   private final AgentInfo info;
-  private final Snapshots snapshots;
+  private final SnapshotEndpoints snapshots;
 
   /**
    * @param kept the snapshots of this server; null if it takes none
    */
   StoredSnapshotEndpoints(
-      @Nullable AutomaticSnapshots kept, ServerView servers, AgentInfo info, Snapshots snapshots) {
+      @Nullable AutomaticSnapshots kept,
+      ServerView servers,
+      AgentInfo info,
+      SnapshotEndpoints snapshots) {
     this.kept = kept;
     this.servers = servers;
     this.info = info;

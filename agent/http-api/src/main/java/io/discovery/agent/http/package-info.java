@@ -5,11 +5,11 @@
  * <p>Begin reading with {@link io.discovery.agent.http.Routes}, the table of all endpoints with
  * their permissions and handlers. {@link io.discovery.agent.http.Dispatcher} finds the route of a
  * request, {@code RouteGuard} checks its permission, and {@link
- * io.discovery.agent.http.CatalogReads} answers all reads of the catalog.
+ * io.discovery.agent.http.CatalogReadHandler} answers all reads of the catalog.
  *
  * <p><b>Reads of the catalog.</b> A handler converts the request to a {@link
  * io.discovery.agent.http.CatalogRead}: the topics that it depends on, and a function that makes
- * the body from one snapshot. {@link io.discovery.agent.http.CatalogReads} adds the headers,
+ * the body from one snapshot. {@link io.discovery.agent.http.CatalogReadHandler} adds the headers,
  * blocking queries, and a bounded cache of encoded bodies. A cached body is valid while the part of
  * the snapshot that it was made from is the same object. So a repeated read costs one look-up and
  * one write, and a thousand clients can wait for the same change.

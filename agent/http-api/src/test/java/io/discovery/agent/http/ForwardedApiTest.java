@@ -53,7 +53,7 @@ class ForwardedApiTest {
   class Sessions extends SessionEndpointsTest {}
 
   @Nested
-  class Archives extends SnapshotsTest {}
+  class Archives extends SnapshotEndpointsTest {}
 
   @Test
   void aSessionBelongsToTheNodeWhoseAgentReceivedTheRequest() throws Exception {

@@ -312,11 +312,11 @@ class ResponseWriterTest {
   void everyRouteIsReachableAndDocumented() {
     Set<String> seen = new HashSet<>();
     List<Route> rows = api.rows();
-    RouteTable table = new RouteTable(rows);
+    RouteMatcher table = new RouteMatcher(rows);
     for (Route row : rows) {
       assertTrue(seen.add(row.method() + " " + row.pattern()), "twice: " + row);
       assertFalse(row.docs().isBlank(), row::toString);
-      RouteTable.Endpoint endpoint =
+      RouteMatcher.Endpoint endpoint =
           table.find(row.isPrefix() ? row.pattern() + "x" : row.pattern());
       boolean open = row.pattern().equals("/") || row.pattern().startsWith("/v1/status/");
       boolean absent = row.action() instanceof Route.Action.Absent;

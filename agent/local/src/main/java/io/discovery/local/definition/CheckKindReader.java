@@ -17,7 +17,7 @@ final class CheckKindReader {
   static @Nullable Read read(Fields fields, DefinitionPermissions trust) {
     fields.alias(ScriptKeys.ARGS.name(), ScriptKeys.ARGS.others().toArray(String[]::new));
     List<CheckKindSchema> asked = new ArrayList<>();
-    for (CheckKindSchema kind : CheckKinds.ALL) {
+    for (CheckKindSchema kind : CheckKindTable.ALL) {
       if (kind.given(fields)) {
         asked.add(kind);
       }
@@ -31,7 +31,7 @@ final class CheckKindReader {
       fields.refuse(
           "",
           "the check has no key that selects its kind",
-          "write one of " + CheckKinds.selectorKeyNames());
+          "write one of " + CheckKindTable.selectorKeyNames());
       return null;
     }
     CheckKindSchema row = asked.getLast();
@@ -61,7 +61,7 @@ final class CheckKindReader {
   }
 
   private static void known(Fields fields) {
-    for (CheckKindSchema kind : CheckKinds.ALL) {
+    for (CheckKindSchema kind : CheckKindTable.ALL) {
       kind.selectorKeys().forEach(key -> fields.known(List.of(key.name())));
       kind.more().forEach(key -> fields.known(List.of(key.name())));
     }
@@ -70,7 +70,7 @@ final class CheckKindReader {
   /** Keys of other kinds do no harm, but their author expects an effect, so a notice names them. */
   private static void noticeKeysOfOtherKinds(Fields fields, CheckKindSchema row) {
     List<DefinitionKey> others = new ArrayList<>();
-    for (CheckKindSchema kind : CheckKinds.ALL) {
+    for (CheckKindSchema kind : CheckKindTable.ALL) {
       for (DefinitionKey key : kind.more()) {
         boolean own = row.more().contains(key) || row.selectorKeys().contains(key);
         if (!own && !others.contains(key) && key.given(fields)) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The keys of one kind of check: one row of {@link CheckKinds}.
+ * The keys of one kind of check: one row of {@link CheckKindTable}.
  *
  * @param name the kind's name in the catalog
  * @param selectorKeys the keys that select the kind; one of them is enough

@@ -140,7 +140,7 @@ public final class DefinitionSchema {
   private void check() throws IOException {
     List<DefinitionKey> keys = new ArrayList<>(CheckKeys.ALL);
     keys.addAll(ResultHandlingKeys.ALL);
-    for (CheckKindSchema kind : CheckKinds.ALL) {
+    for (CheckKindSchema kind : CheckKindTable.ALL) {
       for (DefinitionKey key : kind.all()) {
         if (!keys.contains(key)) {
           keys.add(key);
@@ -151,7 +151,7 @@ public final class DefinitionSchema {
     list(
         "oneOf",
         () -> {
-          for (CheckKindSchema kind : CheckKinds.ALL) {
+          for (CheckKindSchema kind : CheckKindTable.ALL) {
             object(() -> kind(kind));
           }
         });

@@ -6,7 +6,7 @@
  * document into a {@link io.discovery.local.definition.Declaration} or into problems. {@link
  * io.discovery.local.definition.DefinitionSet} receives the content of all files and determines
  * which definitions are in force. The keys of each kind of check are in one class, such as {@code
- * HttpKeys}; {@code CheckKinds} lists them. Keys and defaults are those of Consul 1.8.
+ * HttpKeys}; {@code CheckKindTable} lists them. Keys and defaults are those of Consul 1.8.
  *
  * <p><b>Module.</b> The module {@code local} decides, without any I/O, which services and checks a
  * machine has. This package reads their definitions with the parsers of {@code document}; {@code

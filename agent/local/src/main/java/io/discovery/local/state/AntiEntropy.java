@@ -71,7 +71,7 @@ final class AntiEntropy {
   private final SyncBackoff backoff = new SyncBackoff();
   private final StaleCatalogEntries staleEntries;
   private final WriteConflicts conflicts = new WriteConflicts();
-  private final Undeclared undeclared = new Undeclared(catalog);
+  private final UndeclaredEntries undeclared = new UndeclaredEntries(catalog);
   private final SyncNotices notices;
   private final FullComparison comparison;
   private final Function<SyncItem, String> source;

@@ -15,7 +15,7 @@ record StaleCatalogEntries(
     DesiredState desired,
     CatalogState catalog,
     SyncBackoff backoff,
-    Undeclared undeclared,
+    UndeclaredEntries undeclared,
     MirroredEntries mirrored) {
   /**
    * The command that removes the item. Null if the item should stay, is removed together with its

@@ -36,7 +36,7 @@ final class SyncNotices {
 
   private final CatalogState catalog;
   private final DesiredState desired;
-  private final Undeclared undeclared;
+  private final UndeclaredEntries undeclared;
   private final Map<SyncItem, Change> submitted = new HashMap<>();
 
   /** Items that were in the catalog as declared, and whose declaration has not changed since. */
@@ -49,7 +49,7 @@ final class SyncNotices {
   private int services;
   private int checks;
 
-  SyncNotices(CatalogState catalog, DesiredState desired, Undeclared undeclared) {
+  SyncNotices(CatalogState catalog, DesiredState desired, UndeclaredEntries undeclared) {
     this.catalog = catalog;
     this.desired = desired;
     this.undeclared = undeclared;

@@ -20,7 +20,7 @@
  * <p><b>Classes.</b> {@code Ownership}: the owner of an id (agent, file, API). {@code Checks} and
  * {@code CheckState}: the status of each check. {@code Confirmation} and {@code Flapping}: how
  * results change the status. {@code Schedule}: when a check runs. {@code AntiEntropy}: commands for
- * the differences to the catalog. {@code Undeclared}: entries of other writers. {@code
+ * the differences to the catalog. {@code UndeclaredEntries}: entries of other writers. {@code
  * SyncNotices}: log lines about changes in the catalog. {@code Interventions}: decisions of
  * operators. {@code TimerQueue}: all timers.
  *

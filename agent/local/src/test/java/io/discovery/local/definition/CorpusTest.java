@@ -105,7 +105,7 @@ class CorpusTest {
     List<DefinitionKey> keys = new ArrayList<>(ServiceKeys.ALL);
     keys.addAll(CheckKeys.ALL);
     keys.addAll(ResultHandlingKeys.ALL);
-    CheckKinds.ALL.forEach(kind -> keys.addAll(kind.all()));
+    CheckKindTable.ALL.forEach(kind -> keys.addAll(kind.all()));
     return keys;
   }
 

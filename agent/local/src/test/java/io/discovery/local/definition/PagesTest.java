@@ -44,7 +44,7 @@ class PagesTest {
       case "check" ->
           Stream.concat(CheckKeys.ALL.stream(), ResultHandlingKeys.ALL.stream()).toList();
       default ->
-          CheckKinds.ALL.stream()
+          CheckKindTable.ALL.stream()
               .filter(kind -> kind.name().equals(table))
               .findFirst()
               .orElseThrow(() -> new AssertionError("there are no keys of " + table))
@@ -89,7 +89,7 @@ class PagesTest {
       }
     }
     List<String> all = new ArrayList<>(List.of("service", "check"));
-    CheckKinds.ALL.forEach(kind -> all.add(kind.name()));
+    CheckKindTable.ALL.forEach(kind -> all.add(kind.name()));
     assertEquals(all.stream().sorted().toList(), documented.stream().sorted().toList());
   }
 

@@ -98,7 +98,7 @@ final class DefinitionWriter {
     json.writeStringField("notes", check.notes());
     json.writeStringField("service_id", check.serviceId());
     json.writeStringField("status", check.initialStatus().wireName());
-    KindWriter.write(json, check.kind());
+    CheckKindWriter.write(json, check.kind());
     if (check.kind().runs()) {
       json.writeStringField("interval", seconds(check.interval()));
       json.writeStringField("timeout", seconds(check.timeout()));

@@ -149,7 +149,7 @@ public final class RegistrationStore {
     Fields intervention = fields.child(INTERVENTION);
     return intervention == null
         ? subject(line)
-        : subject(InterventionLine.read(intervention).key());
+        : subject(InterventionJson.read(intervention).key());
   }
 
   private static String subject(String kind, String id) {
@@ -181,7 +181,7 @@ public final class RegistrationStore {
       Fields fields = fields(source, line);
       Fields intervention = fields.child(INTERVENTION);
       if (intervention != null) {
-        Intervention read = InterventionLine.read(intervention);
+        Intervention read = InterventionJson.read(intervention);
         if (!fields.problems().none()) {
           throw new IOException(fields.problems().all().getFirst().toString());
         }
@@ -227,7 +227,7 @@ public final class RegistrationStore {
     return switch (change) {
       case Output.Storing.PutService put -> DefinitionWriter.service(put.service());
       case Output.Storing.PutCheck put -> DefinitionWriter.check(put.check());
-      case Output.Storing.PutIntervention put -> InterventionLine.write(put.intervention());
+      case Output.Storing.PutIntervention put -> InterventionJson.write(put.intervention());
       case Output.Storing.DropService drop -> gone(SERVICE, drop.id());
       case Output.Storing.DropCheck drop -> gone(CHECK, drop.id());
       case Output.Storing.DropIntervention drop -> gone(INTERVENTION, drop.key().checkId());

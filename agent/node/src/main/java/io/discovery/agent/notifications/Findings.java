@@ -11,7 +11,7 @@ import io.discovery.local.document.Problems;
 import io.discovery.notify.MessageText;
 import io.discovery.notify.Notification;
 import io.discovery.notify.Notification.Item;
-import io.discovery.notify.Words;
+import io.discovery.notify.Phrases;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -101,9 +101,9 @@ final class Findings {
   private static String lastRun(Fields run, Item item) {
     long ended = 1000 * run.integer("LastRun", 0, 0, Integer.MAX_VALUE * 2L);
     long gap = item.sinceMillis() - ended;
-    StringBuilder text = new StringBuilder("last run ended ").append(Words.time(ended));
+    StringBuilder text = new StringBuilder("last run ended ").append(Phrases.time(ended));
     text.append(" (")
-        .append(Words.duration(Math.abs(gap)))
+        .append(Phrases.duration(Math.abs(gap)))
         .append(gap < 0 ? " after" : " before")
         .append(" the failure)");
     String version = run.text("ConfigVersion", "");
@@ -130,8 +130,8 @@ final class Findings {
     List<String> all = resources.stream().map(each -> each.text("Resource", "")).toList();
     return text
         + (own.isEmpty()
-            ? "; none is named after the service: " + Words.list(all, RESOURCES_NAMED)
-            : "; it changed the service's " + Words.list(own, RESOURCES_NAMED));
+            ? "; none is named after the service: " + Phrases.list(all, RESOURCES_NAMED)
+            : "; it changed the service's " + Phrases.list(own, RESOURCES_NAMED));
   }
 
   /** Completes with null unless there is an answer. */

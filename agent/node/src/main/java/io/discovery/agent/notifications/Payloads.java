@@ -3,7 +3,7 @@ package io.discovery.agent.notifications;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.discovery.catalog.AlertMessage;
-import io.discovery.notify.Words;
+import io.discovery.notify.Phrases;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -46,8 +46,8 @@ final class Payloads {
       out.writeString(each);
     }
     out.writeEndArray();
-    out.writeStringField("Since", Words.time(message.sinceMillis()));
-    out.writeStringField("Time", Words.time(message.timeMillis()));
+    out.writeStringField("Since", Phrases.time(message.sinceMillis()));
+    out.writeStringField("Time", Phrases.time(message.timeMillis()));
     out.writeStringField("Subject", message.subject());
     out.writeStringField("Text", message.text());
     out.writeEndObject();
@@ -86,11 +86,11 @@ final class Payloads {
       out.writeStringField("summary", message.subject());
       out.writeStringField("description", message.text());
       out.writeEndObject();
-      out.writeStringField("startsAt", Words.time(message.sinceMillis()));
+      out.writeStringField("startsAt", Phrases.time(message.sinceMillis()));
       boolean lasts = fires && !message.event().equals("test");
       long end =
           message.timeMillis() + (lasts ? OPEN_END : Duration.ofMinutes(fires ? 5 : 0)).toMillis();
-      out.writeStringField("endsAt", Words.time(end));
+      out.writeStringField("endsAt", Phrases.time(end));
       out.writeEndObject();
     }
     out.writeEndArray();
