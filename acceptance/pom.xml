@@ -48,6 +48,10 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-ports</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -36,6 +36,11 @@
       <artifactId>bcpkix-jdk18on</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-ports</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

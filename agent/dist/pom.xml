@@ -21,6 +21,12 @@
       <artifactId>discovery-jgit</artifactId>
       <scope>provided</scope>
     </dependency>
+    <!-- for the training runs only -->
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-ports</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -51,6 +57,7 @@
             <configuration>
               <includeScope>provided</includeScope>
               <outputDirectory>${project.build.directory}/git-jars</outputDirectory>
+              <excludeArtifactIds>discovery-ports</excludeArtifactIds>
               <!-- so that a new version replaces the old one -->
               <stripVersion>true</stripVersion>
             </configuration>
@@ -72,7 +79,7 @@
               <executable>${java.command}</executable>
               <arguments>
                 <argument>-classpath</argument>
-                <argument>${project.build.outputDirectory}</argument>
+                <argument>${project.build.outputDirectory}:${project.basedir}/../ports/target/classes</argument>
                 <argument>io.discovery.dist.Assemble</argument>
                 <argument>${project.build.directory}</argument>
                 <argument>${project.build.directory}/jars</argument>

@@ -20,6 +20,11 @@
       <artifactId>msgpack-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-ports</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>

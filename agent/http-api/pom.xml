@@ -28,6 +28,11 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-ports</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

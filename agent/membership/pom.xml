@@ -27,6 +27,11 @@
       <groupId>io.discovery</groupId>
       <artifactId>discovery-catalog</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-ports</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

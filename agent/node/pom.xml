@@ -58,6 +58,11 @@
       <artifactId>grpc-services</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-ports</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <!-- Test fixtures of other modules. They are not built if tests are skipped. -->

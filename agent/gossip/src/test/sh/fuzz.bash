@@ -9,7 +9,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../../../../.."
 . agent/dist/src/main/sh/prerequisites.bash
 
 need_build_tools
-maven -q -Pfuzz test-compile -pl agent/gossip
+maven -q -Pfuzz test-compile -pl agent/gossip -am
 cd agent/gossip/target
 mkdir -p fuzz
 classes=test-classes:classes:$(cat fuzz-class-path)

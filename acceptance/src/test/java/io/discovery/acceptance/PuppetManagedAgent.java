@@ -1,5 +1,6 @@
 package io.discovery.acceptance;
 
+import io.discovery.ports.Ports;
 import java.nio.file.Path;
 
 /** An agent on this machine whose configuration and definitions Puppet writes. */

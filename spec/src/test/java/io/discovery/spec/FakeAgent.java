@@ -1,5 +1,6 @@
 package io.discovery.spec;
 
+import io.discovery.ports.Ports;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -79,11 +80,7 @@ final class FakeAgent implements AutoCloseable {
 
   /** Returns a port of the loopback interface on which no process listens. */
   static int closedPort() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Ports.free();
   }
 
   /** Sets the response for a path with its query. Call it before the first request. */

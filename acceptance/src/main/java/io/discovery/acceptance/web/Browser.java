@@ -2,7 +2,7 @@ package io.discovery.acceptance.web;
 
 import com.sun.security.auth.module.UnixSystem;
 import io.discovery.acceptance.Eventually;
-import io.discovery.acceptance.Ports;
+import io.discovery.ports.Ports;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,6 @@
 package io.discovery.dist;
 
+import io.discovery.ports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +11,7 @@ import java.nio.file.Path;
  */
 final class SecondServer {
   private final Path configuration;
-  private final int httpPort = TrainedAgent.freePort();
+  private final int httpPort = Ports.free();
 
   /**
    * Writes the configuration of the server.
@@ -32,11 +33,7 @@ final class SecondServer {
             }
             """
                 .formatted(
-                    directory.resolve("data"),
-                    httpPort,
-                    TrainedAgent.freePort(),
-                    serverPort,
-                    gossipPort));
+                    directory.resolve("data"), httpPort, Ports.free(), serverPort, gossipPort));
   }
 
   Path configuration() {

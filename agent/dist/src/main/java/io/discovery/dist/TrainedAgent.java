@@ -1,9 +1,7 @@
 package io.discovery.dist;
 
+import io.discovery.ports.Ports;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -50,10 +48,10 @@ final class TrainedAgent implements AutoCloseable {
 
   private final Path launcher;
   private final Path directory;
-  private final int httpPort = freePort();
-  private final int dnsPort = freePort();
-  private final int serverPort = freePort();
-  private final int gossipPort = freePort();
+  private final int httpPort = Ports.free();
+  private final int dnsPort = Ports.free();
+  private final int serverPort = Ports.free();
+  private final int gossipPort = Ports.free();
   private final TrainedClientAgent clientAgent;
   private final SecondServer second;
   private final HttpClient client = HttpClient.newHttpClient();
@@ -253,14 +251,6 @@ final class TrainedAgent implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
-    }
-  }
-
-  static int freePort() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    } catch (IOException e) {
-      throw new UncheckedIOException("no free port on the loopback", e);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.dist;
 
+import io.discovery.ports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,8 +28,8 @@ final class TrainedClientAgent implements AutoCloseable {
 
   private final Path configuration;
   private final Path definitions;
-  private final int httpPort = TrainedAgent.freePort();
-  private final int dnsPort = TrainedAgent.freePort();
+  private final int httpPort = Ports.free();
+  private final int dnsPort = Ports.free();
   private @Nullable Process process;
 
   /**

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.agent.host.Ports;
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Node;
@@ -15,6 +14,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.ServiceTtls;
 import io.discovery.dns.Transport;
+import io.discovery.ports.Ports;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.DatagramPacket;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.agent.rpc.wire.Frame;
 import io.discovery.agent.rpc.wire.Response;
+import io.discovery.ports.Ports;
 import io.discovery.raft.Member;
 import io.discovery.raft.Message;
 import io.vertx.core.Vertx;
@@ -102,10 +103,7 @@ class BrokenConnectionTest {
   @Test
   void callsToAStoppedServerFailSoonAfterManyAttempts() throws Exception {
     PeerConnections connections = new PeerConnections(() -> vertx, "", () -> agent("calls"), null);
-    int unusedPort;
-    try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      unusedPort = closed.getLocalPort();
-    }
+    int unusedPort = Ports.free();
     // Less than the longest pause between two attempts to connect.
     Call call = new Call(Call.Method.SUBMIT, "", 900, new byte[0]);
     for (int i = 0; i < 8; i++) {

@@ -4,14 +4,15 @@ import io.discovery.gossip.keys.Keyring;
 import io.discovery.gossip.message.Endpoint;
 import io.discovery.gossip.message.Message;
 import io.discovery.gossip.message.StreamMessage;
+import io.discovery.ports.Ports;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,8 +47,8 @@ final class SerfAgent implements AutoCloseable {
   /** Starts an agent and waits until it answers. */
   static SerfAgent start(Keyring keyring, Path log) throws IOException {
     InetAddress here = InetAddress.getLoopbackAddress();
-    int port = freePort(here);
-    int commands = freePort(here);
+    int port = Ports.free();
+    int commands = Ports.free();
     List<String> command =
         new ArrayList<>(List.of("serf", "agent", "-node=real", "-tag", "role=web"));
     command.add("-bind=" + here.getHostAddress() + ":" + port);
@@ -63,7 +64,7 @@ final class SerfAgent implements AutoCloseable {
     while (!agent.answers()) {
       if (!process.isAlive() || System.nanoTime() > end) {
         agent.close();
-        throw new IOException("serf does not start; see " + log);
+        throw new IOException("serf does not start: " + Files.readString(log));
       }
       LockSupport.parkNanos(2_000_000);
     }
@@ -147,11 +148,5 @@ final class SerfAgent implements AutoCloseable {
     byte[] all = new byte[Packets.NONCE_BYTES];
     all[0] = nonce++;
     return all;
-  }
-
-  private static int freePort(InetAddress here) throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, here)) {
-      return socket.getLocalPort();
-    }
   }
 }

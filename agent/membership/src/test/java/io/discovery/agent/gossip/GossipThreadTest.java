@@ -2,7 +2,6 @@ package io.discovery.agent.gossip;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.agent.host.Ports;
 import io.discovery.gossip.GossipCore;
 import io.discovery.gossip.GossipSnapshot;
 import io.discovery.gossip.Input;
@@ -11,6 +10,7 @@ import io.discovery.gossip.Output;
 import io.discovery.gossip.Settings;
 import io.discovery.gossip.keys.Keyring;
 import io.discovery.gossip.message.Endpoint;
+import io.discovery.ports.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

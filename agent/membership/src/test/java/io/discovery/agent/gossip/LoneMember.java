@@ -1,9 +1,9 @@
 package io.discovery.agent.gossip;
 
-import io.discovery.agent.host.Ports;
 import io.discovery.gossip.Member;
 import io.discovery.gossip.message.Endpoint;
 import io.discovery.gossip.swim.Timing;
+import io.discovery.ports.Ports;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -7,6 +7,7 @@ import io.discovery.catalog.CheckStatus;
 import io.discovery.local.definition.CheckDefinition;
 import io.discovery.local.definition.CheckKind;
 import io.discovery.local.state.CheckOutput;
+import io.discovery.ports.Ports;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
@@ -114,12 +115,6 @@ class NetworkChecksTest {
     return new CheckKind.Http(url, "GET", new TreeMap<>(), "", false);
   }
 
-  private static int closedPort() throws Exception {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
-  }
-
   @Test
   void aTcpCheckPassesIfTheServerAcceptsTheConnection() throws Exception {
     assertEquals(
@@ -132,7 +127,7 @@ class NetworkChecksTest {
 
   @Test
   void aFailedTcpCheckReportsTheReason() throws Exception {
-    int closed = closedPort();
+    int closed = Ports.free();
     assertEquals(
         CheckResult.critical("dial tcp 127.0.0.1:" + closed + ": connect: connection refused"),
         run(new CheckKind.Tcp("127.0.0.1", closed)));
@@ -223,7 +218,7 @@ class NetworkChecksTest {
 
   @Test
   void aFailedHttpCheckReportsTheReason() throws Exception {
-    int closed = closedPort();
+    int closed = Ports.free();
     String refused = "http://127.0.0.1:" + closed + "/x";
     Map<String, String> table =
         Map.of(

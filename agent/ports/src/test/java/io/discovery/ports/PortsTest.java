@@ -1,8 +1,9 @@
-package io.discovery.acceptance;
+package io.discovery.ports;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.ServerSocket;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ class PortsTest {
         CompletableFuture.runAsync(
             () -> {
               for (int i = 0; i < PROCESSES; i++) {
-                Command.of("true").run().requireSuccess();
+                runProcess();
               }
             });
     List<Integer> inUse = new ArrayList<>();
@@ -34,5 +35,13 @@ class PortsTest {
     }
     starts.join();
     assertEquals(List.of(), inUse);
+  }
+
+  private static void runProcess() {
+    try {
+      Process _ = new ProcessBuilder("true").start().onExit().join();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -1,19 +1,24 @@
-package io.discovery.acceptance;
+package io.discovery.ports;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Allocates ports of this machine. */
+/** Finds free ports for processes whose port must be configured before they listen. */
 public final class Ports {
   private static final int LOWEST = 10_000;
 
@@ -23,8 +28,14 @@ public final class Ports {
    */
   private static final int FIRST_EPHEMERAL = 32_768;
 
-  /** Ports already returned; their users may not have opened them yet. */
-  private static final Set<Integer> ALLOCATED = ConcurrentHashMap.newKeySet();
+  /**
+   * A port is reserved by a lock on the byte at that position, until this process ends. Its user
+   * may not have opened it yet, and the tests of several modules run at the same time.
+   */
+  private static final FileChannel RESERVATIONS = openReservations();
+
+  /** The locks of this process, by port. */
+  private static final Map<Integer, FileLock> RESERVED = new HashMap<>();
 
   /** The start of a row in /proc/net/tcp, such as {@code 0: 0100007F:2134}. */
   private static final Pattern LOCAL_PORT = Pattern.compile("\\d+: [0-9A-F]+:([0-9A-F]{4}) ");
@@ -32,13 +43,39 @@ public final class Ports {
   private Ports() {}
 
   /** Returns a port that is free for TCP and UDP at every address and was not returned before. */
-  public static int free() {
+  public static synchronized int free() {
     Set<Integer> used = usedPorts();
     int port;
     do {
       port = ThreadLocalRandom.current().nextInt(LOWEST, FIRST_EPHEMERAL);
-    } while (used.contains(port) || !ALLOCATED.add(port));
+    } while (used.contains(port) || !reserve(port));
     return port;
+  }
+
+  private static boolean reserve(int port) {
+    if (RESERVED.containsKey(port)) {
+      return false;
+    }
+    try {
+      FileLock lock = RESERVATIONS.tryLock(port, 1, /* shared= */ false);
+      if (lock != null) {
+        RESERVED.put(port, lock);
+      }
+      return lock != null;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static FileChannel openReservations() {
+    String name = "discovery-ports-" + System.getProperty("user.name") + ".lock";
+    Path file = Path.of(System.getProperty("java.io.tmpdir"), name);
+    try {
+      return FileChannel.open(
+          file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot open " + file, e);
+    }
   }
 
   /**
