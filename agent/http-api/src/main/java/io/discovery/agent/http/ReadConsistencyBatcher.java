@@ -13,17 +13,21 @@ import org.jspecify.annotations.Nullable;
  * earlier one would prove nothing for it.
  *
  * <p>Clients that were answered together send their next requests at the same time. So the next
- * confirmation starts only after the loop has polled its connections once more. Otherwise the
- * clients would split into two groups, each of which needs confirmations of its own. Belongs to one
- * event loop.
+ * confirmation starts only after the loop has polled its connections without finding another such
+ * request. Otherwise the clients would split into groups, each of which needs confirmations of its
+ * own. Belongs to one event loop.
  */
 final class ReadConsistencyBatcher {
+  /** Most polls before a confirmation, so that a steady stream of requests cannot delay it. */
+  static final int MAX_POLLS = 4;
+
   private final Supplier<CompletionStage<@Nullable Void>> confirmation;
   private final Executor loop;
   private final Executor afterPoll;
   private CompletableFuture<@Nullable Void> next = new CompletableFuture<>();
   private boolean requested;
   private boolean inProgress;
+  private boolean arrivedDuringPoll;
 
   /**
    * @param confirmation requests a confirmation; it may complete on any thread
@@ -39,13 +43,26 @@ final class ReadConsistencyBatcher {
 
   /** Completes on the event loop with the result of a confirmation that starts after this call. */
   CompletionStage<@Nullable Void> confirm() {
+    arrivedDuringPoll = true;
     if (!requested) {
       requested = true;
       if (!inProgress) {
-        afterPoll.execute(this::start);
+        startAfterPoll(MAX_POLLS);
       }
     }
     return next;
+  }
+
+  private void startAfterPoll(int pollsLeft) {
+    arrivedDuringPoll = false;
+    afterPoll.execute(
+        () -> {
+          if (arrivedDuringPoll && pollsLeft > 1) {
+            startAfterPoll(pollsLeft - 1);
+          } else {
+            start();
+          }
+        });
   }
 
   private void start() {
@@ -59,7 +76,7 @@ final class ReadConsistencyBatcher {
   private void finished(CompletableFuture<@Nullable Void> current, @Nullable Throwable failure) {
     inProgress = false;
     if (requested) {
-      afterPoll.execute(this::start);
+      startAfterPoll(MAX_POLLS);
     }
     if (failure == null) {
       current.complete(null);

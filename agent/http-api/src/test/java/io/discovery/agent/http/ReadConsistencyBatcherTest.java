@@ -76,6 +76,26 @@ class ReadConsistencyBatcherTest {
   }
 
   @Test
+  void aSingleReadWaitsForOnePoll() {
+    var _ = read();
+    later.remove().run();
+    assertEquals(1, confirmations.size());
+  }
+
+  @Test
+  void readsThatKeepArrivingJoinTheConfirmationForALimitedNumberOfPolls() {
+    List<CompletableFuture<@Nullable Void>> reads = new ArrayList<>(List.of(read()));
+    for (int i = 0; i < ReadConsistencyBatcher.MAX_POLLS; i++) {
+      assertEquals(0, confirmations.size());
+      reads.add(read());
+      later.remove().run();
+    }
+    assertEquals(1, confirmations.size());
+    confirmations.getFirst().complete(null);
+    assertTrue(reads.stream().allMatch(CompletableFuture::isDone));
+  }
+
+  @Test
   void aFailedConfirmationFailsAllItsReads() {
     var all = List.of(read(), read());
     poll();
