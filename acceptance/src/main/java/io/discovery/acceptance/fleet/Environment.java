@@ -7,6 +7,9 @@ import java.nio.file.Path;
  * Changes take effect with the next catalog.
  */
 public final class Environment {
+  private static final String CACHE =
+      "https://localhost:8140/puppet-admin-api/v1/environment-cache";
+
   private final Machine server;
   private final String name;
 
@@ -28,12 +31,21 @@ public final class Environment {
   /** Writes a file of the environment. */
   public void write(String path, String text) {
     server.write(directory() + "/" + path, text);
+    // Hiera notices changed data by itself.
+    if (!path.startsWith("data/")) {
+      flush();
+    }
   }
 
   /** Copies a file of this machine into the environment. */
   public void copy(Path from, String path) {
     server.shell("mkdir -p \"$(dirname '%s/%s')\"".formatted(directory(), path)).requireSuccess();
     server.copy(from, directory() + "/" + path);
+    flush();
+  }
+
+  private void flush() {
+    server.run("curl", "-sSfk", "-XDELETE", CACHE + "?environment=" + name).requireSuccess();
   }
 
   /** Returns the text of a file. */

@@ -191,6 +191,9 @@ class BridgesTest {
 
   private Environment probing(String name, String policy, String options) {
     Environment environment = fleet.server().environment(name);
+    // Puppet's default, with which each catalog loads the functions again.
+    environment.write(
+        "environment.conf", environment.read("environment.conf") + "environment_timeout = 0\n");
     environment.replace(
         "hiera.yaml",
         "on_error: default",

@@ -34,7 +34,6 @@ class SaturatedServerTest {
     PuppetServer server = Fleet.shared().server();
     host = server.node();
     environment = server.environment("restarts");
-    environment.write("environment.conf", "environment_timeout = unlimited\n");
     environment.write(
         "hiera.yaml",
         """
