@@ -25,5 +25,10 @@ RUN mkdir -p /srv/packages/partial \
         /etc/apt/sources.list.d/* /var/lib/apt/lists/* /var/cache/apt/*.bin \
     && echo 'deb [trusted=yes] file:/srv/packages ./' > /etc/apt/sources.list.d/machine.list \
     && cd /srv/packages && apt-ftparchive packages . > Packages && apt-get update -qq
+# These save CPU time: Facter needs most of a second for the version of Augeas, and Ruby collects
+# garbage often while its heap is small.
+RUN mkdir -p /etc/facter && echo 'facts: { blocklist: [augeas] }' > /etc/facter/facter.conf
+ENV RUBY_GC_HEAP_0_INIT_SLOTS=300000 RUBY_GC_HEAP_1_INIT_SLOTS=100000 RUBY_GC_HEAP_2_INIT_SLOTS=100000 \
+    RUBY_GC_MALLOC_LIMIT=64000000 RUBY_GC_MALLOC_LIMIT_MAX=64000000 RUBY_GC_OLDMALLOC_LIMIT=128000000
 STOPSIGNAL SIGRTMIN+3
 CMD ["/sbin/init"]

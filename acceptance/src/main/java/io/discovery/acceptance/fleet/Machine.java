@@ -20,7 +20,6 @@ import org.testcontainers.containers.BindMode;
 import org.testcontainers.containers.Container.ExecResult;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
-import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.MountableFile;
 
@@ -160,8 +159,9 @@ final class Machine implements AutoCloseable {
 
   /** Writes a world-readable file. */
   void write(String path, String text) {
-    shell("mkdir -p \"$(dirname '%s')\"".formatted(path)).requireSuccess();
-    container.copyFileToContainer(Transferable.of(text, 0644), path);
+    // A copy through the engine would cost several processes more.
+    run("sh", "-c", "printf %s \"$2\" | install -D -m 644 /dev/stdin \"$1\"", "sh", path, text)
+        .requireSuccess();
   }
 
   /** Copies a file or directory of this machine into the container. */
