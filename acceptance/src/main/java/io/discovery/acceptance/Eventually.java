@@ -20,6 +20,11 @@ public final class Eventually {
    */
   private static final int POLL_TIME_DIVISOR = 4;
 
+  /** The pause grows with the wait, so a result is seen at most a tenth later than it is there. */
+  private static final int WAIT_DIVISOR = 10;
+
+  private static final Duration MAX_WAIT_PAUSE = Duration.ofMillis(500);
+
   private Eventually() {}
 
   /**
@@ -46,7 +51,8 @@ public final class Eventually {
   /** Polls with another timeout, for conditions that take long even without a fault. */
   public static <T> T await(
       String wanted, Duration timeout, Probe<T> poll, Predicate<? super T> asWanted) {
-    long end = System.nanoTime() + timeout.toNanos();
+    long start = System.nanoTime();
+    long end = start + timeout.toNanos();
     Object last;
     do {
       long begun = System.nanoTime();
@@ -60,7 +66,12 @@ public final class Eventually {
         last = e;
       }
       long took = System.nanoTime() - begun;
-      LockSupport.parkNanos(Math.max(MIN_POLL_INTERVAL.toNanos(), took * (POLL_TIME_DIVISOR - 1)));
+      long pause =
+          Math.clamp(
+              (begun - start) / WAIT_DIVISOR,
+              MIN_POLL_INTERVAL.toNanos(),
+              MAX_WAIT_PAUSE.toNanos());
+      LockSupport.parkNanos(Math.max(pause, took * (POLL_TIME_DIVISOR - 1)));
     } while (System.nanoTime() < end);
     throw new AssertionError(
         "not within " + timeout.toSeconds() + " s: " + wanted + "; seen last: " + last);
