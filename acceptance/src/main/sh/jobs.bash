@@ -7,6 +7,7 @@ readonly LOGS=$PWD/target/test
 # One job more than there are cores, because tests often wait.
 MAX_JOBS=$(($(nproc) + 1))
 readonly SLOWEST=10
+readonly STOP_TIMEOUT_SECONDS=10
 
 # The process ids of the jobs.
 running=()
@@ -71,10 +72,14 @@ await_fewer_jobs() { # limit
 
 await_jobs() { await_fewer_jobs 1; }
 
+# Repeats the signal, because a JVM that is shutting down still starts processes.
 stop_jobs() {
-    local each
+    local each end=$((SECONDS + STOP_TIMEOUT_SECONDS))
+    while [ ${#running[@]} -gt 0 ] && [ $SECONDS -lt $end ] && kill -- "${running[@]/#/-}" 2>/dev/null; do
+        pause
+    done
     for each in "${running[@]}"; do
-        kill -- "-$each" 2>/dev/null || true
+        kill -KILL -- "-$each" 2>/dev/null || true
     done
 }
 
