@@ -69,7 +69,7 @@
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
 
     <!-- arguments of all test JVMs, and the additional ones of a module -->
-    <test.jvm.common>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.common>
+    <test.jvm.common>-XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.common>
     <test.jvm.args/>
   </properties>
 
