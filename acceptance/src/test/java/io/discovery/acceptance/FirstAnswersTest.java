@@ -84,7 +84,9 @@ class FirstAnswersTest {
     agent.start();
   }
 
+  /** On a busy machine the files may be overdue; the agent then asks to retry. */
   private static Http.Reply first(Agent agent, String path) {
-    return Eventually.await("the agent listens", () -> agent.http().get(path), _ -> true);
+    return Eventually.await(
+        "the agent answers", () -> agent.http().get(path), reply -> reply.status() != 503);
   }
 }

@@ -117,8 +117,7 @@ final class AgentStartup implements AutoCloseable {
     // The datacenter's members, and the ports for clients and other agents.
     Gossip members = gossip(backend, tls, node, data, local);
     AgentControl control = new AgentControl(backend, local, definitions, members, reloading, exit);
-    HttpApi api =
-        api(vertx, backend, node, local, definitions, first.loadedOrOverdue(), members, control);
+    HttpApi api = api(vertx, backend, node, local, definitions, first, members, control);
     // The first response must contain the services that were registered before the restart.
     restored.join();
     listen(vertx, backend, api, tls, members);
@@ -270,7 +269,7 @@ final class AgentStartup implements AutoCloseable {
       Node node,
       LocalLoop local,
       ConfigDirectories definitions,
-      CompletableFuture<?> loaded,
+      FirstDefinitions first,
       Gossip members,
       AgentControl control)
       throws IOException {
@@ -283,7 +282,7 @@ final class AgentStartup implements AutoCloseable {
             backend.servers(),
             local,
             definitions::definitions,
-            loaded);
+            new SelfInfo.Loading(first.loaded(), first.loadedOrOverdue()));
     AutomaticSnapshots snapshots = backend.startSnapshots();
     Optional.ofNullable(snapshots).ifPresent(metrics::add);
     HttpApi.Dependencies dependencies =

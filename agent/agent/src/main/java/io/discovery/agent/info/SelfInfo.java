@@ -41,12 +41,14 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
   private final ServerView servers;
   private final LocalAgent local;
   private final Supplier<ConfigDirectories.Definitions> definitions;
-  private final CompletableFuture<?> loaded;
+  private final Loading loading;
+
+  /** The first reading of the definition files; see {@link #definitionsLoadedOrOverdue}. */
+  public record Loading(CompletableFuture<?> done, CompletableFuture<?> doneOrOverdue) {}
 
   /**
    * @param agentId id of this agent among the servers, if it is a server
    * @param definitions returns the current content of the definition files
-   * @param loaded see {@link #definitionsLoaded}
    */
   public SelfInfo(
       AgentConfig config,
@@ -56,7 +58,7 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
       ServerView servers,
       LocalAgent local,
       Supplier<ConfigDirectories.Definitions> definitions,
-      CompletableFuture<?> loaded) {
+      Loading loading) {
     this.config = config;
     this.nodeId = nodeId;
     this.catalog = catalog;
@@ -64,7 +66,7 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
     this.servers = servers;
     this.local = local;
     this.definitions = definitions;
-    this.loaded = loaded;
+    this.loading = loading;
   }
 
   /** Address and port under which other servers reach this one. */
@@ -187,8 +189,13 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
   }
 
   @Override
-  public CompletableFuture<?> definitionsLoaded() {
-    return loaded;
+  public boolean definitionsLoaded() {
+    return loading.done().isDone();
+  }
+
+  @Override
+  public CompletableFuture<?> definitionsLoadedOrOverdue() {
+    return loading.doneOrOverdue();
   }
 
   @Override

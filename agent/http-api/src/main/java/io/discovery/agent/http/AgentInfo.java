@@ -21,8 +21,11 @@ public interface AgentInfo {
   /** The result of reading the definition files. */
   Definitions definitions();
 
-  /** Completes when the agent has the services and checks of its files, soon after its start. */
-  default CompletableFuture<?> definitionsLoaded() {
+  /** Whether the agent has the services and checks of its files, as it has soon after its start. */
+  boolean definitionsLoaded();
+
+  /** Completes when it has them, or when requests have waited long enough. */
+  default CompletableFuture<?> definitionsLoadedOrOverdue() {
     return CompletableFuture.completedFuture(null);
   }
 

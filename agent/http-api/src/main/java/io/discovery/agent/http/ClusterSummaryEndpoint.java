@@ -48,7 +48,7 @@ final class ClusterSummaryEndpoint {
             .json()
             .object()
             .flag("Joined", joined)
-            .flag("Starting", !joined && System.nanoTime() - startedAt < STARTING.toNanos())
+            .flag("Starting", starting(joined))
             .texts("Servers", servers.values().stream().sorted().toList())
             .text("Leader", servers.getOrDefault(of.catalog().published().leader(), ""))
             .texts("Datacenters", List.copyOf(datacenters))
@@ -85,6 +85,11 @@ final class ClusterSummaryEndpoint {
       }
     }
     return names;
+  }
+
+  private boolean starting(boolean joined) {
+    return !of.info().definitionsLoaded()
+        || (!joined && System.nanoTime() - startedAt < STARTING.toNanos());
   }
 
   /** Returns the worst status of the checks of each service of this agent, and of its node. */

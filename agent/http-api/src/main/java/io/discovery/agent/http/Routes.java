@@ -2,7 +2,6 @@ package io.discovery.agent.http;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
@@ -14,14 +13,14 @@ final class Routes {
       "not available in this version: docs/routes.md lists the available endpoints";
 
   private final List<Route> rows = new ArrayList<>();
-  private final CompletableFuture<?> loaded;
+  private final DefinitionsWait definitions;
 
-  private Routes(CompletableFuture<?> loaded) {
-    this.loaded = loaded;
+  private Routes(DefinitionsWait definitions) {
+    this.definitions = definitions;
   }
 
   static List<Route> table(HttpApi.Dependencies of, Supplier<HistoryRecorder> recorder) {
-    Routes routes = new Routes(of.info().definitionsLoaded());
+    Routes routes = new Routes(new DefinitionsWait(of.info()));
     routes.status(new StatusEndpoints(of.catalog(), of.info(), of.page().enabled()));
     DatacenterEndpoints datacenters = new DatacenterEndpoints(of);
     routes.agent(
@@ -373,13 +372,8 @@ final class Routes {
       Route.Scope scope,
       Route.Handler handler,
       String docs) {
-    Route.Handler run = pattern.startsWith("/v1/agent/") ? afterLoading(handler) : handler;
+    Route.Handler run = definitions.around(method, pattern, handler);
     add(method, pattern, permission, scope, new Route.Action.Call(run), docs);
-  }
-
-  /** An agent that has not read its files yet would deny that it has their services and checks. */
-  private Route.Handler afterLoading(Route.Handler handler) {
-    return exchange -> exchange.afterPaused(loaded, _ -> handler.handle(exchange));
   }
 
   private void add(

@@ -102,6 +102,8 @@ final class RunningApi implements AutoCloseable {
   volatile String serverProblem = "";
 
   /** The result of reading the definition files. */
+  volatile boolean definitionsLoaded = true;
+
   volatile AgentInfo.Definitions definitions = new AgentInfo.Definitions(0, new TreeMap<>());
 
   /** Time of the snapshots, ms since the epoch. */
@@ -344,6 +346,11 @@ final class RunningApi implements AutoCloseable {
   }
 
   private final class SelfInfo implements AgentInfo {
+    @Override
+    public boolean definitionsLoaded() {
+      return definitionsLoaded;
+    }
+
     @Override
     public Definitions definitions() {
       return definitions;
