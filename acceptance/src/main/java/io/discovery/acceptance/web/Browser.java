@@ -29,7 +29,8 @@ final class Browser implements AutoCloseable {
   private final String firstTab;
 
   Browser() {
-    ChromeOptions options = new ChromeOptions().setBinary(onPath("chromium"));
+    ChromeOptions options =
+        new ChromeOptions().setBinary(new File("src/main/sh/chromium").getAbsoluteFile());
     options.addArguments(
         "--headless",
         "--disable-gpu",
@@ -152,6 +153,12 @@ final class Browser implements AutoCloseable {
     driver.executeCdpCommand(
         "Emulation.setEmulatedMedia",
         Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+  }
+
+  /** From now on the requests for these URLs fail; a star matches any text. */
+  void block(String... urls) {
+    driver.executeCdpCommand("Network.enable", Map.of());
+    driver.executeCdpCommand("Network.setBlockedURLs", Map.of("urls", List.of(urls)));
   }
 
   /** The number of DOM nodes in memory, also of those that are no longer on the page. */
