@@ -70,6 +70,22 @@ class SingleAgentPageTest {
     }
   }
 
+  @Test
+  void aPageThatHasLostAScriptAsksForAReload() {
+    try (Agent agent = Agent.server("web-lost-script")) {
+      browser.block("*/live.js");
+      try {
+        browser.open(agent.httpPort(), "");
+        browser.await("body", "Reload it");
+      } finally {
+        browser.block();
+      }
+      browser.open(agent.httpPort(), "");
+      browser.await("h1", "The only service is healthy");
+      assertEquals("", browser.text(".not-loaded"));
+    }
+  }
+
   /** Each service replaces the one before it. */
   private void failOneAfterAnother(Agent agent, String prefix, int services) throws IOException {
     for (int i = 0; i < services; i++) {

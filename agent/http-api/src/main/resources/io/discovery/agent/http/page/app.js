@@ -135,4 +135,6 @@ function App() {
   return html`<${Live.Provider} value=${live}><${Page} key=${live.session} route=${route} /><//>`;
 }
 
-render(html`<${App} />`, document.getElementById('app'));
+const root = document.getElementById('app');
+root.replaceChildren();
+render(html`<${App} />`, root);
