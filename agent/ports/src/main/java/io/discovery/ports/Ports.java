@@ -9,10 +9,12 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
@@ -37,6 +39,12 @@ public final class Ports {
   /** The locks of this process, by port. */
   private static final Map<Integer, FileLock> RESERVED = new HashMap<>();
 
+  /** Ports that are reserved together, because the socket tables take 50 ms to read. */
+  private static final int BATCH = 32;
+
+  /** Reserved ports that have not been returned yet. */
+  private static final Queue<Integer> UNUSED = new ArrayDeque<>();
+
   /** The start of a row in /proc/net/tcp, such as {@code 0: 0100007F:2134}. */
   private static final Pattern LOCAL_PORT = Pattern.compile("\\d+: [0-9A-F]+:([0-9A-F]{4}) ");
 
@@ -44,12 +52,16 @@ public final class Ports {
 
   /** Returns a port that is free for TCP and UDP at every address and was not returned before. */
   public static synchronized int free() {
-    Set<Integer> used = usedPorts();
-    int port;
-    do {
-      port = ThreadLocalRandom.current().nextInt(LOWEST, FIRST_EPHEMERAL);
-    } while (used.contains(port) || !reserve(port));
-    return port;
+    while (UNUSED.isEmpty()) {
+      while (UNUSED.size() < BATCH) {
+        int port = ThreadLocalRandom.current().nextInt(LOWEST, FIRST_EPHEMERAL);
+        if (reserve(port)) {
+          UNUSED.add(port);
+        }
+      }
+      UNUSED.removeAll(usedPorts());
+    }
+    return UNUSED.remove();
   }
 
   private static boolean reserve(int port) {
