@@ -71,6 +71,10 @@
     <!-- arguments of all test JVMs, and the additional ones of a module -->
     <test.jvm.common>-XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.common>
     <test.jvm.args/>
+    <!-- Simulations run long enough to benefit from the optimising compiler, and each thread allocates a lot
+         of memory. Inlining is reduced as in the agent: compilation takes half as long, and simulations are
+         a tenth slower. Full inlining only pays off after some thousand simulation runs. -->
+    <test.jvm.simulations>-XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=9 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -Xmn400m -Xmx1g</test.jvm.simulations>
   </properties>
 
   <dependencyManagement>

@@ -10,6 +10,10 @@
   <artifactId>discovery-gossip</artifactId>
   <name>discovery: gossip protocol core and its messages</name>
 
+  <properties>
+    <test.jvm.args>${test.jvm.simulations}</test.jvm.args>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.re2j</groupId>

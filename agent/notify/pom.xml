@@ -10,6 +10,10 @@
   <artifactId>discovery-notify</artifactId>
   <name>discovery: incidents and notifications</name>
 
+  <properties>
+    <test.jvm.args>${test.jvm.simulations}</test.jvm.args>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.discovery</groupId>

@@ -11,10 +11,7 @@
   <name>discovery: deterministic simulator</name>
 
   <properties>
-    <!-- Simulations run long enough to benefit from the optimising compiler, and each thread allocates a lot
-         of memory. Inlining is reduced as in the agent: compilation takes half as long, and simulations are
-         a tenth slower. Full inlining only pays off after some thousand simulation runs. -->
-    <test.jvm.args>-XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=9 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -Xmn400m -Xmx1g</test.jvm.args>
+    <test.jvm.args>${test.jvm.simulations}</test.jvm.args>
   </properties>
 
   <dependencies>
