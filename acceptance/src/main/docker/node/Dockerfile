@@ -30,5 +30,8 @@ RUN mkdir -p /srv/packages/partial \
 RUN mkdir -p /etc/facter && echo 'facts: { blocklist: [augeas] }' > /etc/facter/facter.conf
 ENV RUBY_GC_HEAP_0_INIT_SLOTS=300000 RUBY_GC_HEAP_1_INIT_SLOTS=100000 RUBY_GC_HEAP_2_INIT_SLOTS=100000 \
     RUBY_GC_MALLOC_LIMIT=64000000 RUBY_GC_MALLOC_LIMIT_MAX=64000000 RUBY_GC_OLDMALLOC_LIMIT=128000000
+COPY bytecode.rb /usr/local/lib/bytecode.rb
+RUN mkdir /var/cache/bytecode && ruby -W0 /usr/local/lib/bytecode.rb
+ENV RUBYOPT=-r/usr/local/lib/bytecode.rb
 STOPSIGNAL SIGRTMIN+3
 CMD ["/sbin/init"]

@@ -20,11 +20,13 @@ RUN cd /usr/share/puppetserver && mkdir /tmp/classes \
     && ln -sf compiled.jar puppetserver.jar \
     && rm -r /tmp/classes /tmp/manifest /tmp/compile.clj
 COPY puppet.conf /etc/puppet/puppet.conf
-# The server is short-lived, and starts faster without the optimising JIT compiler. With Debian's 1 GB
-# of heap it spends a quarter of its time on garbage. The rule lets the tests flush environments.
+# The server is short-lived, and starts faster without the optimising JIT compiler and the verifier.
+# With Debian's 1 GB of heap it spends a quarter of its time on garbage. The rule lets the tests flush
+# environments.
 ARG JVM="-Xms2g -Xmx2g -Xmn1g -XX:MetaspaceSize=512m -XX:+UseSerialGC -XX:+UseTransparentHugePages"
+ARG QUICK="-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
 ARG RULE="match-request: { path: /puppet-admin-api/v1/environment-cache, type: path }"
-RUN sed -i "s/-Xms1g -Xmx1g/${JVM} -XX:TieredStopAtLevel=1/" /etc/default/puppetserver \
+RUN sed -i "s/-Xms1g -Xmx1g/${JVM} ${QUICK}/" /etc/default/puppetserver \
     && echo "authorization.rules += { ${RULE}, allow-unauthenticated: true, sort-order: 1, name: flush }" \
         >> /etc/puppet/puppetserver/conf.d/auth.conf \
     && puppetserver ca setup
