@@ -4,6 +4,8 @@
 
 # The logs of the last run, and `results`, the lines that it printed.
 readonly LOGS=$PWD/target/test
+# The time of this file is the start of the last successful build of all modules.
+readonly ALL_BUILT=acceptance/target/all-built
 # One job more than there are cores, because tests often wait.
 MAX_JOBS=$(($(nproc) + 1))
 readonly SLOWEST=10
@@ -13,11 +15,13 @@ readonly STOP_TIMEOUT_SECONDS=10
 running=()
 failed=
 
-pause() { sleep 0.2; }
+# Starts no process, because it is called ten thousand times.
+pause() { read -r -t 0.2 -u 7 || true; }
 
 begin_jobs() {
     mkdir -p target
     exec 8>target/test.lock
+    exec 7<> <(:)
     flock -n 8 || fail "Another ./test runs in this directory."
     rm -rf "$LOGS"
     mkdir -p "$LOGS"
@@ -85,12 +89,26 @@ stop_jobs() {
 
 # Compiles and packages. The tests of a module can start when its target/test.args exists.
 start_build() { # option-of-maven...
-    rm -f {agent/*,spec,acceptance}/target/test.args
+    ! all_is_built || return 0
+    rm -f "$ALL_BUILT" {agent/*,spec,acceptance}/target/test.args
     job build "$@"
 }
 
 build() {
+    touch "$LOGS/build-began"
     step build maven verify -Ptest-jvms "$@" || { touch "$LOGS/no-build"; return 1; }
+    [ $# -gt 0 ] || mv "$LOGS/build-began" "$ALL_BUILT"
+}
+
+# Returns whether no source has changed since all modules were built; see up_to_date.
+all_is_built() {
+    local pom
+    [ -e "$ALL_BUILT" ] || return
+    for pom in {agent/*,spec,acceptance}/pom.xml; do
+        [ -d "${pom%/*}/target" ] || return
+    done
+    [ -z "$(find . \( -name target -o -name .git \) -prune -o \
+        \( -type f -o -path '*/src/*' \) -newer "$ALL_BUILT" -print -quit)" ]
 }
 
 await_build_of() { # module
