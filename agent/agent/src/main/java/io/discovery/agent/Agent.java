@@ -24,7 +24,7 @@ public final class Agent {
     Logging.outliveShutdown();
   }
 
-  private static final System.Logger LOG = System.getLogger(Agent.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.agent");
 
   /** Signal of the service manager before it restarts the agent, see {@code RestartKillSignal}. */
   private static final String RESTART = "USR1";

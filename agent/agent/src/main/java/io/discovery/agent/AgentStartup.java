@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * ends the start.
  */
 final class AgentStartup implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(AgentStartup.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.agent");
 
   /** Mode of a new data directory, which may contain secrets. An existing one keeps its mode. */
   private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The backend of a client agent: connections to the servers and a cache of their responses. */
 final class ClientBackend implements AgentBackend {
-  private static final System.Logger LOG = System.getLogger(ClientBackend.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.agent");
 
   /** File in the data directory with the id of the agent, as in Consul. */
   private static final String ID_FILE = "node-id";

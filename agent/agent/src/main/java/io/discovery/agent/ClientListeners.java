@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * that uses it.
  */
 final class ClientListeners {
-  private static final System.Logger LOG = System.getLogger(ClientListeners.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.agent");
 
   /** Binding takes a few system calls; if it takes longer, the event loop is blocked. */
   private static final long BIND_TIMEOUT_S = 10;

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionStage;
  * reload.
  */
 final class ConfigReload {
-  private static final System.Logger LOG = System.getLogger(ConfigReload.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.agent");
 
   private final Source source;
   private final AgentConfig started;

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 
 /** Configures and starts the gossip of this agent with its datacenter. */
 final class DatacenterMembership {
-  private static final System.Logger LOG = System.getLogger(DatacenterMembership.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.agent");
 
   private DatacenterMembership() {}
 

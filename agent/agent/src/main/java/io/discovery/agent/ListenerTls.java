@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ListenerTls(@Nullable Tls servers, @Nullable Tls https, @Nullable CertificateWatch watch)
     implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(ListenerTls.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.agent");
 
   /**
    * Reads the certificates and watches them for changes.

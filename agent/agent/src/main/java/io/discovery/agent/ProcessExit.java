@@ -4,7 +4,7 @@ import java.util.concurrent.CountDownLatch;
 
 /** Ends the process: the first call of any method but {@link #await} counts. Any thread. */
 final class ProcessExit {
-  private static final System.Logger LOG = System.getLogger(ProcessExit.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.agent");
 
   /** Exit status when the agent could not start, or had to stop by itself. */
   static final int FAILED = 1;

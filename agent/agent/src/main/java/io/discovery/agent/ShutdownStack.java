@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** Stops the started parts in the opposite order. Any thread. */
 final class ShutdownStack {
-  private static final System.Logger LOG = System.getLogger(ShutdownStack.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.agent");
 
   /** How long to wait for a part to stop, ms. After that, the end of the process stops it. */
   static final long STOP_TIMEOUT_MS = 800;

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * reads.
  */
 final class TcpListener extends VerticleBase implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(TcpListener.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.dns");
 
   /**
    * Maximum number of connections, and at most a sixteenth of the files that the agent may open.

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * memory for it.
  */
 final class UdpListener implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(UdpListener.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.dns");
 
   /**
    * Size of the kernel's receive buffer, in bytes: some 3,000 queries by the kernel's accounting,

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends NOTIFY to secondary servers while this server leads, on a thread of its own. */
 final class ZoneNotifier implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(ZoneNotifier.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.dns");
 
   /** Time between two looks at the serial and at answers, ms. */
   private static final long TICK_MILLIS = 200;

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * show it each query first; whole zones are written on its own threads. Any thread.
  */
 public final class ZoneTransfers implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(ZoneTransfers.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.dns");
 
   /** Most transfers at once: one for each zone. More would take processors from queries. */
   private static final int THREADS = 2;

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Logs what {@link DuplicateIds} finds. Any thread; idle while the members do not change. */
 public final class DuplicateIdLog {
-  private static final System.Logger LOG = System.getLogger(DuplicateIdLog.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.members");
 
   /** Changes of the members are collected for this time, because a step reads all of them, ns. */
   private static final long PAUSE_NANOS = 1_000_000_000L;

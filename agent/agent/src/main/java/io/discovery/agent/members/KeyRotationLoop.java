@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  * its own.
  */
 public final class KeyRotationLoop implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(KeyRotationLoop.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.members");
 
   /** Interval between two steps, ms: a fraction of the shortest phase of a rotation. */
   private static final long STEP_MILLIS = 250;

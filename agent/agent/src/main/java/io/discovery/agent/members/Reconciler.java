@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * changes.
  */
 public final class Reconciler implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(Reconciler.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.members");
 
   /**
    * Minimum time between two runs if the first had nothing to write, ns. Comparing thousands of

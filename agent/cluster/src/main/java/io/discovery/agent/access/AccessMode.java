@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * a start. Any thread.
  */
 public final class AccessMode {
-  private static final System.Logger LOG = System.getLogger(AccessMode.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.access");
 
   private static final String FILE = "access-mode";
   private static final String PERMISSIVE = "permissive";

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * thread, so a slow or full disk delays no request; what cannot be written is counted. Any thread.
  */
 public final class AuditLog implements MetricValues.Source, AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(AuditLog.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.access");
 
   /** Time for which events are collected, ms. A killed agent loses these. */
   private static final long BATCH_MILLIS = 50;

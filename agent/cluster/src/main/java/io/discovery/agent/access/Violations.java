@@ -9,7 +9,7 @@ import java.util.SequencedMap;
 
 /** The clients that lacked a permission, whether they were denied or tolerated. Any thread. */
 final class Violations {
-  private static final System.Logger LOG = System.getLogger(Violations.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.access");
 
   /** Pairs of client and permission that are named; further ones are counted together. */
   private static final int MAX_NAMED = 256;

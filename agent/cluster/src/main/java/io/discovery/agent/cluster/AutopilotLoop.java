@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * no step is needed.
  */
 final class AutopilotLoop {
-  private static final System.Logger LOG = System.getLogger(AutopilotLoop.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.cluster");
 
   private final Consensus<Command.Result> log;
   private final CatalogAccess catalog;

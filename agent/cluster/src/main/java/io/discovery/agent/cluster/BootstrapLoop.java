@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * thread exists only while there is something to do.
  */
 final class BootstrapLoop {
-  private static final System.Logger LOG = System.getLogger(BootstrapLoop.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.cluster");
 
   /**
    * Maximum number of waiting queries and answers. More would be outdated before they are

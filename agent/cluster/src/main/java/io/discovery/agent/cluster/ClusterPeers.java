@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * does, because a log entry needs a majority that can communicate.
  */
 final class ClusterPeers {
-  private static final System.Logger LOG = System.getLogger(ClusterPeers.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.cluster");
 
   private final UUID self;
   private final Path directory;

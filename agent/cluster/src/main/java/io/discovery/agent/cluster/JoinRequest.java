@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks the servers of a cluster to accept this server, or to record its current address. */
 final class JoinRequest {
-  private static final System.Logger LOG = System.getLogger(JoinRequest.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.cluster");
 
   /** Pause between two attempts, ms. */
   private static final long PAUSE_MILLIS = 1_000;

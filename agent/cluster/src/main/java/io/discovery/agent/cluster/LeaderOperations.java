@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Operations that only the leader can perform, except commands. Any thread. */
 final class LeaderOperations {
-  private static final System.Logger LOG = System.getLogger(LeaderOperations.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.cluster");
 
   /** A server counts as alive if its last message is at most this old, ms. */
   private static final long ALIVE_MILLIS = 2_000;

@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServerCluster
     implements Transport, BootstrapLoop.Events, MetricValues.Source, AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(ServerCluster.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.cluster");
   private static final long CLOSE_TIMEOUT_MS = 800;
 
   /**

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param <R> result of applying one entry
  */
 public final class Consensus<R> implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(Consensus.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.consensus");
 
   /** Maximum time for which {@link #close} waits for the disk, for each of the two threads, ms. */
   private static final long CLOSE_MILLIS = 5_000;

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * completed.
  */
 final class RaftThread<R> {
-  private static final System.Logger LOG = System.getLogger(RaftThread.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.consensus");
 
   private final RaftCore core;
   private final LogWriter writer;

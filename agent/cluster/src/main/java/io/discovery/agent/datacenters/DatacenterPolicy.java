@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides which servers may speak for another datacenter. Any thread, unless stated otherwise. */
 final class DatacenterPolicy {
-  private static final System.Logger LOG = System.getLogger(DatacenterPolicy.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.datacenters");
 
   /** The certificates for a datacenter with an authority of its own, or why they cannot be read. */
   private record Authority(

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The thread on which the state of other datacenters changes. It starts with the first task. */
 final class DatacenterThread implements Executor {
-  private static final System.Logger LOG = System.getLogger(DatacenterThread.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.datacenters");
 
   /** Its queue is bounded by the numbers of calls and of waiting queries. */
   private final ScheduledThreadPoolExecutor executor =

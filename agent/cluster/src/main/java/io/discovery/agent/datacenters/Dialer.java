@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * to the server at an address. Belongs to the {@link DatacenterThread}.
  */
 final class Dialer {
-  private static final System.Logger LOG = System.getLogger(Dialer.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.datacenters");
 
   private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(4);

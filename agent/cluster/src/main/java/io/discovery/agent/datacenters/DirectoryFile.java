@@ -12,7 +12,7 @@ import java.util.Arrays;
  * although the configured servers are down. The file exists only if there is another datacenter.
  */
 final class DirectoryFile {
-  private static final System.Logger LOG = System.getLogger(DirectoryFile.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.datacenters");
 
   private final Path file;
   private byte[] written = {};

@@ -35,7 +35,7 @@ import java.util.function.Supplier;
  * {@link DatacenterThread}, except where stated.
  */
 final class RemoteDatacenter {
-  private static final System.Logger LOG = System.getLogger(RemoteDatacenter.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.datacenters");
 
   /** Most connections: one in each direction for each server. */
   private static final int MAX_CONNECTIONS = 2 * Directory.MAX_SERVERS;

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The catalog of a client agent, which has no log. Any thread; returns at once. */
 public final class RemoteCatalog implements CatalogAccess, RequestForwarder, AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(RemoteCatalog.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.remote");
 
   /** Interval between two requests for a server's state, ms. */
   private static final long POLL_MILLIS = 2_000;

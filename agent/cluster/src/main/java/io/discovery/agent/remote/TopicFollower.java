@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * on one event loop.
  */
 final class TopicFollower {
-  private static final System.Logger LOG = System.getLogger(TopicFollower.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.remote");
 
   /** Time for which a call waits for a change before it is repeated, ms. */
   private static final int CALL_MILLIS = 300_000;

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /** Opens and accepts the connections between this server and other datacenters. */
 public final class DatacenterPort {
-  private static final System.Logger LOG = System.getLogger(DatacenterPort.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.rpc");
 
   /** The reason for which an address of this datacenter is not used. */
   public static final String OWN_DATACENTER = "it is a server of this datacenter";

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * once.
  */
 public final class PeerConnections implements MetricValues.Source {
-  private static final System.Logger LOG = System.getLogger(PeerConnections.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.rpc");
 
   private static final CompletionStage<Reply> NOT_READY =
       CompletableFuture.completedStage(

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Accepts connections of other servers and of client agents. Methods may be called from any thread.
  */
 public final class RpcServer implements MetricValues.Source {
-  private static final System.Logger LOG = System.getLogger(RpcServer.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.rpc");
 
   private final Context loop;
   private final Supplier<PeerIdentity> self;

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Public methods may be called from any thread and return at once.
  */
 public final class SessionKeeper implements Renewals {
-  private static final Logger LOG = System.getLogger(SessionKeeper.class.getName());
+  private static final Logger LOG = System.getLogger("io.discovery.sessions");
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final CommandFailure.Kind NO_LEADER = CommandFailure.Kind.NO_LEADER;
   private static final String NO_LEADER_TEXT = "No cluster leader";

@@ -13,7 +13,6 @@ import io.discovery.agent.forwarding.ForwardedRequest;
 import io.discovery.agent.forwarding.ForwardedResponse;
 import io.discovery.agent.forwarding.RequestForwarder;
 import io.discovery.agent.forwarding.ResponsePart;
-import io.discovery.agent.remote.RemoteCatalog;
 import io.discovery.agent.tls.TestAuthority;
 import io.discovery.agent.tls.Tls;
 import io.discovery.catalog.Command;
@@ -87,7 +86,7 @@ class ClientAgentTest {
 
   @Test
   void anAgentThatReachesNoServerAfterItsStartLogsItOnce() throws Exception {
-    Logger log = Logger.getLogger(RemoteCatalog.class.getName());
+    Logger log = Logger.getLogger("io.discovery.remote");
     List<String> logged = new CopyOnWriteArrayList<>();
     Handler listener =
         new ConsoleHandler() {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * change and results of checks are not logged, because tools repeat both all the time.
  */
 final class CatalogWrites {
-  private static final System.Logger LOG = System.getLogger(CatalogWrites.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.http");
 
   private final CatalogAccess catalog;
   private final String node;

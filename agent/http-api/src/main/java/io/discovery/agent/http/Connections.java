@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * runs. Belongs to one event loop.
  */
 final class Connections {
-  private static final System.Logger LOG = System.getLogger(Connections.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.http");
   private static final long NO_TIMER = -1;
   private static final String REMEDY =
       "find the client that opens so many, or raise limits.http_max_conns_per_client";

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One request and the way to answer it, once. Belongs to the event loop of its connection. */
 final class HttpExchange {
-  private static final System.Logger LOG = System.getLogger(HttpExchange.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.http");
 
   private final Request request;
   private final Context loop;

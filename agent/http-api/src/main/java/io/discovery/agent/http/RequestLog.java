@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * can contain tokens, keys and values. Belongs to one event loop.
  */
 final class RequestLog {
-  private static final System.Logger LOG = System.getLogger(RequestLog.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.http");
 
   /** Longer paths are cut, characters: they can contain keys of the key/value store. */
   private static final int MAX_PATH = 512;

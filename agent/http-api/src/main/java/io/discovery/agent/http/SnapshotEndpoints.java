@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * operations run on virtual threads.
  */
 final class SnapshotEndpoints {
-  private static final System.Logger LOG = System.getLogger(SnapshotEndpoints.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.http");
 
   /** The type that Consul's server derives from the first bytes. */
   private static final CharSequence TYPE = HttpHeaders.createOptimized("application/x-gzip");

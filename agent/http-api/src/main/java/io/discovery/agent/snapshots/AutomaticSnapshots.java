@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * only a timer exists. Any thread; methods that read files block.
  */
 public final class AutomaticSnapshots implements MetricValues.Source, AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(AutomaticSnapshots.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.snapshots");
 
   /** Delay of the first run, ms: the start of an agent is busy enough without it. */
   private static final long FIRST_RUN_MILLIS = 60_000;

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** The log stream. */
 class MonitorEndpointTest {
-  private static final System.Logger LOG =
-      System.getLogger("io.discovery.agent.http.MonitorEndpointTest");
+  private static final System.Logger LOG = System.getLogger("io.discovery.http");
 
   private static final int TIMEOUT_MILLIS = 50_000;
 

@@ -22,7 +22,7 @@ final class BoundedRepository extends FileRepository {
   /** Largest object, bytes. A delta is resolved in memory, beside its base. */
   static final long MAX_OBJECT_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
-  private static final System.Logger LOG = System.getLogger(BoundedRepository.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.jgit");
 
   private final Path directory;
   private boolean collectionFailed;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * to write. If they change often, only the latest version is written. Thread-safe.
  */
 final class BackgroundWriter {
-  private static final System.Logger LOG = System.getLogger(BackgroundWriter.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.gossip");
 
   /**
    * Delay between a change and the write, ms, so that members that join together are written

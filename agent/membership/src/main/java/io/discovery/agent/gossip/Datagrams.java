@@ -93,7 +93,7 @@ final class Datagrams implements AutoCloseable {
     try {
       int _ = channel.send(ByteBuffer.wrap(packet), new InetSocketAddress(to.address(), to.port()));
     } catch (IOException | RuntimeException e) {
-      System.getLogger(Datagrams.class.getName())
+      System.getLogger("io.discovery.gossip")
           .log(System.Logger.Level.DEBUG, () -> "packet not sent to=" + to + " why=" + e);
     }
   }

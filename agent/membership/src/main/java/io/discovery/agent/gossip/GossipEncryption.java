@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The source of this member's keys: the operator, or else the servers. Thread-safe. */
 public final class GossipEncryption {
-  private static final System.Logger LOG = System.getLogger(GossipEncryption.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.gossip");
 
   /** Number of servers that a member joins after it has missed a key; one answer is enough. */
   private static final int REJOINS = 3;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * log. The gossip thread reports events; any thread may read.
  */
 final class GossipEvents implements GossipThread.Events {
-  private static final System.Logger LOG = System.getLogger(GossipEvents.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.gossip");
 
   /**
    * Interval in which the snapshot is written without a change of members, because the clocks

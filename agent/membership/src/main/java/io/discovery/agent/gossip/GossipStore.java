@@ -108,7 +108,7 @@ final class GossipStore {
             others);
       }
     } catch (IOException | DocumentException | IllegalArgumentException e) {
-      System.getLogger(GossipStore.class.getName())
+      System.getLogger("io.discovery.gossip")
           .log(
               System.Logger.Level.WARNING,
               "addresses of members cannot be read file=%s why=%s; set one in retry_join"
@@ -146,7 +146,7 @@ final class GossipStore {
   }
 
   private static void warnUnreadable(Path file, String consequence) {
-    System.getLogger(GossipStore.class.getName())
+    System.getLogger("io.discovery.gossip")
         .log(
             System.Logger.Level.WARNING,
             "file is damaged or unreadable file=%s; %s".formatted(file, consequence));

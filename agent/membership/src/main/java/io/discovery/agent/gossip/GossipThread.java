@@ -31,7 +31,7 @@ import java.util.function.Function;
  * do. Public methods are thread-safe.
  */
 final class GossipThread implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(GossipThread.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.gossip");
 
   /** Limit of tasks that wait for the thread. */
   private static final int MAX_TASKS = 1_000;

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * other at once. Later the pauses are as long as configured.
  */
 final class JoinRetry implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(JoinRetry.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.gossip");
 
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 

@@ -10,7 +10,7 @@ import java.util.Map;
  * fill the log. Only the gossip thread uses it.
  */
 final class MalformedMessageLog {
-  private static final System.Logger LOG = System.getLogger(MalformedMessageLog.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.gossip");
 
   /**
    * Limit of addresses that are counted. Beyond it nothing is logged about others before {@link

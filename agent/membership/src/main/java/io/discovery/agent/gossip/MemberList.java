@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 /** The member list. The gossip thread writes it, and any thread may read it. */
 final class MemberList {
-  private static final System.Logger LOG = System.getLogger(MemberList.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.gossip");
 
   private final SortedMap<String, Member> members = new TreeMap<>();
   private volatile List<Member> published = List.of();

@@ -31,7 +31,7 @@ import java.util.function.Consumer;
  * thread uses it, except for {@link #bind}.
  */
 final class Streams implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(Streams.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.gossip");
 
   /**
    * Connections that the operating system queues before they are accepted. A client that does not

@@ -19,7 +19,7 @@ import java.util.Set;
  * thread at a time.
  */
 final class HistoryFile {
-  private static final System.Logger LOG = System.getLogger(HistoryFile.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.local");
 
   /** The output of a check may be secret. */
   private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =

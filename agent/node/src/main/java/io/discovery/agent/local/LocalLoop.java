@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * nothing is deregistered. At the end {@link #stop}.
  */
 public final class LocalLoop implements LocalAgent, MetricValues.Source {
-  private static final Logger LOG = System.getLogger(LocalLoop.class.getName());
+  private static final Logger LOG = System.getLogger("io.discovery.local");
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private final Vertx vertx;

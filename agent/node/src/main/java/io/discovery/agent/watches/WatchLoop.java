@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** The loop of one watch, on its own thread; ends when the thread is interrupted. */
 final class WatchLoop implements Runnable {
-  private static final System.Logger LOG = System.getLogger(WatchLoop.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.watches");
 
   /** How long a query waits for a change if no other agent waits for this one. */
   private static final String WAIT = "10m";

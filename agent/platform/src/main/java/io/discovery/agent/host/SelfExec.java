@@ -13,7 +13,7 @@ import java.util.List;
  * sees the same process id.
  */
 public final class SelfExec {
-  private static final System.Logger LOG = System.getLogger(SelfExec.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.host");
 
   /** The main class on the command line of the JVM; the program's own arguments follow it. */
   private static final String MAIN = "discovery/io.discovery.cli.Main";

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * called from any thread and return soon. No native code is loaded before {@link #ready}.
  */
 public final class ServiceManager {
-  private static final System.Logger LOG = System.getLogger(ServiceManager.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.host");
   private static final String VARIABLE = "NOTIFY_SOCKET";
 
   /** Minimum time between two status messages, ms: operators read them. */

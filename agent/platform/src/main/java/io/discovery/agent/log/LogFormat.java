@@ -19,7 +19,6 @@ final class LogFormat extends Formatter {
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
   private static final int LEVEL_WIDTH = 5;
   private static final String PROJECT = "io.discovery.";
-  private static final String AGENT = "io.discovery.agent.";
 
   @Override
   public String format(LogRecord record) {
@@ -89,16 +88,8 @@ final class LogFormat extends Formatter {
     return value >= Level.FINE.intValue() ? "debug" : "trace";
   }
 
-  /**
-   * Returns the package of a logger: {@code files} for {@code io.discovery.agent.files.Anything}.
-   */
+  /** Returns {@code files} for the logger {@code io.discovery.files}. */
   static String area(String logger) {
-    if (!logger.startsWith(PROJECT)) {
-      return logger;
-    }
-    int from = logger.startsWith(AGENT) ? AGENT.length() : PROJECT.length();
-    int end = logger.indexOf('.', from);
-    String area = end < 0 ? logger.substring(from) : logger.substring(from, end);
-    return Character.isUpperCase(area.charAt(0)) ? "agent" : area;
+    return logger.startsWith(PROJECT) ? logger.substring(PROJECT.length()) : logger;
   }
 }

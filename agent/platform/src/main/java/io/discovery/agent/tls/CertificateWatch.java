@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * periodically, because some changes cause no event, such as another target of a symbolic link.
  */
 public final class CertificateWatch implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(CertificateWatch.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.tls");
 
   /** Interval between two reads without any event. */
   private static final long READ_SECONDS = 60;

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * the file has changed. This blocks. Any thread.
  */
 public final class HostAuthorities extends X509ExtendedTrustManager {
-  private static final System.Logger LOG = System.getLogger(HostAuthorities.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.tls");
 
   /**
    * Environment variable with the path of another file, as in OpenSSL and most programs with their

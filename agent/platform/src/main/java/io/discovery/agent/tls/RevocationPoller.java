@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * fail, the last lists stay in force.
  */
 public final class RevocationPoller implements AutoCloseable {
-  private static final System.Logger LOG = System.getLogger(RevocationPoller.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.tls");
 
   /** Leaves time for two rotations of the gossip key and a failure detection within a minute. */
   static final long INTERVAL_SECONDS = 15;

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * otherwise.
  */
 public final class Tls {
-  private static final System.Logger LOG = System.getLogger(Tls.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.tls");
 
   /** Maximum duration of a handshake, ms. */
   private static final long HANDSHAKE_MILLIS = 10_000;

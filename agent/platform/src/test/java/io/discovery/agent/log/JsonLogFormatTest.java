@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class JsonLogFormatTest {
   private static LogRecord event(Level level, String message) {
     LogRecord event = new LogRecord(level, message);
-    event.setLoggerName("io.discovery.agent.dns.DnsServer");
+    event.setLoggerName("io.discovery.dns");
     event.setInstant(Instant.parse("2026-01-31T12:00:00Z"));
     return event;
   }

@@ -12,7 +12,7 @@ class LogFormatTest {
   @Test
   void controlCharactersAreEscaped() {
     LogRecord event = new LogRecord(Level.INFO, "output=\u001b[31mred\u0000\u009b2J\r\na\tä");
-    event.setLoggerName("io.discovery.local.Anything");
+    event.setLoggerName("io.discovery.local");
     event.setInstant(Instant.parse("2026-01-31T12:00:00Z"));
     assertEquals(
         "2026-01-31T12:00:00.000Z [INFO]  local:"

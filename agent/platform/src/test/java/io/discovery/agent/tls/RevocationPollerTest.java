@@ -39,7 +39,7 @@ class RevocationPollerTest {
       DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
           .withZone(ZoneOffset.UTC);
 
-  private final Logger log = Logger.getLogger(RevocationPoller.class.getName());
+  private final Logger log = Logger.getLogger("io.discovery.tls");
   private final List<String> warnings = new CopyOnWriteArrayList<>();
   private final Vertx vertx = Vertx.vertx();
   private final Path directory;

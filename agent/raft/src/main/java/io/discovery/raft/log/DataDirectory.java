@@ -16,7 +16,7 @@ import java.util.Set;
  * the process ends, however it ends.
  */
 public final class DataDirectory implements Closeable {
-  private static final System.Logger LOG = System.getLogger(DataDirectory.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.raft");
   static final String LOCK = "lock";
   static final String RAFT = "raft";
 

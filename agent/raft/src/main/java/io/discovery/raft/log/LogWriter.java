@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * are no jobs.
  */
 public final class LogWriter {
-  private static final System.Logger LOG = System.getLogger(LogWriter.class.getName());
+  private static final System.Logger LOG = System.getLogger("io.discovery.raft");
 
   private final LogTasks tasks;
   private final Consumer<String> fatal;
