@@ -30,7 +30,7 @@ public final class LeaderRetry {
   }
 
   /** Returns whether {@link #end} was called. */
-  boolean isOver() {
+  public boolean isOver() {
     return ended;
   }
 

@@ -78,7 +78,7 @@ public final class TopicWatches {
   }
 
   /** Checks all watches, after the whole state was replaced. */
-  void wakeAll(Snapshot snapshot) {
+  public void wakeAll(Snapshot snapshot) {
     List<Waiter> all = new ArrayList<>(onPrefixes);
     byTopic.values().forEach(all::addAll);
     all.forEach(waiter -> waiter.wakeIfExceeded(snapshot));

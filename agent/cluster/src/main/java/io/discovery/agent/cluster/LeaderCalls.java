@@ -1,9 +1,14 @@
 package io.discovery.agent.cluster;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.catalog.CommandFailure;
 import io.discovery.agent.rpc.CallFailure;
 import io.discovery.agent.rpc.Reply;
+import io.discovery.agent.rpc.wire.Applied;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.TransactionCodec;
 import io.discovery.raft.retry.AttemptResult;
 import java.util.EnumMap;
 import java.util.Map;
@@ -14,6 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts the outcomes of commands to replies, and replies to outcomes. */
 public final class LeaderCalls {
+  private static final int DONE = 0;
+  private static final int CONFLICT = 1;
+  private static final int REFUSED = 2;
+
   private static final Map<CommandFailure.Kind, Reply.Status> STATUS =
       new EnumMap<>(
           Map.of(
@@ -28,9 +37,9 @@ public final class LeaderCalls {
   private LeaderCalls() {}
 
   /** Returns the reply to a call with a command. */
-  static Reply reply(CatalogAccess.@Nullable Applied applied, @Nullable Throwable failure) {
+  public static Reply reply(CatalogAccess.@Nullable Applied applied, @Nullable Throwable failure) {
     if (applied != null) {
-      return new Reply(Reply.Status.DONE, RpcBodies.encode(applied));
+      return new Reply(Reply.Status.DONE, encode(applied));
     }
     Throwable why = cause(failure);
     return why instanceof CommandFailure command
@@ -47,7 +56,7 @@ public final class LeaderCalls {
       return CompletableFuture.failedStage(failure(cause(failure)));
     }
     if (reply.status() == Reply.Status.DONE) {
-      return CompletableFuture.completedStage(RpcBodies.applied(reply.body()));
+      return CompletableFuture.completedStage(applied(reply.body()));
     }
     return CompletableFuture.failedStage(new CommandFailure(kind(reply.status()), reply.text()));
   }
@@ -55,7 +64,8 @@ public final class LeaderCalls {
   /**
    * Returns the leader's reply if the request succeeded; else fails with {@link CommandFailure}.
    */
-  static CompletionStage<Reply> answered(@Nullable Reply reply, @Nullable Throwable failure) {
+  public static CompletionStage<Reply> answered(
+      @Nullable Reply reply, @Nullable Throwable failure) {
     return reply == null ? CompletableFuture.failedStage(failure(cause(failure))) : done(reply);
   }
 
@@ -93,5 +103,34 @@ public final class LeaderCalls {
     return failure instanceof CompletionException && failure.getCause() != null
         ? failure.getCause()
         : failure;
+  }
+
+  private static byte[] encode(CatalogAccess.Applied applied) {
+    Applied.Builder b =
+        Applied.newBuilder()
+            .setIndex(applied.index())
+            .setDetails(ByteString.copyFrom(TransactionCodec.details(applied.result())));
+    switch (applied.result()) {
+      case Command.Result.Done _ -> b.setResult(DONE);
+      case Command.Result.Conflict _ -> b.setResult(CONFLICT);
+      case Command.Result.Refused r -> b.setResult(REFUSED).setWhy(r.why());
+    }
+    return b.build().toByteArray();
+  }
+
+  private static CatalogAccess.Applied applied(byte[] body) {
+    try {
+      Applied applied = Applied.parseFrom(body);
+      Command.Result result =
+          switch (applied.getResult()) {
+            case DONE -> TransactionCodec.done(applied.getDetails().toByteArray());
+            case CONFLICT -> TransactionCodec.conflict(applied.getDetails().toByteArray());
+            case REFUSED -> new Command.Result.Refused(applied.getWhy());
+            default -> throw new IllegalArgumentException("unknown result " + applied.getResult());
+          };
+      return new CatalogAccess.Applied(applied.getIndex(), result);
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalArgumentException("invalid result: " + e.getMessage(), e);
+    }
   }
 }

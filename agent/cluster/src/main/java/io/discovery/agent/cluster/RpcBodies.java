@@ -2,13 +2,9 @@ package io.discovery.agent.cluster;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.discovery.agent.catalog.CatalogAccess;
-import io.discovery.agent.rpc.wire.Applied;
 import io.discovery.agent.rpc.wire.HealthReport;
 import io.discovery.agent.rpc.wire.Join;
 import io.discovery.agent.rpc.wire.Operation;
-import io.discovery.catalog.Command;
-import io.discovery.catalog.TransactionCodec;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -18,10 +14,6 @@ import org.jspecify.annotations.Nullable;
  * IllegalArgumentException} for invalid bytes.
  */
 final class RpcBodies {
-  private static final int DONE = 0;
-  private static final int CONFLICT = 1;
-  private static final int REFUSED = 2;
-
   private RpcBodies() {}
 
   /** A server that asks to join the cluster, and its address. */
@@ -127,34 +119,5 @@ final class RpcBodies {
 
   private static UUID id(ByteString text) {
     return UUID.fromString(text.toStringUtf8());
-  }
-
-  static byte[] encode(CatalogAccess.Applied applied) {
-    Applied.Builder b =
-        Applied.newBuilder()
-            .setIndex(applied.index())
-            .setDetails(ByteString.copyFrom(TransactionCodec.details(applied.result())));
-    switch (applied.result()) {
-      case Command.Result.Done _ -> b.setResult(DONE);
-      case Command.Result.Conflict _ -> b.setResult(CONFLICT);
-      case Command.Result.Refused r -> b.setResult(REFUSED).setWhy(r.why());
-    }
-    return b.build().toByteArray();
-  }
-
-  static CatalogAccess.Applied applied(byte[] body) {
-    try {
-      Applied applied = Applied.parseFrom(body);
-      Command.Result result =
-          switch (applied.getResult()) {
-            case DONE -> TransactionCodec.done(applied.getDetails().toByteArray());
-            case CONFLICT -> TransactionCodec.conflict(applied.getDetails().toByteArray());
-            case REFUSED -> new Command.Result.Refused(applied.getWhy());
-            default -> throw new IllegalArgumentException("unknown result " + applied.getResult());
-          };
-      return new CatalogAccess.Applied(applied.getIndex(), result);
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalArgumentException("invalid result: " + e.getMessage(), e);
-    }
   }
 }

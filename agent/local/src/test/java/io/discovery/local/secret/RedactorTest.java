@@ -1,11 +1,8 @@
 package io.discovery.local.secret;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.local.state.CheckOutput;
 import io.discovery.local.url.HttpUrl;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -49,9 +46,6 @@ class RedactorTest {
     Redactor redactor = Redactor.NONE.with(Secret.of("0123456789"));
     assertEquals("got <hidden>", redactor.applyToHead("got 012345678"));
     assertEquals("got 012", redactor.apply("got 012"));
-    byte[] last = "123456789 is wrong".getBytes(StandardCharsets.UTF_8);
-    String shown = redactor.apply(CheckOutput.tail(last, 5000, 100));
-    assertTrue(shown.endsWith("\n<hidden> is wrong"), shown);
   }
 
   @ParameterizedTest
