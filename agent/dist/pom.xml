@@ -31,6 +31,31 @@
 
   <build>
     <plugins>
+      <!-- The jar of a module or library that is no longer used must not stay in the distribution. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>old-jars</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/jars</directory>
+                </fileset>
+                <fileset>
+                  <directory>${project.build.directory}/git-jars</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -58,7 +83,6 @@
               <includeScope>provided</includeScope>
               <outputDirectory>${project.build.directory}/git-jars</outputDirectory>
               <excludeArtifactIds>discovery-ports</excludeArtifactIds>
-              <!-- so that a new version replaces the old one -->
               <stripVersion>true</stripVersion>
             </configuration>
           </execution>
