@@ -111,17 +111,12 @@
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
-        <artifactId>discovery-local</artifactId>
+        <artifactId>discovery-acl</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
-        <artifactId>discovery-federation</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.discovery</groupId>
-        <artifactId>discovery-notify</artifactId>
+        <artifactId>discovery-localstate</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -131,27 +126,95 @@
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
-        <artifactId>discovery-access</artifactId>
+        <artifactId>discovery-federation</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
-        <artifactId>discovery-platform</artifactId>
+        <artifactId>discovery-document</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
-        <artifactId>discovery-membership</artifactId>
+        <artifactId>discovery-os</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
-        <artifactId>discovery-cluster</artifactId>
+        <artifactId>discovery-telemetry</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
-        <artifactId>discovery-git-sync</artifactId>
+        <artifactId>discovery-tls</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
+        <artifactId>discovery-tls</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
+        <artifactId>discovery-rpc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
+        <artifactId>discovery-backend</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
+        <artifactId>discovery-backend</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
+        <artifactId>discovery-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
+        <artifactId>discovery-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
+        <artifactId>discovery-serf</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
+        <artifactId>discovery-serf</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
+        <artifactId>discovery-checks</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
+        <artifactId>discovery-config</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
+        <artifactId>discovery-local</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
+        <artifactId>discovery-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
+        <artifactId>discovery-git</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -161,25 +224,28 @@
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
-        <artifactId>discovery-node</artifactId>
+        <artifactId>discovery-notify</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
-        <artifactId>discovery-http-api</artifactId>
+        <artifactId>discovery-watches</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
-        <artifactId>discovery-platform</artifactId>
+        <artifactId>discovery-snapshots</artifactId>
         <version>${project.version}</version>
-        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
-        <artifactId>discovery-membership</artifactId>
+        <artifactId>discovery-datacenters</artifactId>
         <version>${project.version}</version>
-        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
+        <artifactId>discovery-migration</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
@@ -198,7 +264,7 @@
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
-        <artifactId>discovery-ports</artifactId>
+        <artifactId>discovery-simulator</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -208,7 +274,7 @@
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
-        <artifactId>discovery-simulator</artifactId>
+        <artifactId>discovery-freeports</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -536,7 +602,7 @@
                   <outputDirectory>${project.build.directory}</outputDirectory>
                   <resources>
                     <resource>
-                      <directory>${maven.multiModuleProjectDirectory}/agent/test-progress/src/main/template</directory>
+                      <directory>${maven.multiModuleProjectDirectory}/agent/testing/progress/src/main/template</directory>
                       <filtering>true</filtering>
                     </resource>
                   </resources>

@@ -50,7 +50,7 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-ports</artifactId>
+      <artifactId>discovery-freeports</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -12,28 +12,40 @@
   <name>discovery: modules of the agent</name>
 
   <modules>
-    <module>test-progress</module>
-    <module>ports</module>
-    <module>raft</module>
-    <module>gossip</module>
-    <module>catalog</module>
-    <module>access</module>
+    <module>testing/progress</module>
+    <module>testing/freeports</module>
+    <module>core/raft</module>
+    <module>core/gossip</module>
+    <module>core/catalog</module>
+    <module>core/acl</module>
+    <module>core/localstate</module>
+    <module>core/dns</module>
+    <module>core/federation</module>
+    <module>base/document</module>
+    <module>base/os</module>
+    <module>base/telemetry</module>
+    <module>base/tls</module>
+    <module>rpc</module>
+    <module>backend</module>
+    <module>server</module>
+    <module>client</module>
+    <module>serf</module>
+    <module>checks</module>
+    <module>config</module>
     <module>local</module>
-    <module>dns</module>
-    <module>federation</module>
-    <module>notify</module>
-    <module>platform</module>
-    <module>membership</module>
-    <module>cluster</module>
-    <module>git-sync</module>
-    <module>jgit</module>
-    <module>node</module>
-    <module>http-api</module>
+    <module>api</module>
+    <module>features/git</module>
+    <module>features/jgit</module>
+    <module>features/notify</module>
+    <module>features/watches</module>
+    <module>features/snapshots</module>
+    <module>features/datacenters</module>
+    <module>features/migration</module>
     <module>agent</module>
     <module>cli</module>
-    <module>history</module>
-    <module>simulator</module>
+    <module>testing/history</module>
+    <module>testing/simulator</module>
     <module>dist</module>
-    <module>architecture-tests</module>
+    <module>testing/architecture</module>
   </modules>
 </project>

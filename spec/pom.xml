@@ -28,7 +28,7 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-ports</artifactId>
+      <artifactId>discovery-freeports</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

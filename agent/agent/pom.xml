@@ -13,11 +13,16 @@
   <dependencies>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-http-api</artifactId>
+      <artifactId>discovery-client</artifactId>
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-dns</artifactId>
+      <artifactId>discovery-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-freeports</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dnsjava</groupId>
@@ -27,11 +32,6 @@
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-ports</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -48,13 +48,13 @@
       <dependencies>
         <dependency>
           <groupId>io.discovery</groupId>
-          <artifactId>discovery-platform</artifactId>
+          <artifactId>discovery-serf</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.discovery</groupId>
-          <artifactId>discovery-membership</artifactId>
+          <artifactId>discovery-tls</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

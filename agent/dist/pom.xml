@@ -24,7 +24,7 @@
     <!-- for the training runs only -->
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-ports</artifactId>
+      <artifactId>discovery-freeports</artifactId>
       <scope>provided</scope>
     </dependency>
   </dependencies>
@@ -82,7 +82,7 @@
             <configuration>
               <includeScope>provided</includeScope>
               <outputDirectory>${project.build.directory}/git-jars</outputDirectory>
-              <excludeArtifactIds>discovery-ports</excludeArtifactIds>
+              <excludeArtifactIds>discovery-freeports</excludeArtifactIds>
               <stripVersion>true</stripVersion>
             </configuration>
           </execution>
@@ -103,7 +103,7 @@
               <executable>${java.command}</executable>
               <arguments>
                 <argument>-classpath</argument>
-                <argument>${project.build.outputDirectory}:${project.basedir}/../ports/target/classes</argument>
+                <argument>${project.build.outputDirectory}:${project.basedir}/../testing/freeports/target/classes</argument>
                 <argument>io.discovery.dist.Assemble</argument>
                 <argument>${project.build.directory}</argument>
                 <argument>${project.build.directory}/jars</argument>

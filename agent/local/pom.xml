@@ -8,26 +8,12 @@
     <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>discovery-local</artifactId>
-  <name>discovery: local state of an agent</name>
+  <name>discovery: the local state on its event loop</name>
 
   <dependencies>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-catalog</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.networknt</groupId>
-      <artifactId>json-schema-validator</artifactId>
-      <scope>test</scope>
+      <artifactId>discovery-config</artifactId>
     </dependency>
   </dependencies>
-
 </project>

@@ -87,10 +87,13 @@ stop_jobs() {
     done
 }
 
+# Prints the directories of the Maven modules that have code.
+modules() { dirname {agent/*,agent/*/*,spec,acceptance}/pom.xml; }
+
 # Compiles and packages. The tests of a module can start when its target/test.args exists.
 start_build() { # option-of-maven...
     ! all_is_built || return 0
-    rm -f "$ALL_BUILT" {agent/*,spec,acceptance}/target/test.args
+    rm -f "$ALL_BUILT" {agent/*,agent/*/*,spec,acceptance}/target/test.args
     job build "$@"
 }
 
@@ -102,10 +105,10 @@ build() {
 
 # Returns whether no source has changed since all modules were built; see up_to_date.
 all_is_built() {
-    local pom
+    local module
     [ -e "$ALL_BUILT" ] || return
-    for pom in {agent/*,spec,acceptance}/pom.xml; do
-        [ -d "${pom%/*}/target" ] || return
+    for module in $(modules); do
+        [ -d "$module/target" ] || return
     done
     [ -z "$(find . \( -name target -o -name .git \) -prune -o \
         \( -type f -o -path '*/src/*' \) -newer "$ALL_BUILT" -print -quit)" ]
@@ -120,7 +123,7 @@ await_build_of() { # module
 
 # Runs JUnit in the directory of a module. Arguments that begin with -D or -X go to the JVM.
 launch() { # module argument...
-    local module=$1 progress=$PWD/agent/test-progress/target jvm=() junit=() each
+    local module=$1 progress=$PWD/agent/testing/progress/target jvm=() junit=() each
     shift
     for each in "$@"; do
         case $each in -D* | -X*) jvm+=("$each") ;; *) junit+=("$each") ;; esac
@@ -138,7 +141,7 @@ launch() { # module argument...
 # also to the terminal.
 tests() { # module argument...
     local log=$LOGS/${1##*/}.log
-    await_build_of agent/test-progress && await_build_of "$1" || return
+    await_build_of agent/testing/progress && await_build_of "$1" || return
     if [ -n "${SHOW_OUTPUT:-}" ]; then
         { launch "$@" 3>&1 1>&4 2>&4 | report; } 4>&2 && return
     else

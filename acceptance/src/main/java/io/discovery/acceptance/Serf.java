@@ -1,6 +1,6 @@
 package io.discovery.acceptance;
 
-import io.discovery.ports.Ports;
+import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

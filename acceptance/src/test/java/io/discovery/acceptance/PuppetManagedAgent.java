@@ -1,6 +1,6 @@
 package io.discovery.acceptance;
 
-import io.discovery.ports.Ports;
+import io.discovery.freeports.Ports;
 import java.nio.file.Path;
 
 /** An agent on this machine whose configuration and definitions Puppet writes. */

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the module with the definitions that the agent accepts and refuses. */
 class CorpusTest {
   private static final Path CORPUS =
-      SpecPaths.MODULE.resolveSibling("agent/local/src/test/resources/definitions");
+      SpecPaths.MODULE.resolveSibling("agent/core/localstate/src/test/resources/definitions");
 
   /** A description, and the definition in the next line. */
   private static final Pattern ENTRY =

@@ -1,6 +1,6 @@
 package io.discovery.spec;
 
-import io.discovery.ports.Ports;
+import io.discovery.freeports.Ports;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -331,7 +331,7 @@ class InstallTest {
   void theTypeOfTheConfigurationHasTheKeysOfTheAgent() {
     Path source =
         SpecPaths.MODULE.resolveSibling(
-            "agent/node/src/main/java/io/discovery/agent/config/ConfigKeys.java");
+            "agent/config/src/main/java/io/discovery/config/ConfigKeys.java");
     TreeSet<String> known = new TreeSet<>();
     Matcher words =
         Pattern.compile("(?:act\\(|live\\(|refuse\\()\\s*\"([a-z0-9_ ]+)\"")

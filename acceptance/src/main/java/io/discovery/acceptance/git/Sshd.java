@@ -2,7 +2,7 @@ package io.discovery.acceptance.git;
 
 import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Eventually;
-import io.discovery.ports.Ports;
+import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.discovery.acceptance.notify;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Http;
 import io.discovery.acceptance.Json;
-import io.discovery.ports.Ports;
+import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

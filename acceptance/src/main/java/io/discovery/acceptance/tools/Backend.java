@@ -2,7 +2,7 @@ package io.discovery.acceptance.tools;
 
 import com.sun.net.httpserver.HttpServer;
 import io.discovery.acceptance.Http;
-import io.discovery.ports.Ports;
+import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

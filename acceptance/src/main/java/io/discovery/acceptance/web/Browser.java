@@ -2,7 +2,7 @@ package io.discovery.acceptance.web;
 
 import com.sun.security.auth.module.UnixSystem;
 import io.discovery.acceptance.Eventually;
-import io.discovery.ports.Ports;
+import io.discovery.freeports.Ports;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -13,7 +13,7 @@ import io.discovery.acceptance.Json;
 import io.discovery.acceptance.Servers;
 import io.discovery.acceptance.notify.Mail;
 import io.discovery.acceptance.notify.Postfix;
-import io.discovery.ports.Ports;
+import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

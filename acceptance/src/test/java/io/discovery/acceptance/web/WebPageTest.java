@@ -10,7 +10,7 @@ import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Listener;
 import io.discovery.acceptance.Servers;
-import io.discovery.ports.Ports;
+import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,11 +1,11 @@
 package io.discovery.agent;
 
-import io.discovery.agent.access.AccessConfig;
-import io.discovery.agent.access.AccessControl;
-import io.discovery.agent.access.AccessMode;
-import io.discovery.agent.access.AgentTokens;
-import io.discovery.agent.access.AuditLog;
-import io.discovery.agent.access.IdentitySource;
+import io.discovery.backend.access.AccessConfig;
+import io.discovery.backend.access.AccessControl;
+import io.discovery.backend.access.AccessMode;
+import io.discovery.backend.access.AgentTokens;
+import io.discovery.backend.access.AuditLog;
+import io.discovery.backend.access.IdentitySource;
 import java.io.IOException;
 import java.nio.file.Path;
 

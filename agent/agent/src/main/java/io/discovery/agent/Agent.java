@@ -1,14 +1,14 @@
 package io.discovery.agent;
 
-import io.discovery.agent.config.AgentConfig;
-import io.discovery.agent.config.AgentOptions;
-import io.discovery.agent.config.ConfigException;
-import io.discovery.agent.config.ConfigReader;
-import io.discovery.agent.config.LastGoodConfiguration;
-import io.discovery.agent.host.FileFailure;
-import io.discovery.agent.host.SelfExec;
-import io.discovery.agent.host.Signals;
-import io.discovery.agent.log.Logging;
+import io.discovery.config.AgentConfig;
+import io.discovery.config.AgentOptions;
+import io.discovery.config.ConfigException;
+import io.discovery.config.ConfigReader;
+import io.discovery.config.LastGoodConfiguration;
+import io.discovery.os.FileFailure;
+import io.discovery.os.SelfExec;
+import io.discovery.os.Signals;
+import io.discovery.telemetry.log.Logging;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.CompletableFuture;

@@ -1,15 +1,15 @@
 package io.discovery.agent;
 
-import io.discovery.agent.config.AgentConfig;
-import io.discovery.agent.gossip.Gossip;
-import io.discovery.agent.gossip.GossipAccess;
-import io.discovery.agent.gossip.GossipAccess.KeyManagement;
-import io.discovery.agent.host.HostPort;
-import io.discovery.agent.rpc.Call;
-import io.discovery.agent.rpc.Reply;
-import io.discovery.agent.tls.Tls;
-import io.discovery.agent.tls.TlsSettings;
 import io.discovery.catalog.GossipKeys;
+import io.discovery.config.AgentConfig;
+import io.discovery.os.HostPort;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.Reply;
+import io.discovery.serf.Gossip;
+import io.discovery.serf.GossipAccess;
+import io.discovery.serf.GossipAccess.KeyManagement;
+import io.discovery.tls.Tls;
+import io.discovery.tls.TlsSettings;
 import java.net.InetAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

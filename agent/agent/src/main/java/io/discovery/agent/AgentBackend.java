@@ -1,23 +1,23 @@
 package io.discovery.agent;
 
-import io.discovery.agent.access.AccessControl;
-import io.discovery.agent.catalog.CatalogAccess;
-import io.discovery.agent.catalog.Datacenters;
-import io.discovery.agent.config.Sections;
 import io.discovery.agent.dns.DnsCatalog;
-import io.discovery.agent.forwarding.RequestForwarder;
-import io.discovery.agent.git.GitSync;
-import io.discovery.agent.gossip.Gossip;
-import io.discovery.agent.http.HttpApi;
-import io.discovery.agent.http.ServerView;
-import io.discovery.agent.metrics.MetricsCollector;
-import io.discovery.agent.notifications.Notifications;
-import io.discovery.agent.rpc.PeerConnections;
-import io.discovery.agent.sessions.Renewals;
-import io.discovery.agent.snapshots.AutomaticSnapshots;
-import io.discovery.agent.tls.Tls;
+import io.discovery.api.HttpApi;
+import io.discovery.api.ServerView;
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.Datacenters;
+import io.discovery.backend.access.AccessControl;
+import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.backend.sessions.Renewals;
 import io.discovery.catalog.Node;
-import io.discovery.local.definition.Declaration;
+import io.discovery.config.Sections;
+import io.discovery.git.GitSync;
+import io.discovery.localstate.definition.Declaration;
+import io.discovery.notify.Notifications;
+import io.discovery.rpc.PeerConnections;
+import io.discovery.serf.Gossip;
+import io.discovery.snapshots.AutomaticSnapshots;
+import io.discovery.telemetry.metrics.MetricsCollector;
+import io.discovery.tls.Tls;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ interface AgentBackend {
 
   /**
    * Removes this agent from the cluster permanently. Fails with {@link
-   * io.discovery.agent.catalog.CommandFailure} if the remaining servers would lose their quorum.
+   * io.discovery.backend.CommandFailure} if the remaining servers would lose their quorum.
    *
    * @param force leave even then
    */

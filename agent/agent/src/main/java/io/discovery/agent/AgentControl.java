@@ -1,12 +1,12 @@
 package io.discovery.agent;
 
-import io.discovery.agent.catalog.CommandFailure;
-import io.discovery.agent.files.ConfigDirectories;
-import io.discovery.agent.gossip.Gossip;
-import io.discovery.agent.host.ServiceManager;
-import io.discovery.agent.http.Lifecycle;
-import io.discovery.agent.local.LocalLoop;
-import io.discovery.local.document.Problem;
+import io.discovery.api.Lifecycle;
+import io.discovery.backend.CommandFailure;
+import io.discovery.config.files.ConfigDirectories;
+import io.discovery.document.Problem;
+import io.discovery.local.LocalLoop;
+import io.discovery.os.ServiceManager;
+import io.discovery.serf.Gossip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.discovery.agent;
 
-import io.discovery.agent.catalog.CommandFailure;
-import io.discovery.agent.config.AgentConfig;
-import io.discovery.agent.config.ConfigException;
-import io.discovery.agent.config.LastGoodConfiguration;
-import io.discovery.agent.log.Logging;
+import io.discovery.backend.CommandFailure;
+import io.discovery.config.AgentConfig;
+import io.discovery.config.ConfigException;
+import io.discovery.config.LastGoodConfiguration;
+import io.discovery.telemetry.log.Logging;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;

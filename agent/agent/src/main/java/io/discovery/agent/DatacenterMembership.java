@@ -1,17 +1,17 @@
 package io.discovery.agent;
 
-import io.discovery.agent.cluster.ServerMember;
-import io.discovery.agent.config.AgentConfig;
-import io.discovery.agent.gossip.Gossip;
-import io.discovery.agent.gossip.GossipAccess;
-import io.discovery.agent.gossip.GossipSettings;
-import io.discovery.agent.gossip.Tags;
-import io.discovery.agent.gossip.UserEvent;
 import io.discovery.agent.members.AgentStatuses;
 import io.discovery.agent.members.DuplicateIdLog;
+import io.discovery.config.AgentConfig;
 import io.discovery.gossip.Member;
 import io.discovery.gossip.message.Endpoint;
-import io.discovery.local.state.LocalView;
+import io.discovery.localstate.LocalView;
+import io.discovery.serf.Gossip;
+import io.discovery.serf.GossipAccess;
+import io.discovery.serf.GossipSettings;
+import io.discovery.serf.Tags;
+import io.discovery.serf.UserEvent;
+import io.discovery.server.ServerMember;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,7 +1,7 @@
 package io.discovery.agent;
 
-import io.discovery.agent.local.LocalLoop;
-import io.discovery.local.definition.Declaration;
+import io.discovery.local.LocalLoop;
+import io.discovery.localstate.definition.Declaration;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

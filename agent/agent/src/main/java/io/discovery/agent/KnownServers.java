@@ -1,10 +1,10 @@
 package io.discovery.agent;
 
-import io.discovery.agent.cluster.ServerMember;
-import io.discovery.agent.gossip.Tags;
-import io.discovery.agent.remote.ServerDirectory;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
+import io.discovery.client.ServerDirectory;
 import io.discovery.gossip.Member;
+import io.discovery.serf.Tags;
+import io.discovery.server.ServerMember;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;

@@ -1,11 +1,11 @@
 package io.discovery.agent;
 
-import io.discovery.agent.config.AgentConfig;
-import io.discovery.agent.tls.CertificateWatch;
-import io.discovery.agent.tls.ProtectedKey;
-import io.discovery.agent.tls.RevocationPoller;
-import io.discovery.agent.tls.Tls;
-import io.discovery.agent.tls.TlsSettings;
+import io.discovery.config.AgentConfig;
+import io.discovery.tls.CertificateWatch;
+import io.discovery.tls.ProtectedKey;
+import io.discovery.tls.RevocationPoller;
+import io.discovery.tls.Tls;
+import io.discovery.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

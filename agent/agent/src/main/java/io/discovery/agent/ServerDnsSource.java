@@ -1,7 +1,7 @@
 package io.discovery.agent;
 
-import io.discovery.agent.catalog.CatalogAccess;
 import io.discovery.agent.dns.DnsCatalog;
+import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Topic;
 import io.discovery.raft.ReadConsistency;

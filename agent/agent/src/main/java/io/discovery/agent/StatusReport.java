@@ -1,15 +1,15 @@
 package io.discovery.agent;
 
-import io.discovery.agent.catalog.CatalogAccess;
-import io.discovery.agent.catalog.PublishedState;
-import io.discovery.agent.config.AgentConfig;
-import io.discovery.agent.host.ServiceManager;
 import io.discovery.agent.info.SelfInfo;
-import io.discovery.agent.local.LocalAgent;
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.PublishedState;
 import io.discovery.catalog.Check;
 import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Topic;
-import io.discovery.local.state.LocalView;
+import io.discovery.config.AgentConfig;
+import io.discovery.local.LocalAgent;
+import io.discovery.localstate.LocalView;
+import io.discovery.os.ServiceManager;
 import java.util.Collection;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.discovery.agent;
 
-import io.discovery.agent.config.AgentOptions;
-import io.discovery.ports.Ports;
+import io.discovery.config.AgentOptions;
+import io.discovery.freeports.Ports;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,8 @@
 package io.discovery.agent;
 
-import io.discovery.agent.config.AgentConfig;
-import io.discovery.agent.config.AgentOptions;
-import io.discovery.agent.config.ConfigReader;
+import io.discovery.config.AgentConfig;
+import io.discovery.config.AgentOptions;
+import io.discovery.config.ConfigReader;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package io.discovery.agent;
 
-import io.discovery.agent.tls.TestAuthority;
+import io.discovery.tls.TestAuthority;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;

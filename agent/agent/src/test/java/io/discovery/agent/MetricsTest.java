@@ -3,7 +3,7 @@ package io.discovery.agent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.agent.metrics.Metric;
+import io.discovery.telemetry.metrics.Metric;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;

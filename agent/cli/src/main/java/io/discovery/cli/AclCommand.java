@@ -1,6 +1,6 @@
 package io.discovery.cli;
 
-import io.discovery.agent.host.FileFailure;
+import io.discovery.os.FileFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;

@@ -2,7 +2,7 @@ package io.discovery.cli;
 
 import io.discovery.catalog.AclPolicy;
 import io.discovery.catalog.AclToken;
-import io.discovery.local.document.Value;
+import io.discovery.document.Value;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;

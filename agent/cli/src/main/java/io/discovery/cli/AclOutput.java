@@ -1,6 +1,6 @@
 package io.discovery.cli;
 
-import io.discovery.local.document.Value;
+import io.discovery.document.Value;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

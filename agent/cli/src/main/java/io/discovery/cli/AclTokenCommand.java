@@ -1,7 +1,7 @@
 package io.discovery.cli;
 
-import io.discovery.local.document.Position;
-import io.discovery.local.document.Value;
+import io.discovery.document.Position;
+import io.discovery.document.Value;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

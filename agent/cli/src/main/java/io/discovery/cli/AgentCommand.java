@@ -1,7 +1,7 @@
 package io.discovery.cli;
 
 import io.discovery.agent.Agent;
-import io.discovery.agent.config.AgentOptions;
+import io.discovery.config.AgentOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

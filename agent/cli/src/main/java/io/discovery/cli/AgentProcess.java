@@ -1,10 +1,10 @@
 package io.discovery.cli;
 
 import io.discovery.agent.Version;
-import io.discovery.agent.host.HostPort;
-import io.discovery.agent.host.Listeners;
 import io.discovery.catalog.ShellWords;
-import io.discovery.local.document.Value;
+import io.discovery.document.Value;
+import io.discovery.os.HostPort;
+import io.discovery.os.Listeners;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.discovery.cli;
 
-import io.discovery.local.url.HttpUrl;
+import io.discovery.document.url.HttpUrl;
 import java.net.URISyntaxException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,9 +1,9 @@
 package io.discovery.cli;
 
-import io.discovery.agent.tls.HttpsConnections;
-import io.discovery.local.document.DocumentException;
-import io.discovery.local.document.JsonDocument;
-import io.discovery.local.document.Value;
+import io.discovery.document.DocumentException;
+import io.discovery.document.JsonDocument;
+import io.discovery.document.Value;
+import io.discovery.tls.HttpsConnections;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

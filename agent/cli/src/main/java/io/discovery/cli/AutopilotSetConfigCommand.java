@@ -1,6 +1,6 @@
 package io.discovery.cli;
 
-import io.discovery.local.document.Durations;
+import io.discovery.document.Durations;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

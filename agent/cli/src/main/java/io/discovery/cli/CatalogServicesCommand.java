@@ -1,6 +1,6 @@
 package io.discovery.cli;
 
-import io.discovery.local.document.Value;
+import io.discovery.document.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

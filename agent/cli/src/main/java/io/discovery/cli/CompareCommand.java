@@ -1,10 +1,10 @@
 package io.discovery.cli;
 
-import io.discovery.agent.consul.ConsulClient;
-import io.discovery.agent.consul.ConsulFailure;
-import io.discovery.local.document.Value;
-import io.discovery.local.secret.Secret;
-import io.discovery.local.url.HttpUrl;
+import io.discovery.document.Value;
+import io.discovery.document.secret.Secret;
+import io.discovery.document.url.HttpUrl;
+import io.discovery.migration.ConsulClient;
+import io.discovery.migration.ConsulFailure;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;

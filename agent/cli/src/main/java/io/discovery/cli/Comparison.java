@@ -2,7 +2,7 @@ package io.discovery.cli;
 
 import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Mirrored;
-import io.discovery.local.document.Value;
+import io.discovery.document.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.discovery.cli;
 
-import io.discovery.agent.consul.ConsulClient;
-import io.discovery.local.url.HttpUrl;
+import io.discovery.document.url.HttpUrl;
+import io.discovery.migration.ConsulClient;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package io.discovery.cli;
 
-import io.discovery.agent.config.ConfigKeys;
-import io.discovery.local.document.Position;
-import io.discovery.local.document.Value;
+import io.discovery.config.ConfigKeys;
+import io.discovery.document.Position;
+import io.discovery.document.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.discovery.cli;
 
-import io.discovery.agent.archive.ArchiveCorruption;
-import io.discovery.agent.archive.ArchiveOrigin;
-import io.discovery.agent.archive.ArchiveReader;
-import io.discovery.agent.host.FileFailure;
+import io.discovery.document.Position;
+import io.discovery.document.Value;
 import io.discovery.gossip.wire.MalformedMessage;
 import io.discovery.gossip.wire.MessagePackValues;
-import io.discovery.local.document.Position;
-import io.discovery.local.document.Value;
+import io.discovery.os.FileFailure;
+import io.discovery.snapshots.archive.ArchiveCorruption;
+import io.discovery.snapshots.archive.ArchiveOrigin;
+import io.discovery.snapshots.archive.ArchiveReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.discovery.cli;
 
-import io.discovery.local.document.Value;
+import io.discovery.document.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

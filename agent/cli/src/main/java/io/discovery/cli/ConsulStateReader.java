@@ -1,8 +1,8 @@
 package io.discovery.cli;
 
-import io.discovery.agent.consul.ConsulClient;
-import io.discovery.agent.consul.ConsulFailure;
-import io.discovery.local.document.Value;
+import io.discovery.document.Value;
+import io.discovery.migration.ConsulClient;
+import io.discovery.migration.ConsulFailure;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.discovery.cli;
 
-import io.discovery.local.url.HttpUrl;
+import io.discovery.document.url.HttpUrl;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

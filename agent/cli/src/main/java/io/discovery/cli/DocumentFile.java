@@ -1,9 +1,9 @@
 package io.discovery.cli;
 
-import io.discovery.agent.host.FileFailure;
-import io.discovery.local.document.DocumentException;
-import io.discovery.local.document.Documents;
-import io.discovery.local.document.Value;
+import io.discovery.document.DocumentException;
+import io.discovery.document.Documents;
+import io.discovery.document.Value;
+import io.discovery.os.FileFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,6 +1,6 @@
 package io.discovery.cli;
 
-import io.discovery.local.intervention.Intervention;
+import io.discovery.localstate.intervention.Intervention;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,6 +1,6 @@
 package io.discovery.cli;
 
-import io.discovery.local.document.Durations;
+import io.discovery.document.Durations;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

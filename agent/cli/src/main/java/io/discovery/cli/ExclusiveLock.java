@@ -1,6 +1,6 @@
 package io.discovery.cli;
 
-import io.discovery.local.document.Value;
+import io.discovery.document.Value;
 import java.util.List;
 
 /** A lock with one holder: the session that has acquired the key, see {@code ?acquire=}. */

@@ -1,6 +1,6 @@
 package io.discovery.cli;
 
-import io.discovery.agent.config.AgentOptions;
+import io.discovery.config.AgentOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

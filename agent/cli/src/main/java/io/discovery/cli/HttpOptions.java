@@ -1,8 +1,8 @@
 package io.discovery.cli;
 
-import io.discovery.agent.host.FileFailure;
-import io.discovery.agent.tls.HttpsConnections;
-import io.discovery.agent.tls.TlsFiles;
+import io.discovery.os.FileFailure;
+import io.discovery.tls.HttpsConnections;
+import io.discovery.tls.TlsFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

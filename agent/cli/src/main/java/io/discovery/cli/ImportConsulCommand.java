@@ -1,6 +1,6 @@
 package io.discovery.cli;
 
-import io.discovery.agent.consul.ConsulFailure;
+import io.discovery.migration.ConsulFailure;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;

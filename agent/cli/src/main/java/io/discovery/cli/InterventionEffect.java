@@ -1,8 +1,8 @@
 package io.discovery.cli;
 
 import io.discovery.catalog.Check;
-import io.discovery.local.document.Value;
-import io.discovery.local.intervention.Intervention;
+import io.discovery.document.Value;
+import io.discovery.localstate.intervention.Intervention;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.discovery.cli;
 
-import io.discovery.local.document.Position;
-import io.discovery.local.document.Value;
+import io.discovery.document.Position;
+import io.discovery.document.Value;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

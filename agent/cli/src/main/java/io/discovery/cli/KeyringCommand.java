@@ -1,7 +1,7 @@
 package io.discovery.cli;
 
+import io.discovery.document.Value;
 import io.discovery.gossip.keys.Key;
-import io.discovery.local.document.Value;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.discovery.cli;
 
 import io.discovery.catalog.ShellWords;
-import io.discovery.local.document.Value;
+import io.discovery.document.Value;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

@@ -1,7 +1,7 @@
 package io.discovery.cli;
 
 import io.discovery.catalog.ShellWords;
-import io.discovery.local.document.Value;
+import io.discovery.document.Value;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;

@@ -1,7 +1,7 @@
 package io.discovery.cli;
 
-import io.discovery.local.document.Value;
-import io.discovery.local.intervention.Intervention;
+import io.discovery.document.Value;
+import io.discovery.localstate.intervention.Intervention;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -3,10 +3,10 @@ package io.discovery.cli;
 import io.discovery.catalog.Check;
 import io.discovery.catalog.Mirrored;
 import io.discovery.cli.ImportRun.Outcome;
-import io.discovery.local.document.Durations;
-import io.discovery.local.document.Position;
-import io.discovery.local.document.Value;
-import io.discovery.local.state.CheckOutput;
+import io.discovery.document.Durations;
+import io.discovery.document.Position;
+import io.discovery.document.Value;
+import io.discovery.localstate.CheckOutput;
 import java.util.List;
 import java.util.Map;
 

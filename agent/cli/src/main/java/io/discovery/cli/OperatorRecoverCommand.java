@@ -1,12 +1,12 @@
 package io.discovery.cli;
 
-import io.discovery.agent.catalog.SurvivingState;
-import io.discovery.agent.recovery.RecoveredCluster;
-import io.discovery.agent.recovery.SurvivingDataDirectory;
 import io.discovery.catalog.Snapshot;
 import io.discovery.raft.Member;
 import io.discovery.raft.recovery.ClusterRecovery;
 import io.discovery.raft.recovery.SurvivingServer;
+import io.discovery.server.recovery.RecoveredCluster;
+import io.discovery.server.recovery.SurvivingDataDirectory;
+import io.discovery.server.replica.SurvivingState;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package io.discovery.cli;
 
 import io.discovery.cli.ImportRun.Outcome;
-import io.discovery.local.document.Value;
+import io.discovery.document.Value;
 import java.util.Map;
 
 /** Imports prepared queries with their ids, which clients and DNS names may contain. */

@@ -1,7 +1,7 @@
 package io.discovery.cli;
 
-import io.discovery.local.document.Keys;
-import io.discovery.local.document.Problem;
+import io.discovery.document.Keys;
+import io.discovery.document.Problem;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.discovery.cli;
 
 import io.discovery.catalog.AclToken;
 import io.discovery.catalog.ShellWords;
-import io.discovery.local.document.Durations;
+import io.discovery.document.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.discovery.cli;
 
+import io.discovery.document.Value;
 import io.discovery.gossip.coordinate.CoordinateSpace;
 import io.discovery.gossip.message.Coordinate;
-import io.discovery.local.document.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.discovery.cli;
 
-import io.discovery.local.definition.DefinitionSchema;
+import io.discovery.localstate.definition.DefinitionSchema;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,8 +1,8 @@
 package io.discovery.cli;
 
-import io.discovery.local.document.DocumentException;
-import io.discovery.local.document.JsonDocument;
-import io.discovery.local.document.Value;
+import io.discovery.document.DocumentException;
+import io.discovery.document.JsonDocument;
+import io.discovery.document.Value;
 import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;

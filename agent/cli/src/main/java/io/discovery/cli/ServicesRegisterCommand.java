@@ -1,8 +1,8 @@
 package io.discovery.cli;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.discovery.agent.host.HostPort;
-import io.discovery.local.document.Value;
+import io.discovery.document.Value;
+import io.discovery.os.HostPort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

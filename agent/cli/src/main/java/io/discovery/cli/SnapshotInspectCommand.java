@@ -1,11 +1,11 @@
 package io.discovery.cli;
 
-import io.discovery.agent.archive.Archive;
-import io.discovery.agent.archive.ArchiveCorruption;
-import io.discovery.agent.archive.ArchiveMeta;
-import io.discovery.agent.archive.ArchiveOrigin;
-import io.discovery.agent.archive.ArchiveReader;
-import io.discovery.agent.host.FileFailure;
+import io.discovery.os.FileFailure;
+import io.discovery.snapshots.archive.Archive;
+import io.discovery.snapshots.archive.ArchiveCorruption;
+import io.discovery.snapshots.archive.ArchiveMeta;
+import io.discovery.snapshots.archive.ArchiveOrigin;
+import io.discovery.snapshots.archive.ArchiveReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;

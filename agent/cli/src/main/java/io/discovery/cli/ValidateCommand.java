@@ -1,9 +1,9 @@
 package io.discovery.cli;
 
-import io.discovery.agent.config.ConfigKeys;
-import io.discovery.agent.config.ConfigReader;
-import io.discovery.agent.files.Validator;
-import io.discovery.local.document.Problem;
+import io.discovery.config.ConfigKeys;
+import io.discovery.config.ConfigReader;
+import io.discovery.config.files.Validator;
+import io.discovery.document.Problem;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;

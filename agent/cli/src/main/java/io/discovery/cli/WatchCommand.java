@@ -1,7 +1,7 @@
 package io.discovery.cli;
 
-import io.discovery.agent.watches.ChangeDetector;
-import io.discovery.agent.watches.WatchQuery;
+import io.discovery.watches.ChangeDetector;
+import io.discovery.watches.WatchQuery;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

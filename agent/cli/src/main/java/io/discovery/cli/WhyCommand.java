@@ -1,6 +1,6 @@
 package io.discovery.cli;
 
-import io.discovery.local.document.Value;
+import io.discovery.document.Value;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;

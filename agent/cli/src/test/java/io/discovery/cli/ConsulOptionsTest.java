@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.agent.config.AgentConfig;
-import io.discovery.agent.config.AgentOptions;
-import io.discovery.agent.config.ConfigException;
-import io.discovery.agent.config.ConfigReader;
+import io.discovery.config.AgentConfig;
+import io.discovery.config.AgentOptions;
+import io.discovery.config.ConfigException;
+import io.discovery.config.ConfigReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.discovery.dist;
 
-import io.discovery.ports.Ports;
+import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,8 +1,8 @@
 package io.discovery.agent.dns;
 
-import io.discovery.agent.catalog.CatalogAccess;
-import io.discovery.agent.catalog.Datacenters;
-import io.discovery.agent.catalog.PublishedState;
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.Datacenters;
+import io.discovery.backend.PublishedState;
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Topic;

@@ -1,8 +1,8 @@
 package io.discovery.agent.dns;
 
-import io.discovery.agent.metrics.Metric;
-import io.discovery.agent.metrics.MetricValues;
 import io.discovery.dns.Transport;
+import io.discovery.telemetry.metrics.Metric;
+import io.discovery.telemetry.metrics.MetricValues;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;

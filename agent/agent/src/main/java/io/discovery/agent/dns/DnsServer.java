@@ -1,7 +1,7 @@
 package io.discovery.agent.dns;
 
-import io.discovery.agent.metrics.MetricValues;
 import io.discovery.dns.DnsSettings;
+import io.discovery.telemetry.metrics.MetricValues;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.InetAddress;

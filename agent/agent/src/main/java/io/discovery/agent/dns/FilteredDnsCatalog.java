@@ -1,9 +1,9 @@
 package io.discovery.agent.dns;
 
-import io.discovery.access.Identity;
-import io.discovery.access.Permissions;
-import io.discovery.access.Requirement;
-import io.discovery.agent.access.IdentitySource;
+import io.discovery.acl.Identity;
+import io.discovery.acl.Permissions;
+import io.discovery.acl.Requirement;
+import io.discovery.backend.access.IdentitySource;
 import io.discovery.catalog.FilteredState;
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Registry;

@@ -1,11 +1,11 @@
 package io.discovery.agent.dns;
 
-import io.discovery.access.Permissions;
-import io.discovery.access.Requirement;
-import io.discovery.agent.access.IdentitySource;
-import io.discovery.agent.catalog.CatalogAccess;
-import io.discovery.agent.catalog.Datacenters;
-import io.discovery.agent.catalog.PublishedState;
+import io.discovery.acl.Permissions;
+import io.discovery.acl.Requirement;
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.Datacenters;
+import io.discovery.backend.PublishedState;
+import io.discovery.backend.access.IdentitySource;
 import io.discovery.catalog.FilteredState;
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.PreparedQuery;

@@ -1,12 +1,12 @@
 package io.discovery.agent.dns;
 
-import io.discovery.agent.host.AcceptLimit;
-import io.discovery.agent.host.ConnectionLimit;
-import io.discovery.agent.host.OpenFiles;
-import io.discovery.agent.host.RefusalLog;
 import io.discovery.dns.DnsResponder;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.Transport;
+import io.discovery.os.AcceptLimit;
+import io.discovery.os.ConnectionLimit;
+import io.discovery.os.OpenFiles;
+import io.discovery.os.RefusalLog;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,9 +1,9 @@
 package io.discovery.agent.dns;
 
-import io.discovery.agent.host.DatagramBatch;
 import io.discovery.dns.DnsResponder;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.Transport;
+import io.discovery.os.DatagramBatch;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.BindException;

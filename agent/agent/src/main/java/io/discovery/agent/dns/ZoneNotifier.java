@@ -1,10 +1,10 @@
 package io.discovery.agent.dns;
 
-import io.discovery.agent.host.RefusalLog;
 import io.discovery.dns.NotifySchedule;
 import io.discovery.dns.TransferResponder;
 import io.discovery.dns.TransferSettings;
 import io.discovery.dns.TsigKey;
+import io.discovery.os.RefusalLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

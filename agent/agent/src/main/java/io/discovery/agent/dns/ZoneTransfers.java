@@ -1,6 +1,5 @@
 package io.discovery.agent.dns;
 
-import io.discovery.agent.host.RefusalLog;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
@@ -9,6 +8,7 @@ import io.discovery.dns.TransferRequest;
 import io.discovery.dns.TransferResponder;
 import io.discovery.dns.TransferSettings;
 import io.discovery.dns.Transport;
+import io.discovery.os.RefusalLog;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package io.discovery.agent.info;
 
 import io.discovery.agent.Version;
-import io.discovery.agent.config.AgentConfig;
-import io.discovery.agent.host.HostPort;
-import io.discovery.agent.http.AgentInfo.Setting;
+import io.discovery.api.AgentInfo.Setting;
+import io.discovery.config.AgentConfig;
+import io.discovery.os.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,7 +1,7 @@
 package io.discovery.agent.info;
 
-import io.discovery.agent.gossip.Gossip;
-import io.discovery.agent.http.MemberView;
+import io.discovery.api.MemberView;
+import io.discovery.serf.Gossip;
 import java.util.List;
 import java.util.TreeMap;
 

@@ -1,12 +1,12 @@
 package io.discovery.agent.info;
 
-import io.discovery.agent.catalog.CommandFailure;
-import io.discovery.agent.forwarding.ForwardedRequest;
-import io.discovery.agent.forwarding.ForwardedResponse;
-import io.discovery.agent.forwarding.ServerState;
-import io.discovery.agent.http.ServerView;
-import io.discovery.agent.remote.RemoteCatalog;
+import io.discovery.api.ServerView;
+import io.discovery.backend.CommandFailure;
+import io.discovery.backend.forwarding.ForwardedRequest;
+import io.discovery.backend.forwarding.ForwardedResponse;
+import io.discovery.backend.forwarding.ServerState;
 import io.discovery.catalog.AutopilotSettings;
+import io.discovery.client.RemoteCatalog;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;

@@ -1,12 +1,12 @@
 package io.discovery.agent.members;
 
-import io.discovery.agent.gossip.Tags;
-import io.discovery.agent.host.HostPort;
-import io.discovery.agent.http.ServerView;
+import io.discovery.api.ServerView;
 import io.discovery.catalog.Node;
 import io.discovery.catalog.leader.Reconciliation.Agent;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.gossip.Member;
+import io.discovery.os.HostPort;
+import io.discovery.serf.Tags;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.discovery.agent.members;
 
+import io.discovery.document.LogText;
 import io.discovery.gossip.Member;
-import io.discovery.local.document.LogText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.discovery.agent.members;
 
-import io.discovery.agent.catalog.CatalogAccess;
-import io.discovery.agent.cluster.GossipAdmission;
-import io.discovery.agent.gossip.Gossip;
-import io.discovery.agent.rpc.Call;
-import io.discovery.agent.rpc.Reply;
+import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.GossipKeys;
 import io.discovery.raft.ReadConsistency;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.Reply;
+import io.discovery.serf.Gossip;
+import io.discovery.server.GossipAdmission;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Map;

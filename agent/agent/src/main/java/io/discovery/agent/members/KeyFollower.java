@@ -1,9 +1,9 @@
 package io.discovery.agent.members;
 
-import io.discovery.agent.gossip.GossipEncryption;
-import io.discovery.agent.rpc.Call;
-import io.discovery.agent.rpc.Reply;
 import io.discovery.catalog.GossipKeys;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.Reply;
+import io.discovery.serf.GossipEncryption;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

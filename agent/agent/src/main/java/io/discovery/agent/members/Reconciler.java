@@ -1,9 +1,9 @@
 package io.discovery.agent.members;
 
-import io.discovery.agent.catalog.CatalogAccess;
-import io.discovery.agent.catalog.PublishedState;
-import io.discovery.agent.http.ServerView;
-import io.discovery.agent.sessions.Leadership;
+import io.discovery.api.ServerView;
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.PublishedState;
+import io.discovery.backend.sessions.Leadership;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Node;
 import io.discovery.catalog.Topic;

@@ -14,7 +14,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.ServiceTtls;
 import io.discovery.dns.Transport;
-import io.discovery.ports.Ports;
+import io.discovery.freeports.Ports;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.DatagramPacket;

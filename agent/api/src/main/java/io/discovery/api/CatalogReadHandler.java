@@ -1,0 +1,278 @@
+package io.discovery.api;
+
+import io.discovery.acl.Grant;
+import io.discovery.acl.Permissions;
+import io.discovery.acl.Requirement;
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.PublishedState;
+import io.discovery.catalog.FilteredState;
+import io.discovery.raft.ReadConsistency;
+import io.netty.channel.EventLoop;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.internal.ContextInternal;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers reads of the catalog: at once, with the cached answer if that is still valid, or after a
+ * change of the data (blocking queries). Belongs to one event loop.
+ */
+final class CatalogReadHandler {
+  static final String NO_LEADER = "No cluster leader";
+
+  private final CatalogAccess catalog;
+  private final Context loop;
+  private final RandomGenerator random;
+  private final AnswerCache cache = new AnswerCache();
+  private final ReadConsistencyBatcher lease;
+  private final ReadConsistencyBatcher quorum;
+
+  /** Bytes of large answers that the clients have not received yet. */
+  private long bytesInFlight;
+
+  CatalogReadHandler(CatalogAccess catalog, Context loop, RandomGenerator random) {
+    this.catalog = catalog;
+    this.loop = loop;
+    this.random = random;
+    this.lease = shared(ReadConsistency.LEASE);
+    this.quorum = shared(ReadConsistency.QUORUM);
+  }
+
+  private ReadConsistencyBatcher shared(ReadConsistency guarantee) {
+    EventLoop connections = ((ContextInternal) loop).nettyEventLoop();
+    return new ReadConsistencyBatcher(
+        () -> catalog.current(guarantee),
+        task -> loop.runOnContext(ignored -> task.run()),
+        // The loop runs a task without delay after it has polled its connections.
+        task -> {
+          var _ = connections.schedule(task, 0, TimeUnit.NANOSECONDS);
+        });
+  }
+
+  /** Whether any client has had an answer to the same request. */
+  boolean hasAnswers(String uri) {
+    return cache.has(uri);
+  }
+
+  /**
+   * Answers a request with the cached answer to the same request. If the published state must be
+   * confirmed first, answers later, and runs {@code fallback} if the cached answer is not valid
+   * then. Returns false if the request has no valid cached answer; the caller must then answer it.
+   */
+  boolean serveCached(HttpExchange exchange, HttpExchange.Step fallback) {
+    EncodedAnswer answer = cache.find(exchange.request().uri(), exchange.grant().permitted());
+    if (answer == null) {
+      return false;
+    }
+    if (isCurrent(answer.consistency())) {
+      return sendCached(exchange, answer);
+    }
+    exchange.afterOnLoop(
+        readCheck(answer.consistency()).confirm(),
+        () -> {
+          exchange.confirm();
+          if (!sendCached(exchange, answer)) {
+            fallback.run();
+          }
+        });
+    return true;
+  }
+
+  private ReadConsistencyBatcher readCheck(ReadOptions.Consistency consistency) {
+    return consistency == ReadOptions.Consistency.CONSISTENT ? quorum : lease;
+  }
+
+  private boolean sendCached(HttpExchange exchange, EncodedAnswer answer) {
+    PublishedState published = catalog.published(answer.topics());
+    if (published == null
+        || !hasCapacityFor(answer.content())
+        || !answer.isValidFor(published.snapshot())
+        || !mayAnswer(published, answer.consistency())) {
+      return false;
+    }
+    send(exchange, answer, published, /* cached= */ true);
+    return true;
+  }
+
+  /**
+   * Whether the published state is as new as that consistency requires, without a confirmation by
+   * the leader.
+   */
+  private boolean isCurrent(ReadOptions.Consistency consistency) {
+    return switch (consistency) {
+      case STALE -> catalog.hasCaughtUp();
+      case CACHED -> cachesCatalog() || catalog.isCurrent(ReadConsistency.LEASE);
+      case LEADER -> catalog.isCurrent(ReadConsistency.LEASE);
+      case CONSISTENT -> catalog.isCurrent(ReadConsistency.QUORUM);
+    };
+  }
+
+  /** Whether this agent caches parts of a catalog that is on the servers. */
+  private boolean cachesCatalog() {
+    return catalog.ageMillis().isPresent();
+  }
+
+  /**
+   * Answers the read once the published state is as new as the client requires and, for a blocking
+   * query, once the index exceeds the client's.
+   */
+  void serve(HttpExchange exchange, CatalogRead read) throws IOException {
+    ReadOptions options = ReadOptions.of(exchange.query());
+    authorize(exchange, read);
+    if (exchange.isConfirmed() || isCurrent(options.consistency())) {
+      serve(exchange, read, options);
+    } else {
+      exchange.afterOnLoop(
+          readCheck(options.consistency()).confirm(), () -> serve(exchange, read, options));
+    }
+  }
+
+  private void serve(HttpExchange exchange, CatalogRead read, ReadOptions options)
+      throws IOException {
+    if (catalog.published(read.topics()) == null) {
+      exchange.after(
+          catalog.fetch(read.topics()),
+          _ -> answerOrBlock(exchange, read, options, /* cached= */ false));
+    } else {
+      answerOrBlock(exchange, read, options, /* cached= */ true);
+    }
+  }
+
+  private static void authorize(HttpExchange exchange, CatalogRead read) {
+    Requirement required = read.required(keyList(exchange));
+    if (required != null) {
+      exchange.require(required);
+    }
+    Grant grant = exchange.grant();
+    if (!grant.permitted().equals(grant.effective())) {
+      // Records a client from which an enforcing agent could hide something.
+      read.unfiltered(keyList(exchange)).stream()
+          .filter(grant.effective()::allows)
+          .forEach(exchange::require);
+    }
+  }
+
+  private static boolean keyList(HttpExchange exchange) {
+    return exchange.access().config().acl().keyList();
+  }
+
+  private void answerOrBlock(
+      HttpExchange exchange, CatalogRead read, ReadOptions options, boolean cached)
+      throws IOException {
+    PublishedState published = published(read);
+    if (options.index() > 0 && read.index(published.snapshot()) <= options.index()) {
+      requireAnswerable(published, options);
+      new BlockingQuery(this, catalog, loop, exchange, read, options).start(jitter(options));
+    } else {
+      answer(exchange, read, options, cached);
+    }
+  }
+
+  /**
+   * The published state with the data of the read. That data may have been evicted since it was
+   * fetched.
+   */
+  private PublishedState published(CatalogRead read) {
+    PublishedState published = catalog.published(read.topics());
+    if (published == null) {
+      throw new HttpProblem(429, "read refused: this agent's cache is full; retry later");
+    }
+    return published;
+  }
+
+  /**
+   * Answers with the newest state.
+   *
+   * @param cached whether the data was on this agent before the client asked for it
+   */
+  void answer(HttpExchange exchange, CatalogRead read, ReadOptions options, boolean cached)
+      throws IOException {
+    PublishedState published = published(read);
+    requireAnswerable(published, options);
+    authorize(exchange, read);
+    Permissions permissions = exchange.grant().effective();
+    String target = AnswerCache.target(exchange.request().uri());
+    EncodedAnswer answer = cache.find(target, permissions);
+    // A server has all data, so its first answer to a request counts as the miss.
+    boolean hit = cached && (answer != null || cachesCatalog());
+    if (answer == null || !answer.isValidFor(published.snapshot())) {
+      answer = encode(exchange, read, options, published);
+      cache.put(target, permissions, answer);
+    }
+    if (!hasCapacityFor(answer.content())) {
+      throw new HttpProblem(
+          429, "read refused: too many large answers are being sent; retry later");
+    }
+    send(exchange, answer, published, hit);
+  }
+
+  /** Whether an answer of that size fits into the memory for answers. */
+  private boolean hasCapacityFor(ResponseContent content) {
+    int size = content.bytes().length;
+    return size <= HttpLimits.UNCOUNTED_ANSWER
+        || bytesInFlight + size <= HttpLimits.ANSWERS_IN_FLIGHT;
+  }
+
+  private void send(
+      HttpExchange exchange, EncodedAnswer answer, PublishedState published, boolean cached) {
+    Request request = exchange.request();
+    if (answer.isFiltered()) {
+      exchange.markFiltered();
+    }
+    int size = answer.content().bytes().length;
+    if (answer.consistency() == ReadOptions.Consistency.CACHED) {
+      long age = catalog.ageMillis().orElseGet(catalog::lastContactMillis);
+      ResponseWriter.describeCached(request.response(), cached, age);
+    }
+    Future<Void> received =
+        ResponseWriter.send(request, answer, published, catalog.lastContactMillis());
+    if (size > HttpLimits.UNCOUNTED_ANSWER) {
+      bytesInFlight += size;
+      received.onComplete(ignored -> bytesInFlight -= size);
+    }
+  }
+
+  private static EncodedAnswer encode(
+      HttpExchange exchange, CatalogRead read, ReadOptions options, PublishedState published)
+      throws IOException {
+    Permissions permissions = exchange.grant().effective();
+    List<Requirement> unfiltered = read.unfiltered(keyList(exchange));
+    FilteredState visible =
+        permissions.allowsAll(unfiltered)
+            ? new FilteredState(published.snapshot(), false)
+            : read.visible(published.snapshot(), permissions);
+    ResponseContent content = read.body().of(visible.snapshot(), new JsonText(options.pretty()));
+    return new EncodedAnswer(
+        content,
+        read.index(published.snapshot()),
+        options.consistency(),
+        read.topics(),
+        read.part(),
+        read.part().in(published.snapshot()),
+        unfiltered,
+        visible.filtered());
+  }
+
+  private void requireAnswerable(PublishedState published, ReadOptions options) {
+    if (!mayAnswer(published, options.consistency())) {
+      throw new HttpProblem(500, NO_LEADER);
+    }
+  }
+
+  /** Without a known leader, only clients that accept stale data are answered. */
+  private boolean mayAnswer(
+      PublishedState published, ReadOptions.@Nullable Consistency consistency) {
+    return published.knownLeader()
+        || consistency == ReadOptions.Consistency.STALE
+        || (consistency == ReadOptions.Consistency.CACHED && cachesCatalog());
+  }
+
+  private long jitter(ReadOptions options) {
+    long max = options.maxWait().toMillis() / HttpLimits.WAIT_JITTER_DIVISOR;
+    return max == 0 ? 0 : random.nextLong(max);
+  }
+}

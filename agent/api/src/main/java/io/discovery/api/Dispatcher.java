@@ -1,0 +1,255 @@
+package io.discovery.api;
+
+import io.vertx.core.Context;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the route of each request and runs it. Belongs to one event loop. */
+final class Dispatcher {
+  private static final String NAMESPACE_HEADER = "X-Consul-Namespace";
+  private static final String NO_NAMESPACES =
+      "Bad request: Invalid query parameter: \"ns\" - Namespaces are a Consul Enterprise feature";
+
+  /** Number of characters of an unknown path that are repeated to the client. */
+  private static final int PATH_SHOWN = 80;
+
+  private static final int MOVED = 301;
+
+  private static final String GET = "GET";
+
+  private final String datacenter;
+  private final RouteMatcher table;
+  private final CatalogReadHandler reads;
+  private final NodeCoordinates coordinates;
+  private final String node;
+  private final @Nullable RequestForwarding forwarding;
+  private final OtherDatacenters others;
+  private final Connections connections;
+  private final HttpCounters counters;
+  private final Context loop;
+  private final Authentication authentication;
+  private final RouteGuard routeGuard;
+  private final RequestBodies bodies = new RequestBodies();
+
+  /**
+   * @param coordinates network coordinates of the nodes
+   * @param node name of this agent's node
+   * @param forwarding forwards requests that this agent cannot answer; null if it can answer all
+   */
+  Dispatcher(
+      String datacenter,
+      RouteMatcher table,
+      CatalogReadHandler reads,
+      NodeCoordinates coordinates,
+      String node,
+      @Nullable RequestForwarding forwarding,
+      OtherDatacenters others,
+      Connections connections,
+      HttpCounters counters,
+      Context loop,
+      Authentication authentication) {
+    this.authentication = authentication;
+    this.routeGuard = new RouteGuard(authentication);
+    this.datacenter = datacenter;
+    this.table = table;
+    this.reads = reads;
+    this.coordinates = coordinates;
+    this.node = node;
+    this.forwarding = forwarding;
+    this.others = others;
+    this.connections = connections;
+    this.counters = counters;
+    this.loop = loop;
+  }
+
+  /** Answers a request of a client of this agent. */
+  void handle(HttpServerRequest request) {
+    ConnectionGuard guard = connections.guard(request.connection());
+    // Without a guard the connection was closed or refused, and its client cannot be identified.
+    if (guard != null) {
+      Request direct = new DirectExchange(request, guard.client(authentication.access()), counters);
+      handle(direct, trackProgress(request, guard, !direct.hasBody()));
+    }
+  }
+
+  /**
+   * Answers a request, whether of a client or forwarded.
+   *
+   * @param arrived runs once the whole request has arrived
+   */
+  void handle(Request request, Runnable arrived) {
+    HttpExchange bare =
+        new HttpExchange(request, loop, bodies, Query.NONE, "", arrived, authentication);
+    if (request.method().equals(GET)) {
+      counters.read();
+    }
+    boolean repeatable = !request.hasBody() && isRepeatable(request);
+    bare.guarded(
+        () -> {
+          boolean served =
+              repeatable
+                  && reads.hasAnswers(request.uri())
+                  && authentication.authenticateAtOnce(bare)
+                  && reads.serveCached(bare, () -> route(request, bare));
+          if (!served) {
+            route(request, bare);
+          }
+        });
+  }
+
+  private static boolean isRepeatable(Request request) {
+    return request.method().equals(GET)
+        && !request.isFromRemoteAgent()
+        && request.getHeader(NAMESPACE_HEADER) == null;
+  }
+
+  /** Reports to the connection's guard how far the request and its answer are. */
+  static Runnable trackProgress(
+      HttpServerRequest request, ConnectionGuard guard, boolean bodyless) {
+    request.response().endHandler(ignored -> guard.answered());
+    Runnable arrived = guard::requestArrived;
+    if (bodyless) {
+      arrived.run();
+    } else {
+      guard.requestBegun();
+      request.endHandler(ignored -> arrived.run());
+    }
+    return arrived;
+  }
+
+  private void route(Request request, HttpExchange bare) throws IOException {
+    String raw = request.path();
+    String path = raw == null ? "" : PercentEncoding.decodePath(raw);
+    if (!PercentEncoding.isPrintable(path)) {
+      throw HttpProblem.bad(
+          "request refused: the path has characters that cannot be printed; remove them");
+    }
+    String clean = CleanPath.of(path);
+    if (!clean.equals(path)) {
+      redirect(PercentEncoding.encodePath(clean), bare);
+      return;
+    }
+    RouteMatcher.Endpoint endpoint = table.find(path);
+    if (endpoint == null) {
+      notFound(path, bare);
+      return;
+    }
+    Route row = endpoint.row(request.method());
+    if (row == null) {
+      methodNotAllowed(request, endpoint, bare);
+      return;
+    }
+    String tail = row.tail(path);
+    HttpExchange exchange = bare.with(Query.parse(request.query()), tail);
+    exchange.guarded(() -> admit(row, exchange));
+  }
+
+  private void admit(Route row, HttpExchange exchange) throws IOException {
+    String other = others.target(row, exchange);
+    if (other == null) {
+      routeGuard.admit(row, exchange, () -> perform(row, exchange));
+    } else {
+      others.serve(row, exchange, other, routeGuard, authentication);
+    }
+  }
+
+  private void perform(Route row, HttpExchange exchange) throws IOException {
+    if (exchange.request().isFromRemoteAgent() && row.scope() != Route.Scope.ANY_AGENT) {
+      throw new HttpProblem(
+          403,
+          "request refused: it cannot be forwarded to another node; send it directly to the agent"
+              + " of that node");
+    }
+    if (forwarding != null && forwarding.mustForward(row, exchange)) {
+      forwarding.serve(row, exchange);
+      return;
+    }
+    switch (row.action()) {
+      case Route.Action.Absent absent -> throw new HttpProblem(absent.status(), absent.why());
+      case Route.Action.Read read -> {
+        checkScope(row.scope(), exchange);
+        exchange.setListFilter(ListFilter.of(exchange.query(), row.elements()));
+        withNearSort(exchange, () -> reads.serve(exchange, read.reading().of(exchange)));
+      }
+      case Route.Action.Call call -> {
+        checkScope(row.scope(), exchange);
+        exchange.setListFilter(ListFilter.of(exchange.query(), row.elements()));
+        call.handler().handle(exchange);
+      }
+    }
+  }
+
+  /**
+   * Runs the step. If the client sorts by {@code near}, obtains the coordinates of the nodes first.
+   */
+  private void withNearSort(HttpExchange exchange, HttpExchange.Step then) throws IOException {
+    String near = exchange.query().text("near");
+    if (near.isEmpty()) {
+      then.run();
+      return;
+    }
+    String origin = exchange.request().originNode();
+    String from = near.equals(NearSort.AGENT) ? (origin == null ? node : origin) : near;
+    exchange.after(
+        // Without gossip the coordinates are unknown: the list is answered in its usual order.
+        coordinates.known().exceptionally(_ -> new TreeMap<>()),
+        known -> {
+          exchange.setNearSort(new NearSort(from, known));
+          then.run();
+        });
+  }
+
+  private void checkScope(Route.Scope scope, HttpExchange exchange) {
+    Query query = exchange.query();
+    @Nullable String namespace = exchange.request().getHeader(NAMESPACE_HEADER);
+    boolean named = !query.text("ns").isEmpty() || (namespace != null && !namespace.isEmpty());
+    if (scope.namespaced() && named) {
+      throw HttpProblem.bad(NO_NAMESPACES);
+    }
+    if (scope.ofDatacenter()) {
+      requireDatacenter(query.text("dc"), datacenter);
+    }
+  }
+
+  /** Refuses any datacenter but this one. */
+  static void requireDatacenter(String requested, String ours) {
+    if (!requested.isEmpty() && !requested.equalsIgnoreCase(ours)) {
+      throw HttpProblem.bad(
+          "No path to datacenter \""
+              + requested
+              + "\": write \""
+              + ours
+              + "\" or none; another datacenter must be known, and named by ?dc=");
+    }
+  }
+
+  private void notFound(String path, HttpExchange bare) {
+    if (table.lacksSlash(path)) {
+      redirect(bare.request().path() + "/", bare);
+      return;
+    }
+    String shown = path.length() > PATH_SHOWN ? path.substring(0, PATH_SHOWN) + "…" : path;
+    throw HttpProblem.notFound(
+        "no endpoint \"" + shown + "\": check the path, it begins with /v1/");
+  }
+
+  private static void redirect(String path, HttpExchange bare) {
+    String query = bare.request().query();
+    String location = query == null ? path : path + "?" + query;
+    bare.response().putHeader(HttpHeaders.LOCATION, location);
+    bare.answer(ResponseContent.text(MOVED, "Moved Permanently: " + path));
+  }
+
+  private static void methodNotAllowed(
+      Request request, RouteMatcher.Endpoint endpoint, HttpExchange bare) {
+    request.response().putHeader(HttpHeaders.ALLOW, endpoint.allow());
+    if (request.method().equals("OPTIONS")) {
+      bare.answer(ResponseContent.EMPTY);
+    } else {
+      bare.answer(ResponseContent.text(405, "method " + request.method() + " not allowed"));
+    }
+  }
+}

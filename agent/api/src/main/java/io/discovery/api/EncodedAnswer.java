@@ -1,0 +1,121 @@
+package io.discovery.api;
+
+import io.discovery.acl.Permissions;
+import io.discovery.acl.Requirement;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Topic;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The encoded answer to a read, which is valid while the data that it was made from is unchanged.
+ * Belongs to one event loop.
+ */
+final class EncodedAnswer {
+  private final ResponseContent content;
+  private final String index;
+  private final ReadOptions.Consistency consistency;
+  private final List<Topic> topics;
+  private final CatalogRead.Part part;
+  private final Object source;
+  private final Buffer plain;
+  private final List<Requirement> unfiltered;
+  private final boolean filtered;
+  private final SharedHeaders headers = new SharedHeaders();
+  private @Nullable Buffer gzipped;
+
+  /** The permissions that {@link #isVisibleTo} has checked last, and the result. */
+  private @Nullable Permissions checked;
+
+  private boolean visibleToChecked;
+
+  /**
+   * @param unfiltered see {@link CatalogRead#unfiltered}
+   * @param filtered whether something was left out for lack of permissions
+   */
+  EncodedAnswer(
+      ResponseContent content,
+      long index,
+      ReadOptions.Consistency consistency,
+      List<Topic> topics,
+      CatalogRead.Part part,
+      Object source,
+      List<Requirement> unfiltered,
+      boolean filtered) {
+    this.unfiltered = unfiltered;
+    this.filtered = filtered;
+    this.content = content;
+    this.index = Long.toString(index);
+    this.consistency = consistency;
+    this.topics = topics;
+    this.part = part;
+    this.source = source;
+    this.plain = ResponseWriter.wrapped(content.bytes());
+  }
+
+  ResponseContent content() {
+    return content;
+  }
+
+  boolean isFiltered() {
+    return filtered;
+  }
+
+  /** Whether nothing of the read can be hidden from a client with these permissions. */
+  @SuppressWarnings("ReferenceEquality") // comparing the rules would take longer than the check
+  boolean isVisibleTo(Permissions permissions) {
+    if (permissions != checked) {
+      visibleToChecked = permissions.allowsAll(unfiltered);
+      checked = permissions;
+    }
+    return visibleToChecked;
+  }
+
+  String index() {
+    return index;
+  }
+
+  ReadOptions.Consistency consistency() {
+    return consistency;
+  }
+
+  /** The topics of the read. */
+  List<Topic> topics() {
+    return topics;
+  }
+
+  CatalogRead.Part part() {
+    return part;
+  }
+
+  /** Whether the snapshot still has the object that this answer was made from. */
+  @SuppressWarnings("ReferenceEquality") // comparing the contents would take too long
+  boolean isValidFor(Snapshot snapshot) {
+    return part.in(snapshot) == source;
+  }
+
+  SharedHeaders headers() {
+    return headers;
+  }
+
+  Buffer plain() {
+    return plain;
+  }
+
+  /** The compressed bytes; compressed on the first request for them. */
+  Buffer gzipped() {
+    Buffer known = gzipped;
+    if (known == null) {
+      known = ResponseWriter.wrapped(ResponseWriter.compressed(content.bytes()));
+      gzipped = known;
+    }
+    return known;
+  }
+
+  /** Upper bound of the memory that the answer uses, bytes. */
+  int size() {
+    // the plain bytes, and at most as many compressed bytes
+    return 2 * content.bytes().length + SharedHeaders.BYTES;
+  }
+}

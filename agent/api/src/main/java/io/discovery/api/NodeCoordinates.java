@@ -1,0 +1,39 @@
+package io.discovery.api;
+
+import io.discovery.backend.CatalogAccess;
+import io.discovery.catalog.NodeCoordinate;
+import io.discovery.catalog.NodeEntry;
+import io.discovery.gossip.message.Coordinate;
+import io.discovery.serf.Gossip;
+import java.util.SortedMap;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Coordinates of nodes in a space whose distances are round trip times: those of members from
+ * gossip, those of other nodes from the catalog. Any thread.
+ */
+record NodeCoordinates(Gossip gossip, CatalogAccess catalog) {
+  /** All known coordinates by node name; fails without gossip. */
+  CompletionStage<SortedMap<String, Coordinate>> known() {
+    return gossip
+        .coordinates()
+        .thenApply(
+            found -> {
+              for (NodeEntry each : catalog.published().snapshot().registry().nodes().values()) {
+                NodeCoordinate stored = each.coordinate();
+                if (stored != null) {
+                  found.putIfAbsent(each.node().value().name(), coordinate(stored));
+                }
+              }
+              return found;
+            });
+  }
+
+  private static Coordinate coordinate(NodeCoordinate stored) {
+    return new Coordinate(
+        stored.vector().stream().mapToDouble(Double::doubleValue).toArray(),
+        stored.error(),
+        stored.adjustment(),
+        stored.height());
+  }
+}

@@ -1,0 +1,192 @@
+package io.discovery.api;
+
+import io.discovery.acl.Caller;
+import io.discovery.acl.Permissions;
+import io.discovery.acl.Requirement;
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.catalog.AclRule;
+import io.discovery.catalog.AclToken;
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.KnownDatacenter;
+import io.discovery.datacenters.ServerDatacenters;
+import io.vertx.core.Context;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers requests whose parameter {@code dc} names another datacenter. Belongs to one event loop.
+ *
+ * <p>A read of nodes or services that accepts stale data and has no token is answered from memory.
+ * Every other request goes to a server of this datacenter and on to one of the other, which checks
+ * its token.
+ */
+final class OtherDatacenters {
+  /** The reads of one datacenter's copy, with their cached answers. */
+  private record Copy(
+      CatalogAccess catalog, CatalogReadHandler reads, Map<String, Route.Reading> byPattern) {}
+
+  private final HttpApi.Dependencies of;
+  private final RequestForwarding forwarding;
+  private final Context loop;
+  private final Map<String, Copy> copies = new HashMap<>();
+
+  OtherDatacenters(HttpApi.Dependencies of, Context loop) {
+    this.of = of;
+    this.loop = loop;
+    RequestForwarder servers = of.forwarder();
+    forwarding =
+        new RequestForwarding(
+            servers != null
+                ? servers
+                : _ ->
+                    CompletableFuture.failedFuture(
+                        new IllegalStateException(
+                            "only a client agent forwards requests to a server")),
+            of.catalog(),
+            of.info().identity().nodeName());
+  }
+
+  /**
+   * Returns the other datacenter that must answer; null if this one does. Refuses a request of
+   * another datacenter that is not meant for this one, so that none is passed on a second time.
+   */
+  @Nullable String target(Route row, HttpExchange exchange) {
+    String requested = FoldedNames.fold(exchange.query().text("dc"));
+    boolean own = requested.equalsIgnoreCase(of.datacenter());
+    if (exchange.request().caller() instanceof Caller.Remote
+        && !(own && row.scope().ofDatacenter())) {
+      throw new HttpProblem(
+          403, "request refused: it is not for the datacenter " + of.datacenter());
+    }
+    if (requested.isEmpty()
+        || own
+        || !row.scope().ofDatacenter()
+        || exchange.request().isFromRemoteAgent()) {
+      return null;
+    }
+    List<KnownDatacenter> known = of.datacenters().nearestFirst();
+    if (of.datacenters().reach(requested) == null) {
+      if (known.isEmpty()) {
+        return null;
+      }
+      throw HttpProblem.bad(
+          "No path to datacenter \"%s\": write %s or %s"
+              .formatted(
+                  requested,
+                  String.join(", ", known.stream().map(KnownDatacenter::name).toList()),
+                  of.datacenter()));
+    }
+    if (exchange.request().isReadOnly()) {
+      throw new HttpProblem(403, "request refused: this port shows only its own datacenter");
+    }
+    return requested;
+  }
+
+  void serve(
+      Route row,
+      HttpExchange exchange,
+      String datacenter,
+      RouteGuard guard,
+      Authentication authentication)
+      throws IOException {
+    Copy copy = mayUseCopy(exchange) ? copy(datacenter) : null;
+    Route.Reading reading =
+        copy == null || !row.method().equals("GET") ? null : copy.byPattern().get(row.pattern());
+    if (copy != null && reading != null && copy.catalog().canHold(reading.of(exchange).topics())) {
+      guard.admit(
+          row,
+          exchange,
+          () -> {
+            exchange.setListFilter(ListFilter.of(exchange.query(), row.elements()));
+            copy.reads().serve(exchange, reading.of(exchange));
+          });
+      return;
+    }
+    authentication.authenticateConnection(exchange, () -> forward(row, exchange, datacenter));
+  }
+
+  private static boolean mayUseCopy(HttpExchange exchange) {
+    Query query = exchange.query();
+    return (query.has("stale") || query.has("cached"))
+        && !query.has("consistent")
+        && query.text("near").isEmpty()
+        && query.text("ns").isEmpty()
+        && Authentication.clientSecret(exchange).equals(AclToken.ANONYMOUS_SECRET);
+  }
+
+  @SuppressWarnings(
+      "ReferenceEquality") // a datacenter that was removed and joined again has another one
+  private @Nullable Copy copy(String datacenter) {
+    CatalogAccess catalog = of.datacenters().catalog(datacenter);
+    Copy known = copies.get(datacenter);
+    if (catalog == null || (known != null && known.catalog() == catalog)) {
+      return catalog == null ? null : known;
+    }
+    copies.keySet().removeIf(each -> of.datacenters().reach(each) == null);
+    CatalogListEndpoints list = new CatalogListEndpoints(datacenter);
+    HealthEndpoints health = new HealthEndpoints(datacenter);
+    Copy made =
+        new Copy(
+            catalog,
+            new CatalogReadHandler(catalog, loop, new Random()),
+            Map.of(
+                "/v1/catalog/nodes", list::nodes,
+                "/v1/catalog/services", list::services,
+                "/v1/catalog/service/", list::service,
+                "/v1/catalog/node/", list::node,
+                "/v1/catalog/node-services/", list::nodeServices,
+                "/v1/health/node/", health::node,
+                "/v1/health/checks/", health::checks,
+                "/v1/health/service/", health::service));
+    copies.put(datacenter, made);
+    return made;
+  }
+
+  private void forward(Route row, HttpExchange exchange, String datacenter) {
+    String secret = Authentication.clientSecret(exchange);
+    if (!(of.datacenters() instanceof ServerDatacenters server)) {
+      forwarding.serve(
+          row,
+          exchange,
+          Objects.requireNonNull(of.forwarder()),
+          exchange.request().caller(),
+          secret);
+      return;
+    }
+    RequestForwarder other = server.forwarder(datacenter);
+    if (other == null) {
+      throw HttpProblem.bad("No path to datacenter \"" + datacenter + "\": it was removed");
+    }
+    Request request = exchange.request();
+    String client =
+        request.via() == null
+            ? request.caller().toString()
+            : request.caller() + " via " + request.via();
+    forwarding.serve(
+        row,
+        exchange,
+        other,
+        new Caller.Remote(of.datacenter(), client, everywhere(exchange.grant().effective())),
+        secret);
+  }
+
+  /**
+   * What a client may do with every object here. Permissions for single objects do not carry over.
+   */
+  private static Permissions.BuiltIn everywhere(Permissions permissions) {
+    if (permissions == Permissions.BuiltIn.ALL) {
+      return Permissions.BuiltIn.ALL;
+    }
+    return permissions.allows(Requirement.readAll(AclRule.Resource.KEY))
+            && permissions.allows(Requirement.readAll(AclRule.Resource.SESSION))
+        ? Permissions.BuiltIn.READ_ONLY
+        : Permissions.BuiltIn.PUBLIC;
+  }
+}

@@ -1,0 +1,209 @@
+package io.discovery.api;
+
+import io.discovery.acl.Caller;
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.access.AccessControl;
+import io.discovery.backend.forwarding.ForwardedRequest;
+import io.discovery.backend.forwarding.ForwardedResponse;
+import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.backend.forwarding.ResponsePart;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * Forwards requests that an agent without a catalog cannot answer, and returns the responses
+ * unchanged. Belongs to one event loop.
+ */
+final class RequestForwarding {
+  /** Headers that can influence the answer; all others concern only the client and this agent. */
+  private static final List<String> HEADERS =
+      Stream.concat(
+              Stream.of(
+                  "Accept",
+                  "Accept-Encoding",
+                  "Cache-Control",
+                  "Content-Type",
+                  "X-Consul-Namespace"),
+              WebhookSecret.HEADERS.stream())
+          .toList();
+
+  private static final byte[] NOTHING = {};
+
+  private final RequestForwarder forwarder;
+  private final CatalogAccess catalog;
+  private final String node;
+
+  /** Bytes that the clients have not received yet. */
+  private long bytesInFlight;
+
+  /**
+   * @param catalog the part of the catalog that this agent caches
+   * @param node name of this agent's node
+   */
+  RequestForwarding(RequestForwarder forwarder, CatalogAccess catalog, String node) {
+    this.forwarder = forwarder;
+    this.catalog = catalog;
+    this.node = node;
+  }
+
+  /**
+   * Whether this agent cannot answer the request; refuses requests that are invalid on any agent.
+   */
+  boolean mustForward(Route row, HttpExchange exchange) throws IOException {
+    return switch (row.scope()) {
+      case AGENT, AGENT_OBJECTS, ANY_AGENT, CLUSTER_BY_COMMANDS -> false;
+      case CLUSTER, CLUSTER_OBJECTS ->
+          !(row.action() instanceof Route.Action.Read read && isCached(read, exchange));
+    };
+  }
+
+  private boolean isCached(Route.Action.Read read, HttpExchange exchange) {
+    if (!exchange.query().has("stale") && !exchange.query().has("cached")) {
+      return false;
+    }
+    AccessControl access = exchange.access();
+    // The client's token may see more than this agent has.
+    if (access.settings().acls() && !access.identities().self().withAcls().readsRegistry()) {
+      return false;
+    }
+    return switch (ReadOptions.of(exchange.query()).consistency()) {
+      case STALE, CACHED -> catalog.canHold(read.reading().of(exchange).topics());
+      case LEADER, CONSISTENT -> false;
+    };
+  }
+
+  void serve(Route row, HttpExchange exchange) {
+    boolean ofAgent =
+        exchange.access().settings().acls() && !Authentication.isSentByClient(exchange);
+    serve(
+        row,
+        exchange,
+        new Destination(forwarder, exchange.request().caller(), exchange.secret(), ofAgent));
+  }
+
+  /** Forwards a request for another datacenter, as that caller and with that token. */
+  void serve(Route row, HttpExchange exchange, RequestForwarder to, Caller caller, String secret) {
+    serve(row, exchange, new Destination(to, caller, secret, false));
+  }
+
+  /**
+   * @param ofAgent whether the token is that of the agent
+   */
+  private record Destination(
+      RequestForwarder forwarder, Caller caller, String secret, boolean ofAgent) {}
+
+  private void serve(Route row, HttpExchange exchange, Destination to) {
+    if (exchange.request().hasBody()) {
+      int limit =
+          row.permission() == Permission.KEY_WRITE || row.permission() == Permission.TRANSACTION
+              ? HttpLimits.KV_BODY
+              : HttpLimits.BODY;
+      exchange.body(limit, body -> ask(exchange, body, to));
+    } else {
+      ask(exchange, NOTHING, to);
+    }
+  }
+
+  private void ask(HttpExchange exchange, byte[] body, Destination to) {
+    Request request = exchange.request();
+    List<ForwardedRequest.Header> headers = new ArrayList<>();
+    for (String name : HEADERS) {
+      String value = request.getHeader(name);
+      if (value != null) {
+        headers.add(new ForwardedRequest.Header(name, value));
+      }
+    }
+    headers.add(new ForwardedRequest.Header(Request.FORWARDED_FOR, request.sourceAddress()));
+    headers.add(new ForwardedRequest.Header(Authentication.TOKEN.toString(), to.secret()));
+    if (to.ofAgent()) {
+      headers.add(new ForwardedRequest.Header(Authentication.AGENT_TOKEN, "true"));
+    }
+    // The server records the request.
+    exchange.setAudited(false);
+    CompletableFuture<ForwardedResponse> answer =
+        to.forwarder()
+            .ask(
+                new ForwardedRequest(
+                    request.method(),
+                    request.uri(),
+                    headers,
+                    body,
+                    Objects.requireNonNullElse(request.originNode(), node),
+                    "",
+                    to.caller(),
+                    null));
+    exchange.response().onClose(() -> answer.cancel(false));
+    CompletableFuture<ForwardedResponse> received = new CompletableFuture<>();
+    var _ =
+        answer.whenComplete(
+            (forwarded, failure) -> {
+              if (failure == null) {
+                received.complete(forwarded);
+              } else if (!answer.isCancelled()) {
+                received.completeExceptionally(failure);
+              }
+            });
+    exchange.after(received, forwarded -> answer(exchange, forwarded));
+  }
+
+  private void answer(HttpExchange exchange, ForwardedResponse forwarded) {
+    Response response = exchange.response();
+    if (response.isOver()) {
+      forwarded.body().drop();
+      return;
+    }
+    if (bytesInFlight + forwarded.body().content().length > HttpLimits.ANSWERS_IN_FLIGHT) {
+      forwarded.body().drop();
+      throw new HttpProblem(
+          429, "read refused: too many large answers are being sent; retry later");
+    }
+    response.setStatusCode(forwarded.status());
+    forwarded.headers().forEach(each -> response.putHeader(each.name(), each.value()));
+    if (forwarded.body().continuation() != null) {
+      response.begin();
+    }
+    send(exchange, forwarded.body());
+  }
+
+  /** Sends a part, and requests the next part once the client has received it. */
+  private void send(HttpExchange exchange, ResponsePart piece) {
+    Response response = exchange.response();
+    ResponsePart.Continuation rest = piece.continuation();
+    int size = piece.content().length;
+    bytesInFlight += size;
+    Future<Void> sent =
+        rest == null
+            ? response.end(ResponseWriter.wrapped(piece.content()))
+            : response.write(ResponseWriter.wrapped(piece.content()));
+    sent.onComplete(
+        done -> {
+          bytesInFlight -= size;
+          if (done.failed()) {
+            piece.drop();
+          } else if (rest != null) {
+            next(exchange, rest);
+          }
+        });
+  }
+
+  private void next(HttpExchange exchange, ResponsePart.Continuation rest) {
+    var _ =
+        rest.next()
+            .whenComplete(
+                (piece, failure) ->
+                    exchange.onLoop(
+                        () -> {
+                          if (failure == null) {
+                            send(exchange, piece);
+                          } else {
+                            // The client must notice that the answer is incomplete.
+                            exchange.request().abort();
+                          }
+                        }));
+  }
+}

@@ -1,0 +1,64 @@
+package io.discovery.api;
+
+import io.discovery.acl.Requirement;
+import java.io.IOException;
+import java.util.List;
+
+/** Checks the permission of a route before it runs. Belongs to one event loop. */
+final class RouteGuard {
+  /** Consul's words: from them, clients conclude that they need no token. */
+  static final String NO_ACL = "ACL support disabled";
+
+  private final Authentication authentication;
+
+  RouteGuard(Authentication authentication) {
+    this.authentication = authentication;
+  }
+
+  /** Runs the step if the client may use the route. */
+  void admit(Route row, HttpExchange exchange, HttpExchange.Step then) throws IOException {
+    boolean ofAcls =
+        row.pattern().startsWith("/v1/acl/") || row.pattern().startsWith("/v1/agent/token/");
+    // Policies for certificates exist without ACLs.
+    boolean ofPolicies = row.pattern().startsWith("/v1/acl/polic") && !row.method().equals("PUT");
+    if (ofAcls && !ofPolicies && !authentication.access().settings().acls()) {
+      throw new HttpProblem(401, NO_ACL);
+    }
+    if (row.permission() == Permission.NONE && !ofAcls) {
+      then.run();
+      return;
+    }
+    boolean privileged =
+        !exchange.request().method().equals("GET") || row.permission().isConfidential();
+    authentication.authenticate(
+        exchange,
+        privileged || HealthEndpoints.OF_MONITORS.contains(row.pattern()),
+        () -> {
+          check(row.permission(), exchange);
+          exchange.setAudited(privileged);
+          then.run();
+        });
+  }
+
+  private void check(Permission permission, HttpExchange exchange) {
+    if (permission == Permission.ACL_BOOTSTRAP) {
+      if (!exchange.grant().mayBootstrap()) {
+        throw HttpProblem.denied(
+            exchange.request().caller()
+                + " may not create the first token; run it as root on a server");
+      }
+      return;
+    }
+    exchange.requireKnownToken();
+    List<Requirement> alternatives =
+        permission.alternatives(authentication.node(), authentication.access().settings().acls());
+    for (Requirement each : alternatives) {
+      if (exchange.grant().permitted().allows(each)) {
+        return;
+      }
+    }
+    if (!alternatives.isEmpty()) {
+      exchange.require(alternatives.getFirst());
+    }
+  }
+}

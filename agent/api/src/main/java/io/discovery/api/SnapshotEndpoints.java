@@ -1,0 +1,139 @@
+package io.discovery.api;
+
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.PublishedState;
+import io.discovery.raft.ReadConsistency;
+import io.discovery.snapshots.archive.ArchiveWriter;
+import io.vertx.core.http.HttpHeaders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * {@code /v1/snapshot}: saves the whole state as an archive, and replaces it with an archive. Long
+ * operations run on virtual threads.
+ */
+final class SnapshotEndpoints {
+  private static final System.Logger LOG = System.getLogger("io.discovery.http");
+
+  /** The type that Consul's server derives from the first bytes. */
+  private static final CharSequence TYPE = HttpHeaders.createOptimized("application/x-gzip");
+
+  private static final String BUSY =
+      "restore refused: another snapshot is being restored; retry later";
+
+  private final CatalogAccess catalog;
+  private final AgentInfo info;
+  private final ServerView servers;
+  private final AtomicInteger saves = new AtomicInteger();
+
+  /** Whether a restore is in progress; there is one at a time. Used on the event loop only. */
+  private boolean restoring;
+
+  SnapshotEndpoints(CatalogAccess catalog, AgentInfo info, ServerView servers) {
+    this.catalog = catalog;
+    this.info = info;
+    this.servers = servers;
+  }
+
+  /** Sends an archive that is as current as other reads, at the speed of the client. */
+  void save(HttpExchange exchange) {
+    if (exchange.query().has("stale") || catalog.isCurrent(ReadConsistency.LEASE)) {
+      savePublished(exchange);
+    } else {
+      exchange.after(catalog.current(ReadConsistency.LEASE), _ -> savePublished(exchange));
+    }
+  }
+
+  private void savePublished(HttpExchange exchange) {
+    PublishedState published = catalog.published();
+    if (!published.knownLeader() && !exchange.query().has("stale")) {
+      throw new HttpProblem(500, CatalogReadHandler.NO_LEADER);
+    }
+    if (saves.incrementAndGet() > HttpLimits.SAVES) {
+      saves.decrementAndGet();
+      throw new HttpProblem(
+          429, "save refused: " + HttpLimits.SAVES + " snapshots are being saved; retry later");
+    }
+    Response response = exchange.response();
+    exchange.audit(200);
+    response.begin();
+    response.putHeader(HttpHeaders.CONTENT_TYPE, TYPE);
+    response.putHeader(HttpHeaders.DATE, HttpDate.now());
+    ResponseWriter.describeAll(response, published, catalog.lastContactMillis());
+    ResponseStream out = new ResponseStream(exchange);
+    Thread.ofVirtual().name("snapshot-save").start(() -> send(published, out));
+  }
+
+  private void send(PublishedState published, ResponseStream out) {
+    try {
+      ArchiveWriter.write(
+          published.snapshot(), published.term(), info.serverPeers(), servers.cluster(), out);
+      out.close();
+    } catch (IOException e) {
+      LOG.log(System.Logger.Level.DEBUG, "snapshot not sent: " + e.getMessage());
+      out.abort();
+    } catch (RuntimeException bug) {
+      LOG.log(System.Logger.Level.ERROR, "snapshot not created", bug);
+      out.abort();
+    } finally {
+      saves.decrementAndGet();
+    }
+  }
+
+  /** Receives an archive, and answers once its state is in effect. */
+  void restore(HttpExchange exchange) {
+    if (exchange.query().has("stale")) {
+      throw new HttpProblem(500, "stale not allowed for restore");
+    }
+    if (restoring) {
+      RequestBodies.refuseEarly(exchange, ResponseContent.text(429, BUSY));
+      return;
+    }
+    restoring = true;
+    Upload.begin(
+        exchange,
+        HttpLimits.ARCHIVE,
+        archive -> restore(exchange, archive),
+        () -> restoring = false);
+  }
+
+  /** Restores an archive that is stored on this server. */
+  void restore(HttpExchange exchange, Path archive) {
+    if (restoring) {
+      throw new HttpProblem(429, BUSY);
+    }
+    restoring = true;
+    restore(exchange, () -> Files.newInputStream(archive));
+  }
+
+  private void restore(HttpExchange exchange, SnapshotRestore.Source archive) {
+    String token = exchange.secret();
+    CompletableFuture<Long> restored = new CompletableFuture<>();
+    Thread.ofVirtual()
+        .name("snapshot-restore")
+        .start(
+            () -> {
+              try {
+                restored.complete(SnapshotRestore.run(catalog, token, archive, servers.cluster()));
+              } catch (RuntimeException e) {
+                restored.completeExceptionally(e);
+              }
+            });
+    CompletionStage<Long> logged =
+        restored.whenComplete(
+            (index, failure) -> {
+              exchange.onLoop(() -> restoring = false);
+              if (failure == null) {
+                LOG.log(System.Logger.Level.INFO, "snapshot restored index=" + index);
+              } else {
+                LOG.log(
+                    System.Logger.Level.WARNING, "snapshot not restored: " + failure.getMessage());
+              }
+            });
+    exchange.after(logged, ignored -> exchange.answer(ResponseContent.EMPTY));
+  }
+}

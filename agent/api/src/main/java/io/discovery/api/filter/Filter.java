@@ -1,0 +1,36 @@
+package io.discovery.api.filter;
+
+/** A boolean expression that selects elements of a list. Safe for use by any thread. */
+public final class Filter {
+  private final Condition condition;
+  private final Runnable budget;
+
+  private Filter(Condition condition, Runnable budget) {
+    this.condition = condition;
+    this.budget = budget;
+  }
+
+  /**
+   * Parses an expression.
+   *
+   * @param elements type of the list's elements
+   * @param budget runs for each element, and regularly while a long text is searched; an exception
+   *     that it throws ends the evaluation
+   * @throws FilterException if the expression is invalid, or refers to a field that elements do not
+   *     have
+   */
+  public static Filter of(String expression, Field elements, Runnable budget)
+      throws FilterException {
+    return new Filter(new FilterParser(expression, elements, budget).read(), budget);
+  }
+
+  /**
+   * Whether an element matches.
+   *
+   * @param json the element in the form in which it is sent to the client
+   */
+  public boolean matches(byte[] json) {
+    budget.run();
+    return condition.holds(Json.tree(json));
+  }
+}

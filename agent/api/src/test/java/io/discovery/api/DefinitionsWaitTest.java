@@ -1,0 +1,39 @@
+package io.discovery.api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(120)
+class DefinitionsWaitTest {
+  private final RunningApi api = new RunningApi();
+
+  @AfterEach
+  void stop() {
+    api.close();
+  }
+
+  @Test
+  void whileTheFilesAreOverdueOnlyServicesAndChecksAreRefused() {
+    api.definitionsLoaded = false;
+    for (String path :
+        List.of(
+            "services",
+            "service/web",
+            "checks",
+            "check/web/history",
+            "health/service/name/web",
+            "why/web")) {
+      assertEquals(503, api.get("/v1/agent/" + path).statusCode(), path);
+    }
+    assertEquals(200, api.get("/v1/agent/self").statusCode());
+    assertTrue(api.get("/v1/agent/cluster").body().contains("\"Starting\":true"));
+
+    api.definitionsLoaded = true;
+    assertEquals(200, api.get("/v1/agent/services").statusCode());
+  }
+}

@@ -1,0 +1,105 @@
+package io.discovery.api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.net.http.HttpResponse;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** The {@code Definition} of checks that an external monitor runs. */
+class ExternalDefinitionTest {
+  private static RunningApi api;
+
+  @BeforeAll
+  static void start() {
+    api = new RunningApi();
+  }
+
+  @AfterAll
+  static void stop() {
+    api.close();
+  }
+
+  private static HttpResponse<String> register(String node, String definition) {
+    return api.put(
+        "/v1/catalog/register",
+        """
+        {"Node": "%s", "Address": "192.0.2.9", "Service": {"Service": "printer"},
+         "Check": {"CheckID": "c", "ServiceID": "printer", "Definition": %s}}\
+        """
+            .formatted(node, definition));
+  }
+
+  private static String checks(String node) {
+    return api.get("/v1/health/node/" + node).body();
+  }
+
+  @Test
+  void itIsAnsweredWithConsulsSpellingAndDurations() {
+    register(
+        "spelling",
+        """
+        {"http": "http://192.0.2.9/", "interval": "90s", "timeout": 2000000000,
+         "header": {"X-A": ["1", "2"]}, "tlsskipverify": true}\
+        """);
+    String expected =
+        """
+        "Definition":{"Interval":"1m30s","Timeout":"2s","HTTP":"http://192.0.2.9/",\
+        "TLSSkipVerify":true,"Header":{"X-A":["1","2"]}}\
+        """;
+    assertTrue(checks("spelling").contains(expected), checks("spelling"));
+  }
+
+  @Test
+  void theInstancesOfAServiceHaveNoSecretsAndCannotBeWrittenBack() {
+    register(
+        "secret",
+        "{\"HTTP\": \"http://u:s3cr3t@192.0.2.9/health?k=s3cr3t\", \"Body\": \"s3cr3t\"}");
+    assertTrue(checks("secret").contains("u:s3cr3t@"), checks("secret"));
+    String instances =
+        api.get("/v1/health/service/printer").body().replace("\\u003chidden\\u003e", "X");
+    assertTrue(
+        instances.contains("{\"HTTP\":\"http://X@192.0.2.9/health?X\",\"Body\":\"X\"}"), instances);
+    HttpResponse<String> refused = register("secret", "{\"Body\": \"<hidden>\"}");
+    assertEquals(400, refused.statusCode(), refused.body());
+  }
+
+  @Test
+  void theEmptyValuesThatAMonitorSendsBackAreNoChange() {
+    register("same", "{\"TCP\": \"192.0.2.9:631\", \"Interval\": \"10s\"}");
+    String before = checks("same");
+    HttpResponse<String> again =
+        register(
+            "same",
+            """
+            {"Interval": "10s", "Timeout": "0s", "DeregisterCriticalServiceAfter": "", "HTTP": "",
+             "Header": null, "Method": "", "TLSSkipVerify": false, "TCP": "192.0.2.9:631"}\
+            """);
+    assertEquals(200, again.statusCode(), again.body());
+    assertEquals(before, checks("same"));
+  }
+
+  @Test
+  void itOutlivesAChangeOfTheServicesTags() {
+    register("tags", "{\"TCP\": \"192.0.2.9:631\"}");
+    api.put(
+        "/v1/catalog/register",
+        """
+        {"Node": "tags", "Address": "192.0.2.9", "Service": {"Service": "printer", "Tags": ["a"]}}\
+        """);
+    String expected = "[\"a\"],\"Type\":\"\",\"Definition\":{\"TCP\":\"192.0.2.9:631\"}";
+    assertTrue(checks("tags").contains(expected), checks("tags"));
+  }
+
+  @Test
+  void anInvalidOrOversizedDefinitionIsRefused() {
+    String invalid = register("bad", "{\"Interval\": \"soon\"}").body();
+    assertTrue(invalid.contains("Definition.Interval: invalid duration"), invalid);
+    String large =
+        register("bad", "{\"Body\": \"" + "x".repeat(ExternalDefinition.MAX_BYTES) + "\"}").body();
+    assertTrue(large.contains("write at most 65536"), large);
+    assertEquals("[]", checks("bad").strip());
+  }
+}

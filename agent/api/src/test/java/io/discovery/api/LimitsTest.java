@@ -1,0 +1,338 @@
+package io.discovery.api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import io.discovery.catalog.Command;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The resources that a client can use are limited. A client that exceeds a limit is refused or
+ * disconnected.
+ */
+@Timeout(120)
+class LimitsTest {
+  private static final int END = -1;
+
+  /** Limit of connections for one client in the tests of that limit. */
+  private static final int FEW = 8;
+
+  private static final int RETRY_MILLIS = 1_000;
+  private static final int ATTEMPTS = 50;
+
+  private final RunningApi api = new RunningApi();
+
+  @AfterEach
+  void stop() {
+    api.close();
+  }
+
+  private static void write(Socket socket, String text) throws IOException {
+    OutputStream out = socket.getOutputStream();
+    out.write(text.getBytes(StandardCharsets.US_ASCII));
+    out.flush();
+  }
+
+  private void advance(Duration time) {
+    api.clock.addAndGet(time.toNanos());
+  }
+
+  /**
+   * Advances the clock by that time until the server closes the connection: more than once if the
+   * server had not noticed the connection before.
+   */
+  private void assertAbortedAfter(Duration time, Socket socket) throws IOException {
+    socket.setSoTimeout(RETRY_MILLIS);
+    for (int i = 0; i < ATTEMPTS; i++) {
+      advance(time.plusSeconds(1));
+      try {
+        assertEquals(END, socket.getInputStream().read());
+        return;
+      } catch (SocketTimeoutException e) {
+        // not yet
+      }
+    }
+    fail("still open");
+  }
+
+  /** Which connections are unused for longest depends on the order in which data arrives. */
+  private static boolean isAnyClosed(List<Socket> sockets) throws IOException {
+    for (int i = 0; i < ATTEMPTS; i++) {
+      for (Socket each : sockets) {
+        each.setSoTimeout(RETRY_MILLIS);
+        try {
+          if (each.getInputStream().read() == END) {
+            return true;
+          }
+        } catch (SocketTimeoutException e) {
+          // still open
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Reads a complete answer of {@code /v1/status/leader}. */
+  private static void readLeader(Socket socket) throws IOException {
+    StringBuilder text = new StringBuilder();
+    while (!text.toString().endsWith("\"" + RunningApi.LEADER + "\"")) {
+      text.append((char) socket.getInputStream().read());
+    }
+  }
+
+  @Test
+  void anIncompleteHeadEndsTheConnection() throws IOException {
+    try (Socket socket = api.connect()) {
+      write(socket, "GET /v1/status/leader HTTP/1.1\r\nHost:");
+      assertAbortedAfter(HttpLimits.REQUEST_TIMEOUT, socket);
+    }
+  }
+
+  @Test
+  void anIncompleteBodyEndsTheConnection() throws IOException {
+    try (Socket socket = api.connect()) {
+      write(socket, "PUT /v1/kv/a HTTP/1.1\r\nHost: x\r\nContent-Length: 10\r\n\r\nhalf");
+      assertAbortedAfter(HttpLimits.REQUEST_TIMEOUT, socket);
+    }
+    assertEquals(404, api.get("/v1/kv/a").statusCode());
+  }
+
+  @Test
+  void anIdleConnectionIsClosedAfterItsTimeout() throws IOException {
+    try (Socket idle = api.connect();
+        Socket halfSent = api.connect()) {
+      write(idle, "GET /v1/status/leader HTTP/1.1\r\nHost: x\r\n\r\n");
+      readLeader(idle);
+      write(halfSent, "GET ");
+      // the sweep that closes this connection keeps the idle one
+      assertAbortedAfter(HttpLimits.REQUEST_TIMEOUT, halfSent);
+      write(idle, "GET /v1/status/leader HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
+      String rest = new String(idle.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+      assertTrue(rest.startsWith("HTTP/1.1 200 "), rest);
+    }
+    try (Socket idle = api.connect()) {
+      write(idle, "GET /v1/status/leader HTTP/1.1\r\nHost: x\r\n\r\n");
+      readLeader(idle);
+      assertAbortedAfter(HttpLimits.IDLE, idle);
+    }
+  }
+
+  @Test
+  void aBlockingQueryDoesNotCountAsIdle() throws Exception {
+    try (Socket blocked = api.connect();
+        Socket halfSent = api.connect()) {
+      write(blocked, "GET /v1/kv/a?index=1&wait=60s HTTP/1.1\r\nHost: x\r\n\r\n");
+      assertTrue(api.catalog.watched.tryAcquire(50, TimeUnit.SECONDS));
+      write(halfSent, "GET ");
+      assertAbortedAfter(HttpLimits.IDLE.multipliedBy(2), halfSent);
+      byte[] value = {'1'};
+      api.catalog.submit(new Command.KvPut("a", value, 0, OptionalLong.empty()));
+      assertEquals('H', blocked.getInputStream().read());
+    }
+  }
+
+  /** A client must not block others with idle connections or incomplete requests. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"", "GET /v1/status", "PUT /v1/kv/a HTTP/1.1\r\nContent-Length: 9\r\n\r\n"})
+  void unusedConnectionsAreClosedInFavorOfNewOnes(String begin) throws IOException {
+    try (RunningApi few = new RunningApi(FEW)) {
+      List<Socket> left = new ArrayList<>();
+      try {
+        for (int i = 0; i < 3 * FEW; i++) {
+          Socket socket = few.connect();
+          left.add(socket);
+          write(socket, begin);
+        }
+        assertEquals(200, few.get("/v1/status/leader").statusCode());
+        assertTrue(isAnyClosed(left), "the server closes unused connections");
+      } finally {
+        for (Socket each : left) {
+          each.close();
+        }
+      }
+    }
+  }
+
+  @Test
+  void aConnectionBeyondTheLimitIsRefusedWithTheReason() throws Exception {
+    try (RunningApi few = new RunningApi(FEW)) {
+      List<Socket> waiting = new ArrayList<>();
+      try {
+        for (int i = 0; i < FEW; i++) {
+          Socket socket = few.connect();
+          waiting.add(socket);
+          write(socket, "GET /v1/kv/a?index=1&wait=60s HTTP/1.1\r\nHost: x\r\n\r\n");
+          assertTrue(few.catalog.watched.tryAcquire(50, TimeUnit.SECONDS));
+        }
+        HttpResponse<String> refused = few.get("/v1/status/leader");
+        assertEquals(429, refused.statusCode());
+        assertTrue(refused.body().contains("limits.http_max_conns_per_client"), refused::body);
+        few.catalog.submit(new Command.KvPut("a", new byte[0], 0, OptionalLong.empty()));
+        assertEquals('H', waiting.getFirst().getInputStream().read());
+        assertEquals(200, few.get("/v1/status/leader").statusCode());
+      } finally {
+        for (Socket each : waiting) {
+          each.close();
+        }
+      }
+    }
+  }
+
+  @Test
+  void aClientThatDoesNotReadIsDisconnected() throws IOException {
+    byte[] value = new byte[HttpLimits.KV_BODY];
+    for (int i = 0; i < 24; i++) {
+      api.catalog.submit(new Command.KvPut("big/" + i, value, 0, OptionalLong.empty()));
+    }
+    try (Socket stalled = api.connect()) {
+      write(stalled, "GET /v1/kv/big?recurse HTTP/1.1\r\nHost: x\r\n\r\n");
+      InputStream in = stalled.getInputStream();
+      assertEquals('H', in.read());
+      // One sweep records the pending bytes, and a later one finds that the client has read none.
+      // In between, an answer that another agent forwards may still grow.
+      awaitSweep();
+      for (int sweeps = 0; sweeps < 3; sweeps++) {
+        advance(HttpLimits.STALLED.plusSeconds(1));
+        awaitSweep();
+      }
+      long read = 1L + in.readAllBytes().length;
+      assertTrue(read < 24L * HttpLimits.KV_BODY, "the server kept the whole answer: " + read);
+    }
+  }
+
+  /** Waits for a sweep, with a connection that only a sweep closes. */
+  private void awaitSweep() throws IOException {
+    try (Socket socket = api.connect()) {
+      write(socket, "GET ");
+      assertAbortedAfter(HttpLimits.REQUEST_TIMEOUT, socket);
+    }
+  }
+
+  @Test
+  void clientsThatDoNotReadCannotFillTheMemory() throws IOException {
+    byte[] value = new byte[HttpLimits.KV_BODY];
+    int keys = HttpLimits.MAX_ANSWER / 2 / HttpLimits.KV_BODY;
+    for (int i = 0; i < keys; i++) {
+      api.catalog.submit(new Command.KvPut("big/" + i, value, 0, OptionalLong.empty()));
+    }
+    List<Socket> readers = new ArrayList<>();
+    try {
+      String status = "200";
+      while (status.equals("200") && readers.size() < 20) {
+        Socket reader = api.connect();
+        readers.add(reader);
+        write(reader, "GET /v1/kv/big?recurse HTTP/1.1\r\nHost: x\r\n\r\n");
+        byte[] head = reader.getInputStream().readNBytes("HTTP/1.1 200".length());
+        status = new String(head, StandardCharsets.US_ASCII).substring(9);
+      }
+      assertEquals("429", status, "after " + readers.size() + " readers");
+    } finally {
+      for (Socket reader : readers) {
+        reader.close();
+      }
+    }
+  }
+
+  @Test
+  void anAnswerBeyondTheLimitIsRefused() {
+    byte[] value = new byte[HttpLimits.KV_BODY];
+    for (long bytes = 0; bytes <= HttpLimits.MAX_ANSWER; bytes += value.length) {
+      api.catalog.submit(new Command.KvPut("big/" + bytes, value, 0, OptionalLong.empty()));
+    }
+    HttpResponse<String> response = api.get("/v1/kv/big?recurse");
+    assertEquals(400, response.statusCode());
+    assertTrue(response.body().contains("with a longer prefix or ?keys"), response::body);
+    assertEquals(200, api.get("/v1/kv/big?keys").statusCode());
+  }
+
+  @Test
+  void anAnnouncedBodyBeyondTheLimitIsRefusedAtOnce() throws IOException {
+    String answer =
+        api.exchange("PUT /v1/kv/a HTTP/1.1\r\nHost: x\r\nContent-Length: 600000\r\n\r\n");
+    assertTrue(answer.startsWith("HTTP/1.1 413 "), answer);
+    assertTrue(answer.contains("600000 bytes) too large, max size: 524288 bytes"), answer);
+  }
+
+  @Test
+  void manyIncompleteBodiesDoNotBlockACompleteOne() throws IOException {
+    String half = "x".repeat(HttpLimits.KV_BODY - 1);
+    String head = "PUT /v1/kv/a HTTP/1.1\r\nHost: x\r\nContent-Length: " + HttpLimits.KV_BODY;
+    List<Socket> halfSent = new ArrayList<>();
+    try {
+      for (int bytes = 0; bytes <= HttpLimits.BODIES_IN_FLIGHT; bytes += half.length()) {
+        Socket socket = api.connect();
+        halfSent.add(socket);
+        write(socket, head + "\r\n\r\n" + half);
+      }
+      assertEquals("true", api.put("/v1/kv/b", half).body());
+      byte[] first = halfSent.getFirst().getInputStream().readNBytes("HTTP/1.1 429".length());
+      assertEquals("HTTP/1.1 429", new String(first, StandardCharsets.US_ASCII));
+    } finally {
+      for (Socket each : halfSent) {
+        each.close();
+      }
+    }
+  }
+
+  @Test
+  void aBodyOfUnknownLengthIsRefusedAtTheLimit() throws IOException {
+    String chunk = "10000\r\n" + "x".repeat(0x10000) + "\r\n";
+    String answer =
+        api.exchange(
+            "PUT /v1/kv/a HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n"
+                + chunk.repeat(9));
+    assertTrue(answer.startsWith("HTTP/1.1 413 "), answer);
+  }
+
+  @Test
+  void aValueOfTheLargestSizeIsStored() {
+    assertEquals("true", api.put("/v1/kv/a", "x".repeat(HttpLimits.KV_BODY)).body());
+    assertEquals(HttpLimits.KV_BODY, api.get("/v1/kv/a?raw").body().length());
+  }
+
+  @Test
+  void aRegistrationBeyondTheLimitIsRefused() {
+    String body = "{\"Name\":\"" + "x".repeat(HttpLimits.BODY) + "\"}";
+    HttpResponse<String> response = api.put("/v1/agent/service/register", body);
+    assertEquals(413, response.statusCode());
+  }
+
+  @Test
+  void longLinesAndManyHeadersAreRefused() throws IOException {
+    String line =
+        "GET /v1/kv/" + "k".repeat(HttpLimits.REQUEST_LINE) + " HTTP/1.1\r\nHost: x\r\n\r\n";
+    assertEquals("414", status(api.exchange(line)));
+    String header =
+        "GET / HTTP/1.1\r\nHost: x\r\nX: " + "h".repeat(HttpLimits.HEADERS) + "\r\n\r\n";
+    assertEquals("431", status(api.exchange(header)));
+    assertEquals("400", status(api.exchange("nonsense\r\n\r\n")));
+  }
+
+  private static String status(String answer) {
+    return answer.split(" ", 3)[1];
+  }
+
+  @Test
+  void manyParametersAreRefused() {
+    assertEquals(
+        400, api.get("/v1/catalog/nodes?a" + "&a".repeat(HttpLimits.MAX_PARAMETERS)).statusCode());
+  }
+}

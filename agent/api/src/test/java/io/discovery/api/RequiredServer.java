@@ -1,0 +1,37 @@
+package io.discovery.api;
+
+import io.discovery.backend.CommandFailure;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** A server without which its cluster would have no majority, so that it refuses to leave. */
+final class RequiredServer implements Lifecycle {
+  /** The lines that a reload returns for settings and definitions that are not in effect. */
+  volatile List<String> notInForce = List.of();
+
+  @Override
+  public CompletionStage<List<String>> reload() {
+    return CompletableFuture.completedStage(notInForce);
+  }
+
+  @Override
+  public CompletionStage<@Nullable Void> leave(boolean force) {
+    return force
+        ? CompletableFuture.completedStage(null)
+        : CompletableFuture.failedStage(
+            new CommandFailure(CommandFailure.Kind.REFUSED, "leaving would stop the cluster"));
+  }
+
+  @Override
+  public CompletionStage<@Nullable Void> canRestart() {
+    return CompletableFuture.failedStage(
+        new CommandFailure(CommandFailure.Kind.REFUSED, "it could not start"));
+  }
+
+  @Override
+  public CompletionStage<@Nullable Void> restart() {
+    return CompletableFuture.completedStage(null);
+  }
+}

@@ -1,0 +1,37 @@
+package io.discovery.backend;
+
+/** A command that has no result. */
+public final class CommandFailure extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  /** What the caller may assume about the command. */
+  public enum Kind {
+    /** Not applied, and will not be: there is no leader. */
+    NO_LEADER,
+    /** Not applied, and will not be: no server can be reached. */
+    NO_SERVER,
+    /** Not applied, and will not be: too many requests are in progress. */
+    BUSY,
+    /** Not applied, and will not be: the log cannot grow, and a retry does not help. */
+    STORAGE_FULL,
+    /** Not applied, and never will be: the command is too large for a log entry. */
+    TOO_LARGE,
+    /** Not applied, and will not be: not all servers of the cluster support the command. */
+    UNSUPPORTED,
+    /** Not applied, and will not be: the command is invalid in the current state. */
+    REFUSED,
+    /** The command may or may not be applied. */
+    INDETERMINATE
+  }
+
+  private final Kind kind;
+
+  public CommandFailure(Kind kind, String message) {
+    super(message);
+    this.kind = kind;
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+}

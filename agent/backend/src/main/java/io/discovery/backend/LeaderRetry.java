@@ -1,0 +1,72 @@
+package io.discovery.backend;
+
+import io.discovery.raft.retry.AttemptResult;
+import io.discovery.raft.retry.RetryPolicy;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Retries requests while there is no leader, as {@link RetryPolicy} defines. Any thread. */
+public final class LeaderRetry {
+  /** One attempt of a request. */
+  public interface Attempt<T extends @Nullable Object> {
+    /**
+     * Makes one attempt; fails with {@link CommandFailure}.
+     *
+     * @param timeoutMillis how long the attempt may take, ms
+     */
+    CompletionStage<T> make(int timeoutMillis);
+  }
+
+  private volatile boolean ended;
+
+  /** Stops all retries. */
+  public void end() {
+    ended = true;
+  }
+
+  /** Returns whether {@link #end} was called. */
+  public boolean isOver() {
+    return ended;
+  }
+
+  /** Makes attempts until one has a final result or the time is over. */
+  public <T extends @Nullable Object> CompletionStage<T> run(Attempt<T> attempt) {
+    return attempt(RetryPolicy.from(System.nanoTime()), attempt);
+  }
+
+  private <T extends @Nullable Object> CompletionStage<T> attempt(
+      RetryPolicy policy, Attempt<T> attempt) {
+    long left = TimeUnit.NANOSECONDS.toMillis(policy.left(System.nanoTime()));
+    return attempt
+        .make(Math.toIntExact(left))
+        .exceptionallyCompose(failure -> after(failure, policy, attempt));
+  }
+
+  private <T extends @Nullable Object> CompletionStage<T> after(
+      Throwable failure, RetryPolicy policy, Attempt<T> attempt) {
+    Throwable why = failure instanceof CompletionException ? failure.getCause() : failure;
+    double random = ThreadLocalRandom.current().nextDouble();
+    long pause = policy.pause(System.nanoTime(), result(why), random);
+    if (pause == RetryPolicy.NO_MORE || ended) {
+      return CompletableFuture.failedStage(why == null ? failure : why);
+    }
+    Executor later = CompletableFuture.delayedExecutor(pause, TimeUnit.NANOSECONDS, Runnable::run);
+    return CompletableFuture.supplyAsync(() -> attempt(policy, attempt), later)
+        .thenCompose(next -> next);
+  }
+
+  private static AttemptResult result(@Nullable Throwable why) {
+    return switch (why) {
+      case CommandFailure failure when failure.kind() == CommandFailure.Kind.NO_LEADER ->
+          AttemptResult.NO_LEADER;
+      case CommandFailure failure when failure.kind() != CommandFailure.Kind.INDETERMINATE ->
+          AttemptResult.ANSWERED;
+      case null, default -> AttemptResult.UNKNOWN;
+    };
+  }
+}

@@ -1,0 +1,203 @@
+package io.discovery.backend.access;
+
+import io.discovery.acl.AccessSettings;
+import io.discovery.acl.AuditedChange;
+import io.discovery.acl.Caller;
+import io.discovery.acl.Grant;
+import io.discovery.acl.Grants;
+import io.discovery.acl.Identity;
+import io.discovery.acl.LoginLimit;
+import io.discovery.acl.Requirement;
+import io.discovery.catalog.AclToken;
+import io.discovery.os.AddressRange;
+import io.discovery.os.Enforcement;
+import io.discovery.telemetry.metrics.Metric;
+import io.discovery.telemetry.metrics.MetricValues;
+import java.net.InetAddress;
+import org.jspecify.annotations.Nullable;
+
+/** The access control of one agent, shared by its listeners. Any thread; returns at once. */
+public final class AccessControl implements Enforcement, MetricValues.Source {
+  /** Consul's words, by which clients recognize a denial. */
+  public static final String DENIED = "Permission denied";
+
+  /** The answer to a client that guesses tokens. */
+  public static final String TOO_MANY_LOGINS =
+      "too many unknown tokens were sent from this address; retry in a minute";
+
+  /** Longest name of an object in a denial, characters. */
+  private static final int MAX_SHOWN = 300;
+
+  private final AccessConfig config;
+  private final IdentitySource identities;
+  private final AgentTokens tokens;
+  private final AuditLog audit;
+  private final Violations violations = new Violations();
+  private final LoginLimit logins = new LoginLimit();
+
+  /** Combines the parts. */
+  public AccessControl(
+      AccessConfig config, IdentitySource identities, AgentTokens tokens, AuditLog audit) {
+    this.config = config;
+    this.identities = identities;
+    this.tokens = tokens;
+    this.audit = audit;
+  }
+
+  public AccessConfig config() {
+    return config;
+  }
+
+  public IdentitySource identities() {
+    return identities;
+  }
+
+  public AgentTokens tokens() {
+    return tokens;
+  }
+
+  public AuditLog audit() {
+    return audit;
+  }
+
+  /** The settings in force. */
+  public AccessSettings settings() {
+    return identities.settings();
+  }
+
+  @Override
+  public boolean isEnforcing() {
+    return settings().enforcing();
+  }
+
+  @Override
+  public boolean isTrusted(InetAddress address) {
+    for (AddressRange each : config.trustedAddresses()) {
+      if (each.contains(address)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Whether policies and tokens no longer hold, because no leader has confirmed them for too long.
+   */
+  public boolean isOutdated() {
+    return identities.ageMillis() > config.maxStale().toMillis();
+  }
+
+  /** Records the use of a token; see {@link LoginLimit}. */
+  public boolean allowsLogin(Caller caller, String secret, Identity token) {
+    String client =
+        switch (caller) {
+          case Caller.Host host -> host.address();
+          case Caller.Remote remote -> remote.toString();
+          case Caller.Certificate certificate -> certificate.certname();
+          case Caller.LocalUser _, Caller.Agent _ -> "";
+        };
+    synchronized (logins) {
+      return logins.allows(client, secret, token, System.currentTimeMillis());
+    }
+  }
+
+  @Override
+  public boolean tolerates(String client, String permission, String remedy) {
+    boolean tolerated = !isEnforcing();
+    record(
+        client,
+        "",
+        permission,
+        tolerated,
+        client + " lacks the permission " + permission + "; " + remedy);
+    return tolerated;
+  }
+
+  /**
+   * Checks a requirement, and records it if it is not met.
+   *
+   * @param via the client agent that forwarded the request, or null
+   * @return the message for the client, or null if it may proceed
+   */
+  public @Nullable String denial(
+      Caller caller, @Nullable Caller via, Grant grant, Requirement requirement) {
+    if (grant.permitted().allows(requirement)) {
+      return null;
+    }
+    boolean tolerated = grant.effective().allows(requirement);
+    String client = via == null ? caller.toString() : caller + " via " + via;
+    String token =
+        grant.accessor().equals(AclToken.ANONYMOUS_ID)
+            ? " without a token"
+            : grant.accessor().isEmpty() ? "" : " with the token " + grant.accessor();
+    String details =
+        shortened(client)
+            + token
+            + " lacks "
+            + shortened(requirement.toString())
+            + "; "
+            + remedy(caller, via, requirement);
+    record(shortened(client), grant.accessor(), requirement.kind(), tolerated, details);
+    return tolerated ? null : DENIED + ": " + details;
+  }
+
+  private static String shortened(String text) {
+    return text.length() <= MAX_SHOWN ? text : text.substring(0, MAX_SHOWN) + "…";
+  }
+
+  private String remedy(Caller caller, @Nullable Caller via, Requirement requirement) {
+    AccessSettings settings = settings();
+    Identity client = Grants.identity(caller, settings);
+    if (settings.acls()) {
+      return "use a token whose policies allow it";
+    }
+    if (caller instanceof Caller.Remote remote) {
+      return "run it as root on a server of "
+          + remote.datacenter()
+          + ", which must not be read_only here";
+    }
+    if (client != null && !client.withoutAcls().allows(requirement)) {
+      return caller instanceof Caller.LocalUser
+          ? "run it as root, or add the user to access.trusted_users"
+          : "use the agent on that machine, or HTTPS with a certificate, or add the address to"
+              + " access.trusted_addresses";
+    }
+    if (via instanceof Caller.Host) {
+      return "give that agent a certificate, or add its address to access.trusted_addresses";
+    }
+    return "a machine may write only the node that its certname names; run it on a server, or grant"
+        + " it with discovery::policy";
+  }
+
+  private void record(
+      String client, String accessor, String permission, boolean tolerated, String details) {
+    long now = System.currentTimeMillis();
+    // Repetitions are left out, so that a denied client cannot rotate the audit log away.
+    if (violations.add(client, permission, tolerated, details, now)) {
+      audit.add(
+          new AuditEvent(
+              now,
+              client,
+              "",
+              accessor,
+              new AuditedChange(permission, "", 0),
+              tolerated ? "tolerated" : "denied",
+              0));
+    }
+  }
+
+  /**
+   * Names the clients that this agent would have refused if it were enforcing; empty if there are
+   * none.
+   */
+  public String toleratedClients() {
+    return isEnforcing() ? "" : violations.tolerated(System.currentTimeMillis());
+  }
+
+  @Override
+  public void collect(MetricValues values) {
+    values.add(Metric.ACCESS_ENFORCING, isEnforcing());
+    violations.collect(values);
+    audit.collect(values);
+  }
+}

@@ -1,0 +1,126 @@
+package io.discovery.backend.access;
+
+import io.discovery.acl.Caller;
+import io.discovery.os.SocketOwners;
+import io.discovery.os.UserDatabase;
+import io.netty.channel.Channel;
+import io.netty.channel.socket.nio.NioChannelOption;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import jdk.net.ExtendedSocketOptions;
+import jdk.net.UnixDomainPrincipal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the user at the other end of a connection within this machine. Any thread; returns at once.
+ */
+public final class LocalUsers {
+  /** Look-ups that wait for the user database; the users of further connections stay unknown. */
+  private static final int MAX_WAITING = 4_096;
+
+  /** Time for a look-up, and after which the idle thread ends, s. */
+  private static final long TIMEOUT_SECONDS = 5;
+
+  private static final long OWN_USER = Integer.toUnsignedLong(ofProcess("unix:uid"));
+  private static final int OWN_GROUP = ofProcess("unix:gid");
+
+  /** The user database may be on the network, so no event loop asks it. */
+  private static final Executor LOOKUPS =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          TIMEOUT_SECONDS,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(MAX_WAITING),
+          Thread.ofPlatform().name("users").daemon().factory(),
+          new ThreadPoolExecutor.DiscardPolicy());
+
+  private LocalUsers() {}
+
+  private static int ofProcess(String attribute) {
+    try {
+      return (Integer) Files.getAttribute(Path.of("/proc/self"), attribute);
+    } catch (IOException e) {
+      // Only root is privileged then.
+      return 0;
+    }
+  }
+
+  /** Whether a TCP connection comes from this machine. */
+  public static boolean isLocal(InetSocketAddress client, InetSocketAddress server) {
+    return client.getAddress().isLoopbackAddress()
+        || client.getAddress().equals(server.getAddress());
+  }
+
+  /**
+   * The user with an id of {@link SocketOwners}, without the user database: only root and the
+   * agent's user are privileged.
+   */
+  public static Caller.LocalUser byId(long id) {
+    if (id == SocketOwners.UNKNOWN) {
+      return Caller.LocalUser.UNKNOWN;
+    }
+    if (id == 0) {
+      return new Caller.LocalUser("root", true);
+    }
+    return id == OWN_USER
+        ? new Caller.LocalUser(System.getProperty("user.name"), true)
+        : new Caller.LocalUser(Long.toString(id), false);
+  }
+
+  /**
+   * Whether a client is root or the agent's own user, who can read the agent's files anyway. Other
+   * privileged users may not be able to.
+   */
+  public static boolean isRootOrAgent(Caller caller) {
+    return caller.equals(byId(0)) || caller.equals(byId(OWN_USER));
+  }
+
+  /**
+   * Completes with the user of a local TCP connection or of a Unix socket; never fails.
+   *
+   * @param trusted names or ids of further privileged users
+   */
+  public static CompletableFuture<Caller.LocalUser> of(Channel channel, Set<String> trusted) {
+    if (channel.remoteAddress() instanceof InetSocketAddress client
+        && channel.localAddress() instanceof InetSocketAddress server) {
+      long id = SocketOwners.ofTcp(client, server);
+      Caller.LocalUser known = byId(id);
+      return known.privileged() || id == SocketOwners.UNKNOWN
+          ? CompletableFuture.completedFuture(known)
+          : lookUp(() -> caller(UserDatabase.byId(id), trusted));
+    }
+    return lookUp(
+        () -> {
+          UnixDomainPrincipal peer =
+              channel.config().getOption(NioChannelOption.of(ExtendedSocketOptions.SO_PEERCRED));
+          return caller(peer == null ? null : UserDatabase.byName(peer.user().getName()), trusted);
+        });
+  }
+
+  private static CompletableFuture<Caller.LocalUser> lookUp(Supplier<Caller.LocalUser> lookup) {
+    return CompletableFuture.supplyAsync(lookup, LOOKUPS)
+        .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        .exceptionally(_ -> Caller.LocalUser.UNKNOWN);
+  }
+
+  private static Caller.LocalUser caller(UserDatabase.@Nullable User user, Set<String> trusted) {
+    return user == null
+        ? Caller.LocalUser.UNKNOWN
+        : new Caller.LocalUser(
+            user.name(),
+            byId(user.id()).privileged()
+                || user.groups().contains(OWN_GROUP)
+                || trusted.contains(user.name())
+                || trusted.contains(Long.toString(user.id())));
+  }
+}

@@ -1,0 +1,169 @@
+package io.discovery.backend.access;
+
+import io.discovery.acl.AccessSettings;
+import io.discovery.acl.Credential;
+import io.discovery.acl.Identity;
+import io.discovery.acl.IdentityResolver;
+import io.discovery.acl.Permissions;
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.CommandFailure;
+import io.discovery.backend.forwarding.AccessCodec;
+import io.discovery.catalog.AclState;
+import io.discovery.catalog.AclToken;
+import io.discovery.catalog.PreparedQuery;
+import io.discovery.catalog.Snapshot;
+import io.discovery.raft.ReadConsistency;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.Reply;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Resolves credentials by the replicated state of a server. */
+public final class ServerIdentities implements IdentitySource {
+  /** How long a request with an unknown token waits for the leader, ms. */
+  private static final long CONFIRM_MILLIS = 2_000;
+
+  /** Timeout of the question for the mode, ms: that of the request to join. */
+  private static final int MODE_MILLIS = 5_000;
+
+  private record Cache(AclState state, Map<Object, Identity> identities) {}
+
+  private final CatalogAccess catalog;
+  private final AccessMode mode;
+  private final AgentTokens tokens;
+  private final AccessSettings configured;
+  private final IdentityResolver resolver;
+  private volatile Cache cache = new Cache(AclState.EMPTY, new ConcurrentHashMap<>());
+
+  /** Creates it; nothing is resolved yet. */
+  public ServerIdentities(
+      CatalogAccess catalog,
+      String datacenter,
+      AccessConfig config,
+      AccessMode mode,
+      AgentTokens tokens) {
+    this.catalog = catalog;
+    this.mode = mode;
+    this.tokens = tokens;
+    configured = config.settings(true);
+    resolver = new IdentityResolver(datacenter, config.serverCertnames(), configured);
+  }
+
+  @Override
+  public AccessSettings settings() {
+    Snapshot state = catalog.published().snapshot();
+    if (state.featureLevel() > 0) {
+      mode.adopt(!state.isUpgraded());
+    }
+    return configured.withEnforcing(mode.isEnforcing());
+  }
+
+  /**
+   * Asks a server of the cluster that this one joins for its mode. The log has it too, but in a
+   * permissive cluster the leader that sends the log may be unable to prove its identity.
+   */
+  public void learnMode(Function<Call, CompletionStage<Reply>> server) {
+    byte[] question =
+        AccessCodec.encode(
+            new AccessCodec.Question.Follow(new Credential.Token(AclToken.ANONYMOUS_SECRET), 0));
+    var _ =
+        server
+            .apply(new Call(Call.Method.AUTHORIZE, "", MODE_MILLIS, question))
+            .thenAccept(
+                reply -> {
+                  boolean permissive =
+                      reply.status() == Reply.Status.DONE
+                          ? !AccessCodec.decodeAccess(reply.body()).settings().enforcing()
+                          : reply.isUnknownMethod();
+                  if (permissive && catalog.published().snapshot().featureLevel() == 0) {
+                    mode.adopt(false);
+                  }
+                });
+  }
+
+  @Override
+  public Identity self() {
+    return Identity.SERVER;
+  }
+
+  @Override
+  public Identity dns() {
+    return resolve(new Credential.Token(tokens.forDns()));
+  }
+
+  /** Returns the identity by the published state. */
+  public Identity resolve(Credential credential) {
+    return cached(credential, (state, now) -> resolver.resolve(credential, state, now));
+  }
+
+  @Override
+  public Permissions ofQuery(PreparedQuery query) {
+    String hash = query.tokenHash();
+    return configured.acls()
+        ? cached(hash, (state, now) -> resolver.tokenByHash(hash, state, now)).withAcls()
+        : Permissions.BuiltIn.ALL;
+  }
+
+  private interface Resolution {
+    Identity in(AclState state, long now);
+  }
+
+  /**
+   * @param credential a {@link Credential}, or the hash of a token
+   */
+  @SuppressWarnings("ReferenceEquality") // the state is the same object until it changes
+  private Identity cached(Object credential, Resolution resolution) {
+    AclState state = catalog.published().snapshot().acl();
+    Cache current = cache;
+    if (current.state() != state || current.identities().size() >= MAX_CACHED) {
+      current = new Cache(state, new ConcurrentHashMap<>());
+      cache = current;
+    }
+    long now = System.currentTimeMillis();
+    Identity identity = current.identities().get(credential);
+    if (identity == null || identity.expiresAt() <= now) {
+      identity = resolution.in(state, now);
+      // Invented credentials must not displace real ones.
+      if (identity.isKnown()) {
+        current.identities().put(credential, identity);
+      }
+    }
+    return identity;
+  }
+
+  /** A follower may not have applied a token yet that its holder has just created. */
+  @Override
+  public @Nullable Identity find(Credential credential) {
+    Identity identity = resolve(credential);
+    return credential instanceof Credential.Token && !identity.isKnown() ? null : identity;
+  }
+
+  @Override
+  public CompletionStage<Identity> fetch(Credential credential) {
+    Identity known = find(credential);
+    return known != null
+        ? CompletableFuture.completedStage(known)
+        : catalog
+            .current(ReadConsistency.LEASE)
+            .toCompletableFuture()
+            .orTimeout(CONFIRM_MILLIS, TimeUnit.MILLISECONDS)
+            .handle(
+                (_, failure) -> {
+                  Identity identity = resolve(credential);
+                  if (failure != null && !identity.isKnown()) {
+                    throw new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader");
+                  }
+                  return identity;
+                });
+  }
+
+  @Override
+  public long ageMillis() {
+    return catalog.lastContactMillis();
+  }
+}

@@ -1,0 +1,201 @@
+package io.discovery.backend.clientrpc;
+
+import io.discovery.acl.AuditedChange;
+import io.discovery.acl.CommandRequirements;
+import io.discovery.acl.Credential;
+import io.discovery.acl.Grant;
+import io.discovery.acl.Grants;
+import io.discovery.acl.Identity;
+import io.discovery.acl.Permissions;
+import io.discovery.acl.Permissions.BuiltIn;
+import io.discovery.acl.Requirement;
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.CommandFailure;
+import io.discovery.backend.access.AccessControl;
+import io.discovery.backend.access.ServerIdentities;
+import io.discovery.backend.forwarding.AccessCodec;
+import io.discovery.backend.forwarding.AgentAccess;
+import io.discovery.catalog.AclRule.Resource;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.PreparedQuery;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Topic;
+import io.discovery.catalog.Versioned;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.PeerIdentity;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Decides on a server what a client agent may do. Any thread; returns at once. */
+public final class ClientAuthorization {
+  /** Tokens of one call: three of the agent, and that of a request. */
+  private static final int MAX_TOKENS = 4;
+
+  private static final String REMEDY =
+      "give the agent a certificate (the key in encrypt, if the servers have none), or add the"
+          + " address to access.trusted_addresses on the servers";
+
+  private final AccessControl access;
+  private final ServerIdentities identities;
+  private final CatalogAccess catalog;
+
+  /** Creates it for the catalog of this server. */
+  public ClientAuthorization(
+      AccessControl access, ServerIdentities identities, CatalogAccess catalog) {
+    this.access = access;
+    this.identities = identities;
+    this.catalog = catalog;
+  }
+
+  public AccessControl access() {
+    return access;
+  }
+
+  public ServerIdentities identities() {
+    return identities;
+  }
+
+  Credential.Agent credential(PeerIdentity peer, String tokens) {
+    List<String> valid =
+        tokens.isEmpty() || !access.settings().acls()
+            ? List.of()
+            : tokens
+                .lines()
+                .limit(MAX_TOKENS)
+                .filter(each -> !each.isEmpty() && token(peer, each).isKnown())
+                .toList();
+    return new Credential.Agent(peer.caller(), peer.principal(), valid);
+  }
+
+  private Identity token(PeerIdentity peer, String secret) {
+    Identity token = identities.resolve(new Credential.Token(secret));
+    return !access.settings().acls() || access.allowsLogin(peer.caller(), secret, token)
+        ? token
+        : Identity.UNKNOWN;
+  }
+
+  private Identity identity(PeerIdentity peer, String tokens) {
+    return identities.resolve(credential(peer, tokens));
+  }
+
+  /**
+   * Whether certificate, address, local user or an agent token proves that the peer is an agent of
+   * this cluster.
+   */
+  public boolean admits(PeerIdentity peer, Call call) {
+    return identity(peer, call.token()).isKnown();
+  }
+
+  /** Returns why the peer may not use the server port, or null. */
+  public @Nullable String denial(PeerIdentity peer, String tokens) {
+    return identity(peer, tokens).isKnown()
+            || access.tolerates(peer.caller().toString(), "rpc", REMEDY)
+        ? null
+        : AccessControl.DENIED
+            + ": "
+            + peer.caller()
+            + " has not proven that it is an agent of this cluster; "
+            + REMEDY;
+  }
+
+  /** Whether the peer may answer as the agent of that node. */
+  public boolean mayAnswerFor(PeerIdentity peer, String node) {
+    return !access.isEnforcing()
+        || identity(peer, "").withoutAcls().allows(Requirement.write(Resource.AGENT, node));
+  }
+
+  /** What the agent may read of a topic. The instances of a query depend on the query's token. */
+  Permissions permissions(PeerIdentity peer, Call call, Topic topic) {
+    if (!(topic instanceof Topic.OfQuery(String name))) {
+      return permissions(peer, call);
+    }
+    Versioned<PreparedQuery> query = catalog.published().snapshot().queries().ofLabels(name);
+    return query == null ? BuiltIn.NONE : identities.ofQuery(query.value());
+  }
+
+  /** What the agent may read of the catalog at this moment. */
+  public Permissions permissions(PeerIdentity peer, Call call) {
+    return peer.client()
+        ? Grants.ofAgent(access.settings(), identity(peer, call.token())).effective()
+        : BuiltIn.ALL;
+  }
+
+  /**
+   * Submits the command of an agent, and records it in the audit log.
+   *
+   * @throws CommandFailure if the agent may not submit it
+   */
+  public CompletionStage<CatalogAccess.Applied> submit(
+      PeerIdentity peer, Call call, Command command) {
+    if (CommandRequirements.isReservedForServers(command)) {
+      throw new CommandFailure(
+          CommandFailure.Kind.REFUSED, AccessControl.DENIED + ": only servers submit this command");
+    }
+    Grant grant = Grants.ofAgent(access.settings(), identity(peer, call.token()));
+    Snapshot state = catalog.published().snapshot();
+    for (Requirement each : CommandRequirements.ofAgent(command, state)) {
+      String denial = access.denial(peer.caller(), null, grant, each);
+      if (denial != null) {
+        throw new CommandFailure(CommandFailure.Kind.REFUSED, denial);
+      }
+    }
+    return access
+        .audit()
+        .add(
+            peer.caller(),
+            "",
+            grant.accessor(),
+            AuditedChange.of(command, state),
+            catalog.submit(command));
+  }
+
+  /** Answers AUTHORIZE. The caller cancels the result if it no longer waits for it. */
+  CompletableFuture<byte[]> answer(PeerIdentity peer, Call call) {
+    return switch (AccessCodec.decodeQuestion(call.body())) {
+      case AccessCodec.Question.Follow follow -> follow(peer, call, follow);
+      case AccessCodec.Question.Resolve(Credential credential) ->
+          identities
+              .fetch(credential)
+              .thenApply(
+                  identity -> {
+                    if (credential instanceof Credential.Token token
+                        && !access.allowsLogin(peer.caller(), token.secret(), identity)) {
+                      throw new CommandFailure(
+                          CommandFailure.Kind.BUSY, AccessControl.TOO_MANY_LOGINS);
+                    }
+                    return AccessCodec.encode(identity);
+                  })
+              .toCompletableFuture();
+    };
+  }
+
+  private CompletableFuture<byte[]> follow(
+      PeerIdentity peer, Call call, AccessCodec.Question.Follow follow) {
+    Topic acls = new Topic.Acls();
+    CompletableFuture<Boolean> changed = new CompletableFuture<>();
+    long seen = follow.seen() == catalog.published().snapshot().indexOf(acls) ? follow.seen() : 0;
+    CatalogAccess.Watch watch = catalog.watch(acls, seen, () -> changed.complete(true));
+    // Not on the thread of the log: a change wakes the calls of all agents.
+    CompletableFuture<byte[]> answer =
+        changed
+            .completeOnTimeout(false, call.timeoutMillis() / 2, TimeUnit.MILLISECONDS)
+            .thenApplyAsync(
+                _ ->
+                    AccessCodec.encode(
+                        new AgentAccess(
+                            catalog.published().snapshot().indexOf(acls),
+                            access.settings(),
+                            identity(peer, call.token()),
+                            token(peer, follow.dns().secret()))));
+    var _ =
+        answer.whenComplete(
+            (_, _) -> {
+              watch.cancel();
+              changed.cancel(false);
+            });
+    return answer;
+  }
+}

@@ -1,0 +1,206 @@
+package io.discovery.backend.clientrpc;
+
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.access.AccessControl;
+import io.discovery.backend.forwarding.ForwardedRequest;
+import io.discovery.backend.forwarding.ForwardedResponse;
+import io.discovery.backend.forwarding.ForwardingCodec;
+import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.backend.forwarding.ResponsePart;
+import io.discovery.backend.forwarding.ServerState;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.PeerIdentity;
+import io.discovery.rpc.Reply;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Answers the calls of client agents. Any thread; returns at once. */
+public final class ClientRpcHandler {
+  /**
+   * Maximum number of calls in progress, most of which wait for a change: a thousand agents with
+   * thirty calls each. One call takes about a kilobyte.
+   */
+  private static final int MAX_CALLS = 32_768;
+
+  private static final byte[] NOTHING = {};
+
+  private final CatalogAccess catalog;
+  private final ClientAuthorization authorization;
+  private final Supplier<ServerState> state;
+  private final Consumer<UUID> disconnected;
+  private final RequestForwarder api;
+  private final BiFunction<PeerIdentity, ForwardedRequest, CompletableFuture<ForwardedResponse>>
+      agents;
+  private final TopicSubscribers subscribers;
+  private final PendingResponses pendingResponses = new PendingResponses();
+  private final AtomicInteger inProgress = new AtomicInteger();
+
+  /**
+   * @param state returns the state of this server
+   * @param api answers forwarded HTTP requests
+   * @param agents answers forwarded HTTP requests about the agent of one node
+   * @param disconnected receives the ids of agents whose connection broke without a closing
+   *     message, as after a killed process
+   */
+  public ClientRpcHandler(
+      CatalogAccess catalog,
+      ClientAuthorization authorization,
+      Supplier<ServerState> state,
+      RequestForwarder api,
+      BiFunction<PeerIdentity, ForwardedRequest, CompletableFuture<ForwardedResponse>> agents,
+      Consumer<UUID> disconnected) {
+    this.catalog = catalog;
+    this.authorization = authorization;
+    this.state = state;
+    this.disconnected = disconnected;
+    this.api = api;
+    this.agents = agents;
+    subscribers = new TopicSubscribers(catalog, () -> state.get().cluster());
+  }
+
+  /** Returns what decides on the calls of client agents. */
+  public ClientAuthorization authorization() {
+    return authorization;
+  }
+
+  /** Called when the connection of a client agent broke. */
+  public void disconnected(PeerIdentity client) {
+    disconnected.accept(client.server());
+  }
+
+  /** Answers a call. The caller cancels the result if it no longer waits for it. */
+  public CompletionStage<Reply> called(PeerIdentity from, Call call) {
+    try {
+      return switch (call.method()) {
+        case SERVER_STATE -> done(ForwardingCodec.encode(state.get()));
+        case NEXT_PART -> nextPart(from, call.body());
+        case FORWARD_HTTP -> {
+          ForwardedRequest request = ForwardingCodec.decodeRequest(call.body());
+          yield limited(
+              forward(from, call, request),
+              response ->
+                  ForwardingCodec.encode(
+                      response, nextPart -> pendingResponses.keep(from.server(), nextPart)),
+              response -> response.body().drop());
+        }
+        case AUTHORIZE ->
+            // Until then this server does not know the mode of its cluster.
+            catalog.published().snapshot().featureLevel() == 0
+                ? CompletableFuture.completedStage(
+                    Reply.of(Reply.Status.NOT_LEADER, "No cluster leader"))
+                : limited(authorization.answer(from, call), Function.identity(), _ -> {});
+        case FOLLOW ->
+            // An agent would take an empty or outdated catalog for the real one.
+            !catalog.hasCaughtUp()
+                    || catalog.published().snapshot().index() == 0
+                    || state.get().cluster() == null
+                ? CompletableFuture.completedStage(
+                    Reply.of(Reply.Status.NOT_LEADER, "No cluster leader"))
+                : limited(
+                    subscribers.follow(
+                        ForwardingCodec.decodeTopicRequest(call.body()),
+                        call.timeoutMillis(),
+                        topic -> authorization.permissions(from, call, topic),
+                        nextPart -> pendingResponses.keep(from.server(), nextPart)),
+                    Function.identity(),
+                    _ -> {});
+        case BOOTSTRAP_STATUS,
+            JOIN,
+            SUBMIT,
+            OPERATE,
+            RENEW,
+            INTRODUCE,
+            GOSSIP_KEYS,
+            POLL,
+            ANNOUNCE,
+            CHANGE_DATACENTERS ->
+            throw new IllegalArgumentException("this method is not for client agents");
+      };
+    } catch (IllegalArgumentException e) {
+      return refused(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private CompletableFuture<ForwardedResponse> forward(
+      PeerIdentity from, Call call, ForwardedRequest request) {
+    if (request.about().isEmpty()) {
+      return api.ask(
+          from.client() ? request.from(authorization.credential(from, call.token())) : request);
+    }
+    // The other agent cannot check who asks, and trusts a write because it comes from a server.
+    if (from.client() && !request.method().equals("GET")) {
+      throw new IllegalArgumentException(
+          AccessControl.DENIED + ": only servers send changes to the agent of another node");
+    }
+    if (!authorization.permissions(from, call).readsRegistry()) {
+      throw new IllegalArgumentException(
+          AccessControl.DENIED
+              + ": the tokens of this agent may not read all nodes and services; ask a server");
+    }
+    return agents.apply(from, request);
+  }
+
+  private CompletionStage<Reply> nextPart(PeerIdentity from, byte[] body) {
+    ResponsePart.Continuation nextPart =
+        pendingResponses.take(from.server(), ForwardingCodec.ticket(body));
+    if (nextPart == null) {
+      return refused("this response is no longer available");
+    }
+    if (ForwardingCodec.isDropped(body)) {
+      nextPart.drop();
+      return done(NOTHING);
+    }
+    return limited(
+        nextPart.next().toCompletableFuture(),
+        part -> ForwardingCodec.encode(part, next -> pendingResponses.keep(from.server(), next)),
+        ResponsePart::drop);
+  }
+
+  /**
+   * Returns the result of some work as a reply if fewer than the maximum number of calls are in
+   * progress. Cancelling the reply cancels the work.
+   *
+   * @param drop releases the rest of a result that was complete only after the reply was cancelled
+   */
+  private <T> CompletableFuture<Reply> limited(
+      CompletableFuture<T> work, Function<T, byte[]> encoding, Consumer<T> drop) {
+    CompletableFuture<Reply> answer = new CompletableFuture<>();
+    if (inProgress.incrementAndGet() > MAX_CALLS) {
+      answer.complete(
+          Reply.of(Reply.Status.BUSY, "too many calls of client agents are in progress"));
+    }
+    var _ =
+        answer.whenComplete(
+            (_, _) -> {
+              inProgress.decrementAndGet();
+              work.cancel(false);
+            });
+    var _ =
+        work.whenComplete(
+            (value, failure) -> {
+              if (failure == null) {
+                if (!answer.complete(new Reply(Reply.Status.DONE, encoding.apply(value)))) {
+                  drop.accept(value);
+                }
+              } else if (!(failure instanceof CancellationException)) {
+                answer.complete(ForwardingCodec.refusal(failure));
+              }
+            });
+    return answer;
+  }
+
+  private static CompletionStage<Reply> done(byte[] body) {
+    return CompletableFuture.completedStage(new Reply(Reply.Status.DONE, body));
+  }
+
+  private static CompletionStage<Reply> refused(String why) {
+    return CompletableFuture.completedStage(Reply.of(Reply.Status.REFUSED, why));
+  }
+}

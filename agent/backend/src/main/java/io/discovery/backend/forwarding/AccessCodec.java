@@ -1,0 +1,203 @@
+package io.discovery.backend.forwarding;
+
+import io.discovery.acl.AccessSettings;
+import io.discovery.acl.Caller;
+import io.discovery.acl.Credential;
+import io.discovery.acl.Identity;
+import io.discovery.acl.Permissions;
+import io.discovery.acl.RuleSet;
+import io.discovery.catalog.AclRule;
+import io.discovery.rpc.wire.AgentAccessMessage;
+import io.discovery.rpc.wire.AuthorizeRequest;
+import io.discovery.rpc.wire.CallerMessage;
+import io.discovery.rpc.wire.IdentityMessage;
+import io.discovery.rpc.wire.PermissionsMessage;
+import io.discovery.rpc.wire.RemoteCallerMessage;
+
+/**
+ * Encodes and decodes the bodies of AUTHORIZE ({@code access.proto}). Decoding throws {@link
+ * IllegalArgumentException} for invalid bytes.
+ */
+public final class AccessCodec {
+  private AccessCodec() {}
+
+  /** A call of AUTHORIZE. */
+  public sealed interface Question {
+    /** Asks for the identity of a token or certificate. */
+    record Resolve(Credential credential) implements Question {}
+
+    /**
+     * Asks for the {@link AgentAccess} of the caller.
+     *
+     * @param seen the server waits while its ACL state has this index
+     */
+    record Follow(Credential.Token dns, long seen) implements Question {}
+  }
+
+  /** Encodes a call. */
+  public static byte[] encode(Question question) {
+    AuthorizeRequest.Builder m = AuthorizeRequest.newBuilder();
+    switch (question) {
+      case Question.Follow follow -> m.setDnsToken(follow.dns().secret()).setSeen(follow.seen());
+      case Question.Resolve(Credential.Token token) -> m.setToken(token.secret());
+      case Question.Resolve(Credential.Certificate certificate) ->
+          m.setCertificate(message(certificate.holder()));
+      case Question.Resolve(Credential.Agent _) ->
+          throw new IllegalArgumentException("only servers resolve agents");
+    }
+    return m.build().toByteArray();
+  }
+
+  /** Encodes the reply to {@link Question.Resolve}. */
+  public static byte[] encode(Identity identity) {
+    return message(identity).toByteArray();
+  }
+
+  /** Encodes the reply to {@link Question.Follow}. */
+  public static byte[] encode(AgentAccess access) {
+    AccessSettings settings = access.settings();
+    return AgentAccessMessage.newBuilder()
+        .setIndex(access.index())
+        .setEnforcing(settings.enforcing())
+        .setCertnames(settings.certnames())
+        .setAcls(settings.acls())
+        .setDefaultAllow(settings.defaultAllow())
+        .setAgent(message(access.agent()))
+        .setDns(message(access.dns()))
+        .build()
+        .toByteArray();
+  }
+
+  /** Decodes a call. */
+  public static Question decodeQuestion(byte[] body) {
+    AuthorizeRequest m = ForwardingCodec.read("request", () -> AuthorizeRequest.parseFrom(body));
+    return switch (m.getSubjectCase()) {
+      case TOKEN -> new Question.Resolve(new Credential.Token(m.getToken()));
+      case CERTIFICATE ->
+          new Question.Resolve(new Credential.Certificate(certificate(m.getCertificate())));
+      case DNS_TOKEN -> new Question.Follow(new Credential.Token(m.getDnsToken()), m.getSeen());
+      case SUBJECT_NOT_SET -> throw new IllegalArgumentException("the request names no credential");
+    };
+  }
+
+  /** Decodes the reply to {@link Question.Resolve}. */
+  public static Identity decodeIdentity(byte[] body) {
+    return identity(ForwardingCodec.read("identity", () -> IdentityMessage.parseFrom(body)));
+  }
+
+  /** Decodes the reply to {@link Question.Follow}. */
+  public static AgentAccess decodeAccess(byte[] body) {
+    AgentAccessMessage m =
+        ForwardingCodec.read("permissions", () -> AgentAccessMessage.parseFrom(body));
+    return new AgentAccess(
+        m.getIndex(),
+        new AccessSettings(m.getEnforcing(), m.getCertnames(), m.getAcls(), m.getDefaultAllow()),
+        identity(m.getAgent()),
+        identity(m.getDns()));
+  }
+
+  static CallerMessage message(Caller caller) {
+    CallerMessage.Builder m = CallerMessage.newBuilder();
+    switch (caller) {
+      case Caller.Agent c -> m.setAgent(c.node());
+      case Caller.LocalUser c -> m.setLocalUser(c.name()).setTrusted(c.privileged());
+      case Caller.Certificate c ->
+          m.setCertname(c.certname()).setRole(c.role()).setAuthRole(c.authRole());
+      case Caller.Remote c ->
+          m.setRemote(
+              RemoteCallerMessage.newBuilder()
+                  .setDatacenter(c.datacenter())
+                  .setClient(c.client())
+                  .setPermissions(c.permissions().name()));
+      case Caller.Host c -> m.setHost(c.address()).setTrusted(c.trusted());
+    }
+    return m.build();
+  }
+
+  private static IdentityMessage message(Identity identity) {
+    return IdentityMessage.newBuilder()
+        .setWithoutAcls(message(identity.withoutAcls()))
+        .setWithAcls(message(identity.withAcls()))
+        .setAccessor(identity.accessor())
+        .setExpiresAt(identity.expiresAt())
+        .build();
+  }
+
+  private static PermissionsMessage message(Permissions permissions) {
+    PermissionsMessage.Builder m = PermissionsMessage.newBuilder();
+    switch (permissions) {
+      case Permissions.BuiltIn p -> m.setBuiltIn(p.name());
+      case Permissions.OwnNode p -> m.setOwnNode(p.node());
+      case Permissions.Union p -> m.setUnion(pair(p.first(), p.second()));
+      case Permissions.Intersection p -> m.setIntersection(pair(p.first(), p.second()));
+      case RuleSet p -> {
+        var rules = PermissionsMessage.Rules.newBuilder().setDefaultAllow(p.defaultAllow());
+        for (AclRule each : p.rules()) {
+          rules.addRules(
+              PermissionsMessage.Rule.newBuilder()
+                  .setResource(each.resource().name())
+                  .setName(each.name())
+                  .setPrefix(each.prefix())
+                  .setLevel(each.level().name()));
+        }
+        m.setRules(rules);
+      }
+    }
+    return m.build();
+  }
+
+  private static PermissionsMessage.Pair.Builder pair(Permissions first, Permissions second) {
+    return PermissionsMessage.Pair.newBuilder().setFirst(message(first)).setSecond(message(second));
+  }
+
+  static Caller caller(CallerMessage m) {
+    return switch (m.getKindCase()) {
+      case AGENT -> new Caller.Agent(m.getAgent());
+      case LOCAL_USER -> new Caller.LocalUser(m.getLocalUser(), m.getTrusted());
+      case CERTNAME -> certificate(m);
+      case REMOTE ->
+          new Caller.Remote(
+              m.getRemote().getDatacenter(),
+              m.getRemote().getClient(),
+              Permissions.BuiltIn.valueOf(m.getRemote().getPermissions()));
+      case HOST -> new Caller.Host(m.getHost(), m.getTrusted());
+      case KIND_NOT_SET -> new Caller.Host("unknown", false);
+    };
+  }
+
+  private static Caller.Certificate certificate(CallerMessage m) {
+    return new Caller.Certificate(m.getCertname(), m.getRole(), m.getAuthRole());
+  }
+
+  private static Identity identity(IdentityMessage m) {
+    return new Identity(
+        permissions(m.getWithoutAcls()),
+        permissions(m.getWithAcls()),
+        m.getAccessor(),
+        m.getExpiresAt());
+  }
+
+  private static Permissions permissions(PermissionsMessage m) {
+    return switch (m.getKindCase()) {
+      case BUILT_IN -> Permissions.BuiltIn.valueOf(m.getBuiltIn());
+      case OWN_NODE -> new Permissions.OwnNode(m.getOwnNode());
+      case UNION -> permissions(m.getUnion().getFirst()).or(permissions(m.getUnion().getSecond()));
+      case INTERSECTION ->
+          permissions(m.getIntersection().getFirst())
+              .and(permissions(m.getIntersection().getSecond()));
+      case RULES ->
+          new RuleSet(
+              m.getRules().getRulesList().stream().map(AccessCodec::rule).toList(),
+              m.getRules().getDefaultAllow());
+      case KIND_NOT_SET -> Permissions.BuiltIn.NONE;
+    };
+  }
+
+  private static AclRule rule(PermissionsMessage.Rule m) {
+    return new AclRule(
+        AclRule.Resource.valueOf(m.getResource()),
+        m.getName(),
+        m.getPrefix(),
+        AclRule.Level.valueOf(m.getLevel()));
+  }
+}

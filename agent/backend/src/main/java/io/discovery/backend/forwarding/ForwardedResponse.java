@@ -1,0 +1,16 @@
+package io.discovery.backend.forwarding;
+
+import java.util.List;
+
+/**
+ * The response to a {@link ForwardedRequest}.
+ *
+ * @param about as in the request; empty if a server of an older version has answered the request
+ *     itself
+ */
+public record ForwardedResponse(
+    int status, List<ForwardedRequest.Header> headers, ResponsePart body, String about) {
+  public ForwardedResponse {
+    headers = List.copyOf(headers);
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.backend.clientrpc;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,167 @@
+package io.discovery.document;
+
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonStreamContext;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.io.JsonEOFException;
+
+/**
+ * Explains syntax errors in JSON to users, based on the character at which the parser stopped. The
+ * parser's own messages name its classes and options.
+ */
+final class SyntaxProblems {
+  private SyntaxProblems() {}
+
+  static DocumentException nothing(String source) {
+    return JsonDocument.refuse(
+        source, Position.START, "", "it is empty", "write an object, or remove it");
+  }
+
+  static DocumentException explain(
+      String source, char[] text, JsonParser parser, JsonProcessingException failure) {
+    JsonLocation stopped = failure.getLocation();
+    Position at = JsonDocument.position(stopped == null ? parser.currentLocation() : stopped);
+    JsonStreamContext context = parser.getParsingContext();
+    if (failure instanceof StreamConstraintsException) {
+      return JsonDocument.refuse(source, at, "", "a number or key is too long", "shorten it");
+    }
+    if (failure instanceof JsonEOFException) {
+      return JsonDocument.refuse(
+          source,
+          at,
+          "",
+          "the text ends before " + unfinished(context, parser) + " does",
+          "complete it; a tool should write a temporary file and then rename it");
+    }
+    int offset = offset(text, at);
+    String message = failure.getOriginalMessage();
+    return atCharacter(source, text, offset, at, context, message == null ? "" : message);
+  }
+
+  private static String unfinished(JsonStreamContext context, JsonParser parser) {
+    JsonToken last = parser.currentToken();
+    if (last == JsonToken.VALUE_STRING) {
+      return "a string";
+    }
+    return context.inArray() ? "a list" : context.inObject() ? "an object" : "a value";
+  }
+
+  private static DocumentException atCharacter(
+      String source,
+      char[] text,
+      int offset,
+      Position at,
+      JsonStreamContext context,
+      String message) {
+    if (message.startsWith("Illegal unquoted character")) {
+      return JsonDocument.refuse(
+          source,
+          at,
+          "",
+          "a line break or control character inside a string",
+          "end the string with \" before it, or write \\n or \\t");
+    }
+    if (message.contains("escape")) {
+      return JsonDocument.refuse(
+          source, at, "", "a backslash sequence that JSON does not have", "write \\\\ for a \\");
+    }
+    boolean number =
+        message.startsWith("Invalid numeric value") || message.contains("in numeric value");
+    if (number && !context.inRoot()) {
+      return JsonDocument.refuse(
+          source,
+          at,
+          "",
+          "not a JSON number",
+          "write digits without leading zeros or +, such as 8140 or 0.5");
+    }
+    char found = offset < text.length ? text[offset] : ' ';
+    // A letter or digit may begin a password without quotes; the position shows it well enough.
+    String shown =
+        Character.isLetterOrDigit(found) || Character.isWhitespace(found)
+            ? ""
+            : "'" + DisplayText.printable(String.valueOf(found)) + "'";
+    MessageParts parts = messageParts(text, offset, found, context, message);
+    return JsonDocument.refuse(
+        source, at, parts.namesCharacter() ? shown : "", parts.reason(), parts.remedy());
+  }
+
+  private static MessageParts messageParts(
+      char[] text, int offset, char found, JsonStreamContext context, String message) {
+    if (message.startsWith("Non-standard token")) {
+      return noValue();
+    }
+    if (found == '/' || found == '#') {
+      return new MessageParts(
+          "JSON has no comments", "remove it; write remarks under `notes`", true);
+    }
+    if (found == '\'') {
+      return new MessageParts("a string in single quotes", "use double quotes", true);
+    }
+    if ((found == '}' || found == ']') && previous(text, offset) == ',') {
+      return new MessageParts("a comma before the closing bracket", "remove that comma", true);
+    }
+    if (found == '}' || found == ']') {
+      String open = context.inArray() ? "a list" : context.inObject() ? "an object" : "nothing";
+      return new MessageParts(
+          "this bracket does not match: " + open + " is open here", "check the brackets", true);
+    }
+    if (message.contains("comma to separate")) {
+      return new MessageParts(
+          "a comma is missing before this", "write , between two entries", true);
+    }
+    if (message.contains("colon to separate")) {
+      return new MessageParts("a colon is missing after the key", "write \"key\": value", true);
+    }
+    if (context.inObject() && message.contains("double-quote to start")) {
+      return new MessageParts("a key must be in double quotes", "write \"key\": value", false);
+    }
+    if (context.inRoot()) {
+      return new MessageParts(
+          "this is not JSON",
+          "begin with {; name a YAML file *.yaml, and an HCL file *.hcl",
+          false);
+    }
+    return noValue();
+  }
+
+  private static MessageParts noValue() {
+    return new MessageParts("not a JSON value", "put text in double quotes", false);
+  }
+
+  private static char previous(char[] text, int offset) {
+    int at = Math.min(offset, text.length) - 1;
+    while (at >= 0 && Character.isWhitespace(text[at])) {
+      at--;
+    }
+    return at >= 0 ? text[at] : ' ';
+  }
+
+  private static int offset(char[] text, Position at) {
+    int line = 1;
+    int column = 1;
+    for (int i = 0; i < text.length; i++) {
+      if (line == at.line() && column == at.column()) {
+        return i;
+      }
+      boolean newline = text[i] == '\n' || (text[i] == '\r' && !followedByNewline(text, i));
+      column = newline ? 1 : column + 1;
+      line = newline ? line + 1 : line;
+    }
+    return text.length;
+  }
+
+  private static boolean followedByNewline(char[] text, int at) {
+    return at + 1 < text.length && text[at + 1] == '\n';
+  }
+
+  /**
+   * The parts of a message.
+   *
+   * @param namesCharacter whether the character at which the parser stopped is the mistake
+   */
+  private record MessageParts(String reason, String remedy, boolean namesCharacter) {}
+}

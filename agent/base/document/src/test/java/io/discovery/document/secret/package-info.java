@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.document.secret;
+
+import org.jspecify.annotations.NullMarked;

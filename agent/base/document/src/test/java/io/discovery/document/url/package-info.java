@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.document.url;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,19 @@
+package io.discovery.os;
+
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the failure of a future for a log line or a response. */
+public final class Failures {
+  private Failures() {}
+
+  /** Returns the message of the failure; the name of its class only if it has no message. */
+  public static String reason(@Nullable Throwable failure) {
+    Throwable cause =
+        failure instanceof CompletionException && failure.getCause() != null
+            ? failure.getCause()
+            : failure;
+    String message = cause == null ? null : cause.getMessage();
+    return message == null ? String.valueOf(cause) : message;
+  }
+}

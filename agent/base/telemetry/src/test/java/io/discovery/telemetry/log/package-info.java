@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.telemetry.log;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.telemetry.metrics;
+
+import org.jspecify.annotations.NullMarked;

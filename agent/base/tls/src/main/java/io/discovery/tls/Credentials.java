@@ -1,0 +1,400 @@
+package io.discovery.tls;
+
+import io.vertx.core.buffer.Buffer;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509CRL;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The certificates of this agent and the authorities that it trusts, as read from the files at one
+ * moment. Immutable; any thread.
+ */
+public final class Credentials {
+  private static final byte[] SAMPLE = {'d', 'i', 's', 'c', 'o', 'v', 'e', 'r', 'y'};
+
+  private static final char[] NO_PASSWORD = {};
+
+  /** Beginning of a PEM block (RFC 7468). */
+  private static final String BEGIN = "-----BEGIN ";
+
+  /** Cipher suites of TLS 1.3 (RFC 8446 §B.4). The configuration selects only those of TLS 1.2. */
+  private static final List<String> TLS_1_3_SUITES =
+      List.of("TLS_AES_256_GCM_SHA384", "TLS_AES_128_GCM_SHA256", "TLS_CHACHA20_POLY1305_SHA256");
+
+  /** The JDK's name for the authentication type of TLS 1.3. */
+  private static final String ANY_AUTH_TYPE = "UNKNOWN";
+
+  private final TlsSettings settings;
+  private final SSLContext context;
+  private final KeyManager[] keys;
+  private final @Nullable PeerVerifier verifier;
+  private final String description;
+  private final List<X509Certificate> authorities;
+  private final List<X509CRL> listsInFile;
+  private final List<X509CRL> revocations;
+  private final String revokedDigest;
+
+  private Credentials(
+      TlsSettings settings,
+      SSLContext context,
+      KeyManager[] keys,
+      @Nullable PeerVerifier verifier,
+      String description,
+      List<X509Certificate> authorities,
+      List<X509CRL> listsInFile,
+      List<X509CRL> revocations,
+      String revokedDigest) {
+    this.listsInFile = List.copyOf(listsInFile);
+    this.revocations = List.copyOf(revocations);
+    this.authorities = List.copyOf(authorities);
+    this.revokedDigest = revokedDigest;
+    this.settings = settings;
+    this.context = context;
+    this.keys = keys;
+    this.verifier = verifier;
+    this.description = description;
+  }
+
+  /**
+   * Reads the files. Blocks.
+   *
+   * @throws IOException with the problem and its remedy
+   */
+  public static Credentials read(TlsSettings settings) throws IOException {
+    return of(settings, settings.files().read(), RevocationLists.NONE);
+  }
+
+  static Credentials of(
+      TlsSettings settings, TlsFiles.Contents contents, RevocationLists downloaded)
+      throws IOException {
+    TlsFiles files = settings.files();
+    try {
+      List<X509Certificate> own =
+          files.certificate().isEmpty()
+              ? List.of()
+              : certificates("cert_file", files.certificate(), contents.certificate());
+      KeyManager[] keys = own.isEmpty() ? new KeyManager[0] : keys(files, contents, own);
+      List<X509Certificate> authorities = new ArrayList<>();
+      for (Buffer each : contents.authorities()) {
+        authorities.addAll(certificates("ca_file", files.authorities(), each));
+      }
+      List<X509CRL> inFile = revocations(files, contents.revocations(), authorities);
+      List<X509CRL> revocations = new ArrayList<>(inFile);
+      revocations.addAll(downloaded.signedBy(authorities));
+      authorities.removeIf(one -> revocations.stream().anyMatch(list -> list.isRevoked(one)));
+      PeerVerifier verifier =
+          files.authorities().isEmpty()
+              ? null
+              : new PeerVerifier(
+                  pathVerifier(authorities),
+                  revocations,
+                  requiresLists(settings),
+                  settings.names());
+      SSLContext context = SSLContext.getInstance("TLS");
+      // Without a configured authority no certificate is trusted; null would trust the public
+      // authorities of the JDK.
+      context.init(
+          keys, verifier == null ? new TrustManager[0] : new TrustManager[] {verifier}, null);
+      checkSuites(settings.cipherSuites(), context);
+      SortedSet<String> revoked = RevocationLists.revoked(revocations);
+      return new Credentials(
+          settings,
+          context,
+          keys,
+          verifier,
+          describe(own, authorities, revoked.size()),
+          authorities,
+          inFile,
+          revocations,
+          RevocationLists.digest(revoked));
+    } catch (GeneralSecurityException e) {
+      throw new IOException("certificates cannot be used: " + e.getMessage(), e);
+    }
+  }
+
+  private static boolean requiresLists(TlsSettings settings) {
+    return !settings.files().revocations().isEmpty();
+  }
+
+  /**
+   * Returns a factory for connections without a certificate, which verifies servers by the
+   * authorities and lists of all these credentials.
+   */
+  static SSLSocketFactory anonymousClient(List<Credentials> all) throws IOException {
+    try {
+      PeerVerifier verifier =
+          new PeerVerifier(
+              pathVerifier(all.stream().flatMap(each -> each.authorities.stream()).toList()),
+              all.stream().flatMap(each -> each.revocations.stream()).toList(),
+              all.stream().anyMatch(each -> requiresLists(each.settings)),
+              Set.of());
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, new TrustManager[] {verifier}, null);
+      return context.getSocketFactory();
+    } catch (GeneralSecurityException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private static List<X509Certificate> certificates(String configKey, String file, Buffer pem)
+      throws IOException {
+    List<X509Certificate> found = new ArrayList<>();
+    try {
+      CertificateFactory.getInstance("X.509")
+          .generateCertificates(new ByteArrayInputStream(pem.getBytes()))
+          .forEach(each -> found.add((X509Certificate) each));
+      checkWhole(pem, found.size());
+    } catch (CertificateException e) {
+      throw new IOException(
+          "%s %s contains no valid PEM certificates (%s); replace the file"
+              .formatted(configKey, file, e.getMessage()),
+          e);
+    }
+    if (found.isEmpty()) {
+      throw new IOException(configKey + " " + file + " contains no certificate; replace the file");
+    }
+    return found;
+  }
+
+  /**
+   * Rejects files with an incomplete last block, as while a file is being written. The JDK ignores
+   * such a block.
+   */
+  private static void checkWhole(Buffer pem, int found) throws CertificateException {
+    int begun = pem.toString(StandardCharsets.ISO_8859_1).split(BEGIN, -1).length - 1;
+    if (begun > found) {
+      throw new CertificateException(
+          "only %d of %d PEM blocks are complete".formatted(found, begun));
+    }
+  }
+
+  private static KeyManager[] keys(
+      TlsFiles files, TlsFiles.Contents contents, List<X509Certificate> own)
+      throws IOException, GeneralSecurityException {
+    PrivateKey key;
+    try {
+      key = PrivateKeys.read(contents.key().toString(StandardCharsets.ISO_8859_1));
+    } catch (GeneralSecurityException | RuntimeException e) {
+      throw new IOException(
+          "key_file %s contains no valid PEM private key (%s); replace the file with a key that has no passphrase"
+              .formatted(files.key(), e.getMessage()),
+          e);
+    }
+    if (!matches(key, own.getFirst().getPublicKey())) {
+      throw new IOException(
+          "key_file %s does not belong to the certificate in cert_file %s; replace both files"
+              .formatted(files.key(), files.certificate()));
+    }
+    // The key store stays in memory. A store of another type would encrypt the key, which takes a
+    // third of a second.
+    KeyStore store = KeyStore.getInstance("JKS");
+    store.load(null, null);
+    store.setKeyEntry("own", key, NO_PASSWORD, own.toArray(X509Certificate[]::new));
+    KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
+    factory.init(store, NO_PASSWORD);
+    return factory.getKeyManagers();
+  }
+
+  private static boolean matches(PrivateKey key, PublicKey certified) {
+    String algorithm =
+        switch (key.getAlgorithm()) {
+          case "RSA" -> "SHA256withRSA";
+          case "EC" -> "SHA256withECDSA";
+          default -> key.getAlgorithm();
+        };
+    try {
+      Signature signature = Signature.getInstance(algorithm);
+      signature.initSign(key);
+      signature.update(SAMPLE);
+      byte[] signed = signature.sign();
+      signature.initVerify(certified);
+      signature.update(SAMPLE);
+      return signature.verify(signed);
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Returns the revocation lists, verified if a trusted authority issued them. An empty file is
+   * valid and contains no list.
+   */
+  private static List<X509CRL> revocations(
+      TlsFiles files, Buffer pem, List<X509Certificate> authorities) throws IOException {
+    List<X509CRL> found = new ArrayList<>();
+    if (pem.length() == 0) {
+      return found;
+    }
+    try {
+      CertificateFactory.getInstance("X.509")
+          .generateCRLs(new ByteArrayInputStream(pem.getBytes()))
+          .forEach(each -> found.add((X509CRL) each));
+      checkWhole(pem, found.size());
+      if (found.isEmpty()) {
+        throw new IOException(
+            "crl_file " + files.revocations() + " contains no revocation list; replace the file");
+      }
+      for (X509CRL list : found) {
+        for (X509Certificate authority : authorities) {
+          if (authority.getSubjectX500Principal().equals(list.getIssuerX500Principal())) {
+            list.verify(authority.getPublicKey());
+          }
+        }
+      }
+    } catch (GeneralSecurityException e) {
+      throw new IOException(
+          "crl_file %s contains no valid revocation lists of the authorities in %s (%s); replace the file"
+              .formatted(files.revocations(), files.authorities(), e.getMessage()),
+          e);
+    }
+    return found;
+  }
+
+  private static void checkSuites(List<String> wanted, SSLContext context) throws IOException {
+    List<String> known = List.of(context.getSupportedSSLParameters().getCipherSuites());
+    for (String each : wanted) {
+      if (!known.contains(each)) {
+        throw new IOException(
+            "tls_cipher_suites contains %s, which is not supported; a supported suite is %s"
+                .formatted(each, "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384"));
+      }
+    }
+  }
+
+  /** Returns a trust manager that accepts certificates issued by one of these authorities. */
+  static X509ExtendedTrustManager pathVerifier(List<X509Certificate> authorities)
+      throws GeneralSecurityException, IOException {
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    for (int i = 0; i < authorities.size(); i++) {
+      store.setCertificateEntry("authority" + i, authorities.get(i));
+    }
+    TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+    factory.init(store);
+    return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+  }
+
+  private static String describe(
+      List<X509Certificate> own, List<X509Certificate> authorities, int revoked) {
+    return "name=%s until=%s authorities=%d revoked=%d"
+        .formatted(
+            own.isEmpty() ? "none" : CertificateNames.principal(own.getFirst()),
+            own.isEmpty() ? "never" : own.getFirst().getNotAfter().toInstant(),
+            authorities.size(),
+            revoked);
+  }
+
+  /** Creates the TLS engine of one connection. */
+  SSLEngine engine(boolean client) {
+    return engine(context, client);
+  }
+
+  /**
+   * Creates an engine that requires a certificate of the authority, with any name. It has a context
+   * of its own, so that no session is resumed by a connection with other rules.
+   */
+  SSLEngine engineForAnyName(boolean client) {
+    try {
+      SSLContext own = SSLContext.getInstance("TLS");
+      own.init(
+          keys,
+          verifier == null ? new TrustManager[0] : new TrustManager[] {verifier.withoutNames()},
+          null);
+      SSLEngine engine = engine(own, client);
+      engine.setNeedClientAuth(true);
+      return engine;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("the same certificates were usable before", e);
+    }
+  }
+
+  private SSLEngine engine(SSLContext from, boolean client) {
+    SSLEngine engine = from.createSSLEngine();
+    engine.setUseClientMode(client);
+    SSLParameters parameters = engine.getSSLParameters();
+    parameters.setProtocols(settings.protocols().toArray(String[]::new));
+    if (!settings.cipherSuites().isEmpty()) {
+      List<String> suites = new ArrayList<>(TLS_1_3_SUITES);
+      suites.addAll(settings.cipherSuites());
+      parameters.setCipherSuites(suites.toArray(String[]::new));
+    }
+    if (!client && verifier != null) {
+      if (settings.verifyIncoming()) {
+        parameters.setNeedClientAuth(true);
+      } else {
+        parameters.setWantClientAuth(settings.requestsCertificates());
+      }
+    }
+    engine.setSSLParameters(parameters);
+    return engine;
+  }
+
+  List<X509Certificate> authorities() {
+    return authorities;
+  }
+
+  List<X509CRL> listsInFile() {
+    return listsInFile;
+  }
+
+  String revokedDigest() {
+    return revokedDigest;
+  }
+
+  /** Returns a factory for client connections. */
+  public SSLSocketFactory socketFactory() {
+    return context.getSocketFactory();
+  }
+
+  /**
+   * Checks a certificate again that was accepted before.
+   *
+   * @param server whether the peer is the server of the connection
+   * @throws CertificateException with the reason if it is no longer accepted
+   */
+  void verify(X509Certificate[] chain, boolean server, boolean anyName)
+      throws CertificateException {
+    if (verifier == null) {
+      return;
+    }
+    if (server) {
+      (anyName ? verifier.withoutNames() : verifier).checkServerTrusted(chain, ANY_AUTH_TYPE);
+    } else {
+      verifier.checkClientTrusted(chain, ANY_AUTH_TYPE);
+    }
+  }
+
+  /** Returns whether a certificate has one of the expected server names. */
+  boolean isExpected(X509Certificate certificate) {
+    return verifier == null || verifier.isExpected(certificate);
+  }
+
+  /** Returns a description for the log. */
+  @Override
+  public String toString() {
+    return description;
+  }
+}

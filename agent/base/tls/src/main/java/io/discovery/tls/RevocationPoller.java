@@ -1,0 +1,235 @@
+package io.discovery.tls;
+
+import io.discovery.os.PrivateFile;
+import java.io.IOException;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509CRL;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks the addresses in {@code crl_url} periodically for changed revocation lists, puts them in
+ * force, and stores them for the next start. If an address fails, the next one is asked; if all
+ * fail, the last lists stay in force.
+ */
+public final class RevocationPoller implements AutoCloseable {
+  private static final System.Logger LOG = System.getLogger("io.discovery.tls");
+
+  /** Leaves time for two rotations of the gossip key and a failure detection within a minute. */
+  static final long INTERVAL_SECONDS = 15;
+
+  /**
+   * Every five minutes a poll begins with the first address again and is unconditional: lists that
+   * are copied from another machine may arrive with a time that has already been asked for.
+   */
+  static final int POLLS_PER_ROUND = 20;
+
+  /** Puppet has no address for the full list then, and nothing in a list says which one it is. */
+  private static final String INFRA_CRL =
+      "with enable-infra-crl, Puppet's CA publishes only the revocations of infrastructure nodes;"
+          + " then set crl_url to a copy of its ca_crl.pem";
+
+  private final List<RevocationSource> sources;
+  private final List<Tls> ports;
+  private final Path file;
+  private final CountDownLatch closed = new CountDownLatch(1);
+
+  /** The last logged problem of each address that has one. */
+  private final Map<RevocationSource, String> problems = new HashMap<>();
+
+  private RevocationLists lists = RevocationLists.NONE;
+  private RevocationLists stored = RevocationLists.NONE;
+  private String failure = "";
+  private long polls;
+
+  /** Index of the address that has answered last. */
+  private int current;
+
+  /** The credentials of the ports from which {@link #sockets} was made. */
+  private List<Credentials> trusted = List.of();
+
+  private @Nullable SSLSocketFactory sockets;
+
+  /**
+   * Puts the lists of the last run in force. Blocks.
+   *
+   * @param ports at least one, all with the same {@link TlsSettings#revocationsUrls}
+   * @param data data directory of the agent
+   */
+  public RevocationPoller(List<Tls> ports, Path data) {
+    this.ports = List.copyOf(ports);
+    sources =
+        ports.getFirst().settings().revocationsUrls().stream().map(RevocationSource::new).toList();
+    file = data.resolve("downloaded-crl.pem");
+    try {
+      if (Files.exists(file)) {
+        use(Files.readAllBytes(file));
+        stored = lists;
+      }
+    } catch (IOException e) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "stored revocation lists ignored file=%s: %s; the next download replaces them"
+              .formatted(file, e.getMessage()));
+    }
+  }
+
+  /** Starts to poll, on a thread of its own. */
+  public void start() {
+    if (sources.stream().anyMatch(RevocationSource::isPuppet)) {
+      LOG.log(
+          System.Logger.Level.INFO,
+          "revocation lists are downloaded crl_url=" + sources + ": " + INFRA_CRL);
+    }
+    Thread.ofPlatform().name("revocations").daemon().start(this::run);
+  }
+
+  private void run() {
+    try {
+      do {
+        pollAndLog();
+      } while (!closed.await(INTERVAL_SECONDS, TimeUnit.SECONDS));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void pollAndLog() {
+    try {
+      poll();
+      if (!failure.isEmpty()) {
+        LOG.log(
+            System.Logger.Level.INFO,
+            "revocation lists are current again crl_url=" + sources.get(current));
+      }
+      failure = "";
+    } catch (IOException | RuntimeException e) {
+      String why = String.valueOf(e.getMessage());
+      if (!why.equals(failure)) {
+        LOG.log(
+            System.Logger.Level.WARNING,
+            "revocation lists not updated " + why + "; the last ones stay in force");
+      }
+      failure = why;
+    }
+  }
+
+  /**
+   * Asks the addresses until one answers. Blocks.
+   *
+   * @throws IOException with the problem of each address
+   */
+  void poll() throws IOException {
+    if (polls++ % POLLS_PER_ROUND == 0) {
+      current = 0;
+      sources.forEach(RevocationSource::forget);
+    }
+    List<RevocationSource> failed = new ArrayList<>();
+    List<String> reasons = new ArrayList<>();
+    for (int i = 0; i < sources.size(); i++) {
+      RevocationSource source = sources.get(current);
+      try {
+        ask(source);
+      } catch (IOException e) {
+        failed.add(source);
+        reasons.add("crl_url=" + source + ": " + reason(e));
+        current = (current + 1) % sources.size();
+        continue;
+      }
+      for (int j = 0; j < failed.size(); j++) {
+        warn(failed.get(j), "revocation lists come from another address " + reasons.get(j));
+      }
+      store();
+      return;
+    }
+    throw new IOException(String.join("; ", reasons));
+  }
+
+  private static String reason(IOException failure) {
+    return failure instanceof UnknownHostException
+        ? "its host name cannot be resolved; correct crl_url"
+        : failure.getMessage() + "; check that server";
+  }
+
+  private void ask(RevocationSource source) throws IOException {
+    SSLSocketFactory factory = sockets();
+    // Taken before the request, so that the authority's answer cannot be older by chance.
+    List<X509CRL> inFiles = trusted.stream().flatMap(each -> each.listsInFile().stream()).toList();
+    source.download(
+        factory,
+        download -> {
+          use(download);
+          if (lists.isOlderThan(inFiles)) {
+            warn(
+                source,
+                "revocations may be missed crl_url=%s: its list is older than that in crl_file; %s"
+                    .formatted(source, INFRA_CRL));
+          } else {
+            problems.remove(source);
+          }
+        });
+  }
+
+  private void warn(RevocationSource source, String problem) {
+    if (!problem.equals(problems.put(source, problem))) {
+      LOG.log(System.Logger.Level.WARNING, problem);
+    }
+  }
+
+  /**
+   * Returns the factory for the credentials in force. After a change of them the server is verified
+   * again, on a new connection, and asked for all lists, of which more may be trusted now.
+   */
+  private SSLSocketFactory sockets() throws IOException {
+    List<Credentials> inForce = ports.stream().map(Tls::inForce).toList();
+    if (sockets == null || !inForce.equals(trusted)) {
+      sockets = Credentials.anonymousClient(inForce);
+      trusted = inForce;
+      sources.forEach(RevocationSource::forget);
+    }
+    return sockets;
+  }
+
+  private void use(byte[] download) throws IOException {
+    RevocationLists now = lists.updated(download, authorities());
+    if (!now.equals(lists)) {
+      for (Tls each : ports) {
+        each.revoke(now);
+        LOG.log(System.Logger.Level.INFO, "revocation lists of crl_url in force " + each);
+      }
+      lists = now;
+    }
+  }
+
+  private void store() throws IOException {
+    if (!lists.equals(stored)) {
+      try {
+        PrivateFile.replace(file, lists.pem());
+      } catch (IOException e) {
+        throw new IOException("file=" + file + ": " + e.getMessage(), e);
+      }
+      stored = lists;
+    }
+  }
+
+  private List<X509Certificate> authorities() {
+    return ports.stream()
+        .flatMap(each -> each.inForce().authorities().stream())
+        .distinct()
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+  }
+}

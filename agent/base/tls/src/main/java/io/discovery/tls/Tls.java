@@ -1,0 +1,290 @@
+package io.discovery.tls;
+
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
+import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
+import java.security.SignatureException;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.PKIXReason;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * TLS on one port, with the certificates that are currently in force. Any thread, unless stated
+ * otherwise.
+ */
+public final class Tls {
+  private static final System.Logger LOG = System.getLogger("io.discovery.tls");
+
+  /** Maximum duration of a handshake, ms. */
+  private static final long HANDSHAKE_MILLIS = 10_000;
+
+  /**
+   * Signs and verifies, which takes milliseconds each time. One thread does this for all
+   * connections, so that a client that opens connections all day uses no more than this thread, and
+   * never an event loop. The queue is bounded because the connections are.
+   */
+  private static final ThreadPoolExecutor HANDSHAKES =
+      new ThreadPoolExecutor(
+          1,
+          1,
+          10,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          Thread.ofPlatform().name("handshakes").daemon().factory());
+
+  static {
+    HANDSHAKES.allowCoreThreadTimeOut(true);
+  }
+
+  /** Marks the connections of {@link #secureForAnyName}. */
+  private static final AttributeKey<Boolean> ANY_NAME = AttributeKey.valueOf("anyName");
+
+  private final String port;
+  private final TlsSettings settings;
+  private final Set<Channel> open = ConcurrentHashMap.newKeySet();
+  private volatile Credentials inForce;
+
+  /** The files as last read, whether their content is in force or not. Guarded by this. */
+  private TlsFiles.Contents lastRead;
+
+  /** The files and the downloaded lists that are in force. Guarded by this. */
+  private TlsFiles.Contents lastValid;
+
+  private RevocationLists downloaded = RevocationLists.NONE;
+  private volatile String revokedDigest;
+
+  private Tls(String port, TlsSettings settings, TlsFiles.Contents lastRead, Credentials inForce) {
+    this.port = port;
+    this.settings = settings;
+    this.lastRead = lastRead;
+    this.inForce = inForce;
+    lastValid = lastRead;
+    revokedDigest = inForce.revokedDigest();
+  }
+
+  /**
+   * Reads the certificates. Blocks.
+   *
+   * @param port name of the port, for the log
+   * @throws IOException with the problem and its remedy
+   */
+  public static Tls read(String port, TlsSettings settings) throws IOException {
+    TlsFiles.Contents contents = settings.files().read();
+    return new Tls(
+        port, settings, contents, Credentials.of(settings, contents, RevocationLists.NONE));
+  }
+
+  /** Returns the settings of the port. */
+  public TlsSettings settings() {
+    return settings;
+  }
+
+  /**
+   * Adds TLS to an accepted connection, before anything is read from it. Called on its event loop.
+   *
+   * @param refused called with the reason if the handshake fails; the connection is closed then
+   */
+  public void answer(Channel channel, Consumer<String> refused) {
+    if (settings.required()) {
+      channel.pipeline().addFirst(handler(channel, false, refused));
+    } else {
+      channel.pipeline().addFirst(new PlainOrTls(() -> handler(channel, false, refused)));
+    }
+  }
+
+  /**
+   * Adds TLS to an outgoing connection. Called on its event loop, on which the result completes:
+   * with an empty string, or with the reason why the server is not accepted. The connection is
+   * closed then.
+   */
+  public CompletionStage<String> secureOutgoing(Channel channel) {
+    CompletableFuture<String> outcome = new CompletableFuture<>();
+    SslHandler handler = handler(channel, true, outcome::complete);
+    handler.handshakeFuture().addListener(_ -> outcome.complete(""));
+    channel.pipeline().addFirst(handler);
+    return outcome;
+  }
+
+  /**
+   * Adds mutual TLS that accepts every certificate of the authority; the caller then checks {@link
+   * #names}. Called on the connection's event loop.
+   *
+   * @param refused called with the reason if the handshake fails; the connection is closed then
+   */
+  public void secureForAnyName(Channel channel, boolean client, Consumer<String> refused) {
+    channel.attr(ANY_NAME).set(true);
+    channel.pipeline().addFirst(handler(channel, client, refused));
+  }
+
+  /**
+   * Returns the names in the peer's certificate, in lower case; none before the handshake has
+   * ended.
+   */
+  public static Set<String> names(Channel channel) {
+    X509Certificate[] chain = peerCertificates(channel.pipeline().get(SslHandler.class));
+    return chain == null ? Set.of() : CertificateNames.all(chain[0]);
+  }
+
+  private SslHandler handler(Channel channel, boolean client, Consumer<String> refused) {
+    Credentials credentials = inForce;
+    SSLEngine engine =
+        channel.hasAttr(ANY_NAME)
+            ? credentials.engineForAnyName(client)
+            : credentials.engine(client);
+    SslHandler handler = new SslHandler(engine, false, HANDSHAKES);
+    handler.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS);
+    open.add(channel);
+    channel.closeFuture().addListener(_ -> open.remove(channel));
+    handler
+        .handshakeFuture()
+        .addListener(
+            done -> {
+              if (!done.isSuccess()) {
+                refused.accept(reason(done.cause()));
+              } else if (credentials != inForce) {
+                // The certificates were replaced during the handshake.
+                verifyAgain(channel);
+              }
+            });
+    return handler;
+  }
+
+  /** Describes a failed handshake for operators. */
+  private static String reason(Throwable failure) {
+    Throwable root = failure;
+    while (root.getCause() != null) {
+      root = root.getCause();
+    }
+    return switch (root) {
+      case NotSslRecordException _ ->
+          "it does not speak TLS, which this port requires; configure its certificates and"
+              + " verify_outgoing";
+      case CertPathBuilderException _, SignatureException _ ->
+          "its certificate was not issued by an authority in ca_file";
+      // An authority has the name of the issuer, but another key.
+      case CertPathValidatorException path when path.getReason() == PKIXReason.NO_TRUST_ANCHOR ->
+          "its certificate was not issued by an authority in ca_file";
+      case CertificateExpiredException _ ->
+          "its certificate has expired (" + root.getMessage() + "); renew it";
+      case CertificateNotYetValidException _ ->
+          "its certificate is not valid yet (" + root.getMessage() + "); compare the clocks";
+      case ClosedChannelException _ -> "it closed the connection during the TLS handshake";
+      default -> String.valueOf(root.getMessage());
+    };
+  }
+
+  /**
+   * Returns the name in the peer's certificate, or null if it has sent none. Called on the
+   * connection's event loop, once something was read from the connection.
+   */
+  public @Nullable String principal(Channel channel) {
+    X509Certificate[] chain = peerCertificates(channel.pipeline().get(SslHandler.class));
+    return chain == null ? null : CertificateNames.principal(chain[0]);
+  }
+
+  /**
+   * Returns whether the peer's certificate is that of a server, which has one of the expected
+   * names. Called on the connection's event loop, once something was read from the connection.
+   */
+  public boolean namesServer(Channel channel) {
+    X509Certificate[] chain = peerCertificates(channel.pipeline().get(SslHandler.class));
+    return chain != null && inForce.isExpected(chain[0]);
+  }
+
+  private static X509Certificate @Nullable [] peerCertificates(@Nullable SslHandler handler) {
+    if (handler == null) {
+      return null;
+    }
+    try {
+      Certificate[] chain = handler.engine().getSession().getPeerCertificates();
+      return Arrays.copyOf(chain, chain.length, X509Certificate[].class);
+    } catch (SSLPeerUnverifiedException e) {
+      return null;
+    }
+  }
+
+  /**
+   * Puts the content of the files in force unless it was read before. Takes a moment.
+   *
+   * @return whether the content is new
+   * @throws IOException if the content is incomplete; the previous certificates stay in force then
+   */
+  synchronized boolean renew(TlsFiles.Contents now) throws IOException {
+    if (now.equals(lastRead)) {
+      return false;
+    }
+    lastRead = now;
+    use(now, downloaded);
+    return true;
+  }
+
+  /** Puts downloaded lists in force, in addition to those in the file. Takes a moment. */
+  synchronized void revoke(RevocationLists lists) throws IOException {
+    use(lastValid, lists);
+  }
+
+  private void use(TlsFiles.Contents files, RevocationLists lists) throws IOException {
+    inForce = Credentials.of(settings, files, lists);
+    lastValid = files;
+    downloaded = lists;
+    open.forEach(this::verifyAgain);
+    revokedDigest = inForce.revokedDigest();
+  }
+
+  Credentials inForce() {
+    return inForce;
+  }
+
+  /**
+   * Returns a digest of the revoked certificates. It changes when their connections have been
+   * closed.
+   */
+  public String revokedDigest() {
+    return revokedDigest;
+  }
+
+  /** Returns a description for the log. */
+  @Override
+  public String toString() {
+    return "port=" + port + " " + inForce;
+  }
+
+  /** Closes the connection if its certificate would be refused now. */
+  private void verifyAgain(Channel channel) {
+    SslHandler handler = channel.pipeline().get(SslHandler.class);
+    X509Certificate[] chain = peerCertificates(handler);
+    if (handler == null || chain == null) {
+      return;
+    }
+    SSLEngine engine = handler.engine();
+    try {
+      inForce.verify(chain, engine.getUseClientMode(), channel.hasAttr(ANY_NAME));
+    } catch (CertificateException e) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "connection closed port=%s peer=%s: %s"
+              .formatted(port, channel.remoteAddress(), reason(e)));
+      var _ = channel.close();
+    }
+  }
+}

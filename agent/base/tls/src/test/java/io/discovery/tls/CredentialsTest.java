@@ -1,0 +1,108 @@
+package io.discovery.tls;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.util.List;
+import java.util.Set;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CredentialsTest {
+  @TempDir private Path directory;
+  private TestAuthority authority;
+
+  @BeforeEach
+  void createAuthority() {
+    authority = new TestAuthority(directory);
+  }
+
+  static TlsSettings settings(TlsFiles files, String... names) {
+    return new TlsSettings(
+        files, true, true, true, Set.of(names), TlsSettings.PROTOCOLS, List.of());
+  }
+
+  private static String refusal(TlsFiles files) {
+    return String.valueOf(
+        assertThrows(IOException.class, () -> Credentials.read(settings(files))).getMessage());
+  }
+
+  @Test
+  void filesWrittenByPuppetAreRead() throws IOException {
+    KeyPair keys = TestAuthority.keys("RSA", 2048);
+    TlsFiles files = authority.issue("a.example.test", keys);
+    // PKCS #1, as Ruby writes it.
+    byte[] pkcs1 =
+        PrivateKeyInfo.getInstance(keys.getPrivate().getEncoded())
+            .parsePrivateKey()
+            .toASN1Primitive()
+            .getEncoded();
+    authority.write("a.example.test.key", TestAuthority.pem("RSA PRIVATE KEY", pkcs1));
+    String described = Credentials.read(settings(files)).toString();
+    assertTrue(described.contains("name=a.example.test "), described);
+    assertTrue(described.contains("authorities=2 revoked=0"), described);
+  }
+
+  @Test
+  void authoritiesAreReadFromADirectory() throws IOException {
+    Path authorities = Files.createDirectory(directory.resolve("ca"));
+    Files.copy(directory.resolve("ca.pem"), authorities.resolve("puppet.pem"));
+    assertDoesNotThrow(
+        () -> Credentials.read(settings(new TlsFiles(authorities.toString(), "", "", ""))));
+    Files.delete(authorities.resolve("puppet.pem"));
+    String why = refusal(new TlsFiles(authorities.toString(), "", "", ""));
+    assertTrue(why.contains("is empty; put the authority's certificate in"), why);
+  }
+
+  @Test
+  void aKeyOfAnotherCertificateIsRefused() {
+    TlsFiles files = authority.issue("a.example.test");
+    authority.writeCertificate("a.example.test", TestAuthority.keys("EC", 256));
+    String why = refusal(files);
+    assertTrue(why.contains("does not belong to the certificate in cert_file"), why);
+  }
+
+  @Test
+  void anIncompleteFileIsRefused() throws IOException {
+    for (String file : List.of("ca.pem", "a.example.test.pem", "a.example.test.key", "crl.pem")) {
+      TlsFiles files = authority.issue("a.example.test");
+      String whole = Files.readString(directory.resolve(file));
+      authority.write(file, whole.substring(0, whole.length() - 60));
+      String why = refusal(files);
+      assertTrue(why.contains(file) && why.contains("replace the file"), why);
+      authority.write(file, whole);
+    }
+  }
+
+  @Test
+  void aMissingFileIsNamedWithItsConfigurationKey() throws IOException {
+    TlsFiles files = authority.issue("a.example.test");
+    Files.delete(directory.resolve("crl.pem"));
+    String why = refusal(files);
+    assertTrue(why.contains("crl_file " + directory.resolve("crl.pem") + " does not exist"), why);
+  }
+
+  @Test
+  void anEmptyRevocationFileIsValid() {
+    TlsFiles files = authority.issue("a.example.test");
+    authority.write("crl.pem", "");
+    assertDoesNotThrow(() -> Credentials.read(settings(files)));
+  }
+
+  @Test
+  void revocationListsSignedByAnotherAuthorityAreRefused(@TempDir Path otherDirectory)
+      throws IOException {
+    TlsFiles files = authority.issue("a.example.test");
+    TestAuthority impostor = new TestAuthority(otherDirectory);
+    authority.write("crl.pem", Files.readString(impostor.directory().resolve("crl.pem")));
+    String why = refusal(files);
+    assertTrue(why.contains("contains no valid revocation lists of the authorities"), why);
+  }
+}

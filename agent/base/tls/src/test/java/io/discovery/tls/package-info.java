@@ -1,0 +1,5 @@
+/** Tests of certificates in force, renewed and revoked, on local sockets. */
+@NullMarked
+package io.discovery.tls;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,127 @@
+package io.discovery.checks;
+
+import io.discovery.catalog.CheckStatus;
+import io.discovery.localstate.definition.CheckKind;
+import io.discovery.os.HostPort;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.HttpMethod;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * Runs checks by gRPC's health checking protocol, {@code grpc.health.v1.Health/Check}. A check is
+ * one HTTP/2 call with a message of one field in each direction, so it needs no library: the frames
+ * follow gRPC's "HTTP/2 protocol mapping", the messages its {@code health.proto}.
+ */
+final class GrpcRunner {
+  private static final String METHOD = "/grpc.health.v1.Health/Check";
+
+  /** Each message begins with a flag and its length. */
+  private static final int PREFIX = 5;
+
+  /** Longest response that is read. A valid one has two bytes after the prefix. */
+  private static final int MAX_RESPONSE_BYTES = 4096;
+
+  /** The values of {@code ServingStatus}. */
+  private static final List<String> STATUSES =
+      List.of("UNKNOWN", "SERVING", "NOT_SERVING", "SERVICE_UNKNOWN");
+
+  private static final int SERVING = 1;
+
+  private final Http2Dialer dialer;
+
+  GrpcRunner(Http2Dialer dialer) {
+    this.dialer = dialer;
+  }
+
+  void run(CheckKind.Grpc grpc, NetworkProbe probe) {
+    String target = new HostPort(grpc.host(), grpc.port()).toString();
+    String what = grpc.service().isEmpty() ? target : target + "/" + grpc.service();
+    dialer
+        .dial(probe, grpc.host(), grpc.port(), grpc.useTls(), grpc.tls())
+        .onSuccess(request -> send(grpc, what, request, probe));
+  }
+
+  private static void send(
+      CheckKind.Grpc grpc, String what, HttpClientRequest request, NetworkProbe probe) {
+    probe.onTimeout(() -> CheckResult.critical("gRPC check " + what + ": no answer in time"));
+    request
+        .setMethod(HttpMethod.POST)
+        .setURI(METHOD)
+        .putHeader("content-type", "application/grpc")
+        .putHeader("te", "trailers")
+        .send(question(grpc.service()))
+        .onSuccess(response -> receive(grpc, what, response, probe))
+        .onFailure(
+            e -> probe.end(CheckResult.critical("gRPC check " + what + ": " + e.getMessage())));
+  }
+
+  /** {@code message HealthCheckRequest { string service = 1; }} */
+  static Buffer question(String service) {
+    Buffer message = Buffer.buffer();
+    if (!service.isEmpty()) {
+      byte[] name = service.getBytes(StandardCharsets.UTF_8);
+      message.appendByte((byte) 0x0a);
+      int rest = name.length;
+      while (rest > 0x7f) {
+        message.appendByte((byte) ((rest & 0x7f) | 0x80));
+        rest >>>= 7;
+      }
+      message.appendByte((byte) rest).appendBytes(name);
+    }
+    return Buffer.buffer().appendByte((byte) 0).appendInt(message.length()).appendBuffer(message);
+  }
+
+  private static void receive(
+      CheckKind.Grpc grpc, String what, HttpClientResponse response, NetworkProbe probe) {
+    Buffer body = Buffer.buffer();
+    response.exceptionHandler(
+        e -> probe.end(CheckResult.critical("gRPC check " + what + ": " + e.getMessage())));
+    response.handler(
+        part -> {
+          body.appendBuffer(part);
+          if (body.length() > MAX_RESPONSE_BYTES) {
+            probe.end(CheckResult.critical("gRPC check " + what + ": the response is too long"));
+          }
+        });
+    response.endHandler(
+        _ -> {
+          CheckResult result = evaluate(what, response, body);
+          probe.end(
+              Certificates.checkExpiry(
+                  grpc.tls(), response.request().connection().sslSession(), result));
+        });
+  }
+
+  private static CheckResult evaluate(String what, HttpClientResponse response, Buffer body) {
+    String failed = "gRPC check " + what + ": ";
+    if (response.statusCode() != 200) {
+      return CheckResult.critical(failed + "HTTP " + response.statusCode() + " instead of gRPC");
+    }
+    // In a response without a message the status is among the headers.
+    String trailer = response.getTrailer("grpc-status");
+    String code = trailer == null ? response.getHeader("grpc-status") : trailer;
+    if (!"0".equals(code)) {
+      String trailingMessage = response.getTrailer("grpc-message");
+      String message =
+          trailingMessage == null ? response.getHeader("grpc-message") : trailingMessage;
+      String detail = message == null ? "" : ", " + message;
+      return CheckResult.critical(failed + "rpc error: code " + code + detail);
+    }
+    int status = status(body);
+    if (status == SERVING) {
+      return new CheckResult(CheckStatus.PASSING, "gRPC check " + what + ": success");
+    }
+    String name = status < STATUSES.size() ? STATUSES.get(status) : String.valueOf(status);
+    return CheckResult.critical("gRPC " + what + " serving status: " + name);
+  }
+
+  /** {@code message HealthCheckResponse { ServingStatus status = 1; }}; an absent status is 0. */
+  static int status(Buffer body) {
+    return body.length() >= PREFIX + 2 && body.getByte(PREFIX) == 0x08
+        ? body.getUnsignedByte(PREFIX + 1)
+        : 0;
+  }
+}

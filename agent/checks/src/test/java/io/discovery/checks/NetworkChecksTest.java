@@ -1,0 +1,350 @@
+package io.discovery.checks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.catalog.CheckStatus;
+import io.discovery.document.secret.Headers;
+import io.discovery.document.secret.Secret;
+import io.discovery.document.url.HttpUrl;
+import io.discovery.freeports.Ports;
+import io.discovery.localstate.CheckOutput;
+import io.discovery.localstate.definition.CheckDefinition;
+import io.discovery.localstate.definition.CheckKind;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.NetServer;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class NetworkChecksTest {
+  private final Vertx vertx = Vertx.vertx();
+  private final CheckRunners runners =
+      new CheckRunners(vertx, Path.of("/nonexistent"), "discovery", "127.0.0.1");
+  private HttpServer server = vertx.createHttpServer();
+  private int port;
+
+  @BeforeEach
+  void start() throws Exception {
+    server =
+        vertx
+            .createHttpServer()
+            .requestHandler(NetworkChecksTest::answer)
+            .listen(0, "127.0.0.1")
+            .toCompletionStage()
+            .toCompletableFuture()
+            .get(50, TimeUnit.SECONDS);
+    port = server.actualPort();
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    runners.stop().get(50, TimeUnit.SECONDS);
+    vertx.close().toCompletionStage().toCompletableFuture().get(50, TimeUnit.SECONDS);
+  }
+
+  private static void answer(HttpServerRequest request) {
+    switch (request.path()) {
+      case "/ok" -> request.response().end("fine");
+      case "/busy" -> request.response().setStatusCode(429).end();
+      case "/broken" -> request.response().setStatusCode(503).end("down");
+      case "/hop" -> request.response().setStatusCode(302).putHeader("Location", "/ok").end();
+      case "/round" -> request.response().setStatusCode(302).putHeader("Location", "/round").end();
+      case "/away" -> {
+        String host = request.getParam("token") + ".invalid";
+        request
+            .response()
+            .setStatusCode(302)
+            .putHeader("Location", "//" + host + request.uri())
+            .end();
+      }
+      case "/quote" ->
+          request
+              .body()
+              .onSuccess(
+                  body ->
+                      request
+                          .response()
+                          .setStatusMessage(request.getHeader("X-Key"))
+                          .end(request.uri() + " " + request.headers() + body));
+      case "/silent" -> request.pause();
+      case "/endless" -> {
+        request.response().setChunked(true);
+        writeEndlessly(request);
+      }
+      default ->
+          request
+              .body()
+              .onSuccess(
+                  body ->
+                      request
+                          .response()
+                          .end(
+                              request.method()
+                                  + " "
+                                  + request.authority()
+                                  + " "
+                                  + request.getHeader("X-Role")
+                                  + " "
+                                  + request.getHeader("Authorization")
+                                  + " "
+                                  + body));
+    }
+  }
+
+  private static void writeEndlessly(HttpServerRequest request) {
+    request
+        .response()
+        .write(Buffer.buffer("x".repeat(1000)))
+        .onSuccess(_ -> writeEndlessly(request));
+  }
+
+  private CheckResult run(CheckKind kind, Duration timeout) throws Exception {
+    CheckDefinition check =
+        new CheckDefinition(
+            "c", "c", "", "", CheckStatus.CRITICAL, kind, Duration.ofSeconds(10), timeout);
+    CompletableFuture<CheckResult> result = new CompletableFuture<>();
+    CheckRun _ = runners.run(check, result::complete);
+    return result.get(50, TimeUnit.SECONDS);
+  }
+
+  private CheckResult run(CheckKind kind) throws Exception {
+    return run(kind, Duration.ofSeconds(40));
+  }
+
+  private String url(String path) {
+    return "http://127.0.0.1:" + port + path;
+  }
+
+  private static CheckKind.Http get(String url) {
+    return new CheckKind.Http(HttpUrl.create(url), "GET", Headers.NONE, Secret.EMPTY, false);
+  }
+
+  @Test
+  void aTcpCheckPassesIfTheServerAcceptsTheConnection() throws Exception {
+    assertEquals(
+        new CheckResult(CheckStatus.PASSING, "TCP connect localhost:" + port + ": Success"),
+        run(new CheckKind.Tcp("localhost", port)));
+    assertEquals(
+        new CheckResult(CheckStatus.PASSING, "TCP connect 127.0.0.1:" + port + ": Success"),
+        run(new CheckKind.Tcp("127.0.0.1", port)));
+  }
+
+  @Test
+  void aFailedTcpCheckReportsTheReason() throws Exception {
+    int closed = Ports.free();
+    assertEquals(
+        CheckResult.critical("dial tcp 127.0.0.1:" + closed + ": connect: connection refused"),
+        run(new CheckKind.Tcp("127.0.0.1", closed)));
+    assertEquals(
+        CheckResult.critical("dial tcp [::1]:" + closed + ": connect: connection refused"),
+        run(new CheckKind.Tcp("::1", closed)));
+    assertEquals(
+        CheckResult.critical("dial tcp: lookup no-such-host.invalid: no such host"),
+        run(new CheckKind.Tcp("no-such-host.invalid", closed)));
+  }
+
+  @Test
+  void aTcpCheckTriesEveryAddressOfAName() throws Exception {
+    // The server listens only on the second address, IPv4 or IPv6.
+    List<InetAddress> addresses = List.of(InetAddress.getAllByName("localhost"));
+    try (ServerSocket last = new ServerSocket(0, 1, addresses.getLast())) {
+      assertEquals(
+          CheckStatus.PASSING, run(new CheckKind.Tcp("localhost", last.getLocalPort())).status());
+    }
+  }
+
+  @Test
+  void theStatusCodeDecidesAboutAnHttpCheck() throws Exception {
+    Map<String, CheckResult> table =
+        Map.of(
+            "/ok",
+            new CheckResult(CheckStatus.PASSING, "HTTP GET " + url("/…") + ": 200 OK Output: fine"),
+            "/busy",
+            new CheckResult(
+                CheckStatus.WARNING, "HTTP GET " + url("/…") + ": 429 Too Many Requests Output: "),
+            "/broken",
+            CheckResult.critical(
+                "HTTP GET " + url("/…") + ": 503 Service Unavailable Output: down"),
+            "/hop",
+            new CheckResult(
+                CheckStatus.PASSING, "HTTP GET " + url("/…") + ": 200 OK Output: fine"));
+    for (Map.Entry<String, CheckResult> row : table.entrySet()) {
+      assertEquals(row.getValue(), run(get(url(row.getKey()))));
+    }
+  }
+
+  @Test
+  void theExpectedStatusAndBodyDecideAboutAnHttpCheck() throws Exception {
+    Map<CheckKind.Http, CheckStatus> table =
+        Map.of(
+            expecting("/broken", true, List.of(200, 503), "down"), CheckStatus.PASSING,
+            expecting("/busy", true, List.of(200), ""), CheckStatus.CRITICAL,
+            expecting("/ok", true, List.of(204), ""), CheckStatus.CRITICAL,
+            expecting("/ok", true, List.of(), "fin"), CheckStatus.PASSING,
+            expecting("/ok", true, List.of(), "well"), CheckStatus.CRITICAL,
+            expecting("/hop", false, List.of(302), ""), CheckStatus.PASSING,
+            expecting("/hop", false, List.of(), ""), CheckStatus.CRITICAL);
+    for (Map.Entry<CheckKind.Http, CheckStatus> row : table.entrySet()) {
+      assertEquals(row.getValue(), run(row.getKey()).status(), row.getKey().toString());
+    }
+    assertEquals(
+        CheckResult.critical(
+            "The body does not contain \"well\"\nHTTP GET " + url("/…") + ": 200 OK Output: fine"),
+        run(expecting("/ok", true, List.of(), "well")));
+  }
+
+  private CheckKind.Http expecting(
+      String path, boolean followRedirects, List<Integer> status, String body) {
+    return new CheckKind.Http(
+        HttpUrl.create(url(path)),
+        "GET",
+        Headers.NONE,
+        Secret.EMPTY,
+        followRedirects,
+        status,
+        body,
+        CheckKind.Tls.DEFAULT);
+  }
+
+  @Test
+  void anHttpCheckSendsMethodHeadersHostCredentialsAndBody() throws Exception {
+    TreeMap<String, List<String>> header = new TreeMap<>();
+    header.put("Host", List.of("other.example:81"));
+    header.put("X-Role", List.of("web"));
+    String url = "http://me:secret@localhost:" + port + "/echo";
+    CheckResult result =
+        run(
+            new CheckKind.Http(
+                HttpUrl.create(url), "POST", Headers.of(header), Secret.of("hello"), false));
+    assertEquals(CheckStatus.PASSING, result.status());
+    String sent = "POST other.example:81 web <hidden> hello";
+    assertTrue(result.output().endsWith(sent), result.output());
+  }
+
+  @Test
+  void theOutputHasNoSecretOfTheRequestEvenIfTheServerRepeatsIt() throws Exception {
+    for (String path : List.of("/quote", "/away", "/round")) {
+      String output =
+          run(new CheckKind.Http(
+                  HttpUrl.create(url(path + "?token=s3cr3t1").replace("//", "//me:s3cr3t2@")),
+                  "POST",
+                  Headers.of(Map.of("X-Key", List.of("s3cr3t3"))),
+                  Secret.of("{\"password\": \"s3cr3t4\"}"),
+                  false))
+              .output();
+      assertTrue(path.equals("/round") || output.contains(Secret.HIDDEN), output);
+      assertFalse(output.contains("s3cr3t") || output.contains("bWU6czNjcjN0Mg"), output);
+    }
+  }
+
+  @Test
+  void aHeaderThatCannotBeSentIsNotQuoted() throws Exception {
+    Headers header = Headers.of(Map.of("X-Key", List.of("s3cr3t\u000b")));
+    assertEquals(
+        CheckResult.critical(
+            "Get \"" + url("/") + "\": a header has a character that HTTP does not allow"),
+        run(new CheckKind.Http(HttpUrl.create(url("/")), "GET", header, Secret.EMPTY, false)));
+  }
+
+  @Test
+  void aFailedHttpCheckReportsTheReason() throws Exception {
+    int closed = Ports.free();
+    String refused = "http://127.0.0.1:" + closed + "/x";
+    Map<String, String> table =
+        Map.of(
+            refused,
+            "Get \""
+                + refused.replace("/x", "/…")
+                + "\": dial tcp 127.0.0.1:"
+                + closed
+                + ": connect: connection refused",
+            "http://no-such-host.invalid/",
+            "Get \"http://no-such-host.invalid/\": dial tcp: lookup no-such-host.invalid:"
+                + " no such host",
+            url("/round"),
+            "Get \"" + url("/…") + "\": stopped after 10 redirects");
+    for (Map.Entry<String, String> row : table.entrySet()) {
+      assertEquals(CheckResult.critical(row.getValue()), run(get(row.getKey())));
+    }
+  }
+
+  @Test
+  void aResponseThatIsNotHttpIsReportedOnlyByTheResult() throws Exception {
+    NetServer other =
+        vertx
+            .createNetServer()
+            .connectHandler(socket -> socket.handler(_ -> socket.write("nonsense\r\n\r\n")))
+            .listen(0, "127.0.0.1")
+            .toCompletionStage()
+            .toCompletableFuture()
+            .get(50, TimeUnit.SECONDS);
+    List<String> logged = new CopyOnWriteArrayList<>();
+    Logger library = Logger.getLogger("io.vertx.core.net.impl.ConnectionBase");
+    library.setFilter(event -> logged.add(event.getMessage()));
+    try {
+      String url = "http://127.0.0.1:" + other.actualPort() + "/";
+      assertEquals(
+          CheckResult.critical("Get \"" + url + "\": invalid version format: NONSENSE"),
+          run(get(url)));
+    } finally {
+      library.setFilter(null);
+    }
+    assertEquals(List.of(), logged);
+  }
+
+  @Test
+  void aServerThatDoesNotRespondIsCriticalAfterTheTimeout() throws Exception {
+    CheckResult result = run(get(url("/silent")), Duration.ofMillis(300));
+    assertEquals(
+        CheckResult.critical(
+            "Get \""
+                + url("/…")
+                + "\": context deadline exceeded"
+                + " (Client.Timeout exceeded while awaiting headers)"),
+        result);
+  }
+
+  @Test
+  void anEndlessBodyIsReadOnlyUpToTheLimit() throws Exception {
+    CheckResult result = run(get(url("/endless")));
+    assertEquals(CheckStatus.PASSING, result.status());
+    assertTrue(result.output().getBytes(StandardCharsets.UTF_8).length <= CheckOutput.MAX_BYTES);
+  }
+
+  @Test
+  void aCancelledRunReportsNoResult() throws Exception {
+    CheckDefinition check =
+        new CheckDefinition(
+            "c",
+            "c",
+            "",
+            "",
+            CheckStatus.CRITICAL,
+            get(url("/silent")),
+            Duration.ofSeconds(10),
+            Duration.ofMillis(200));
+    CompletableFuture<CheckResult> result = new CompletableFuture<>();
+    runners.run(check, result::complete).cancel();
+    // A run with a longer timeout that started later has ended, so the cancelled one would have,
+    // too.
+    CheckResult _ = run(get(url("/silent")), Duration.ofMillis(300));
+    assertTrue(!result.isDone(), "reported a result");
+  }
+}

@@ -1,0 +1,372 @@
+package io.discovery.client;
+
+import io.discovery.acl.AccessSettings;
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.CommandFailure;
+import io.discovery.backend.LeaderRetry;
+import io.discovery.backend.PublishedState;
+import io.discovery.backend.access.AccessMode;
+import io.discovery.backend.access.AgentTokens;
+import io.discovery.backend.access.IdentitySource;
+import io.discovery.backend.clientrpc.LeaderCalls;
+import io.discovery.backend.forwarding.ForwardedRequest;
+import io.discovery.backend.forwarding.ForwardedResponse;
+import io.discovery.backend.forwarding.ForwardingCodec;
+import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.backend.forwarding.ServerState;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.CommandCodec;
+import io.discovery.catalog.Registry;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Topic;
+import io.discovery.catalog.TopicView;
+import io.discovery.federation.Reachability;
+import io.discovery.os.Failures;
+import io.discovery.raft.ReadConsistency;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.PeerConnections;
+import io.discovery.rpc.Reply;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** The catalog of a client agent, which has no log. Any thread; returns at once. */
+public final class RemoteCatalog implements CatalogAccess, RequestForwarder, AutoCloseable {
+  private static final System.Logger LOG = System.getLogger("io.discovery.remote");
+
+  /** Interval between two requests for a server's state, ms. */
+  private static final long POLL_MILLIS = 2_000;
+
+  /** Interval while no server can be reached, ms. */
+  private static final long RETRY_MILLIS = 500;
+
+  /** Number of failed requests since the start after which a warning is logged: five seconds. */
+  private static final int FAILURES_BEFORE_WARNING = 10;
+
+  /**
+   * If a server has not answered for this time, ms, it may have failed, although no other server
+   * has been tried yet. The age of the data grows from then on.
+   */
+  private static final long CURRENT_MILLIS = POLL_MILLIS + ServerClient.ANSWER_MILLIS;
+
+  /** Timeout of a command, ms. It is longer than a server tries to add the command to the log. */
+  private static final int COMMAND_MILLIS = 9_000;
+
+  /**
+   * The last state that a server sent, when it arrived, ns, and whether servers can still be
+   * reached.
+   */
+  private record Contact(ServerState serverState, long at, boolean reachable) {}
+
+  /** This agent's own access settings, which hold until a server has answered, and its tokens. */
+  public record Access(AccessSettings settings, AccessMode mode, AgentTokens tokens) {}
+
+  private final ServerDirectory directory;
+  private final RemoteIdentities identities;
+  private final ServerClient servers;
+  private final TopicFollower follower;
+  private final LeaderRetry retry = new LeaderRetry();
+  private final Context loop;
+  private final Topic own;
+  private final long maxStaleNanos;
+  private final CompletableFuture<@Nullable Void> ready;
+  private volatile Contact contact =
+      new Contact(
+          new ServerState(null, 0, "", 0, List.of(), List.of(), List.of()),
+          System.nanoTime(),
+          false);
+  private volatile Consumer<@Nullable List<Reachability>> datacenters = _ -> {};
+  private String server = "";
+  private volatile boolean closed;
+  private volatile boolean left;
+
+  /** Timer of the next request for a server's state; -1 if there is none. */
+  private long timer = -1;
+
+  private boolean polling;
+
+  /** Number of failed requests since the start. */
+  private int failures;
+
+  /**
+   * Starts to search for servers.
+   *
+   * @param connections connections to the servers
+   * @param node name of this agent's node
+   * @param maxStale age beyond which outdated data is no longer used to answer DNS queries
+   */
+  public RemoteCatalog(
+      Vertx vertx,
+      PeerConnections connections,
+      ServerDirectory directory,
+      String node,
+      Duration maxStale,
+      Access access) {
+    this.directory = directory;
+    loop = vertx.getOrCreateContext();
+    own = new Topic.OfNode(node);
+    maxStaleNanos = maxStale.toNanos();
+    servers =
+        new ServerClient(connections, directory, access.tokens(), RandomGenerator.getDefault());
+    follower = new TopicFollower(servers, loop, own);
+    identities =
+        new RemoteIdentities(servers, node, access, this::lastContactMillis, follower::refresh);
+    access.tokens().onChange(() -> identities.resume(true));
+    ready = new CompletableFuture<>();
+    directory.onChange(() -> loop.runOnContext(_ -> poll()));
+    loop.runOnContext(_ -> poll());
+    fetchOwnNode();
+  }
+
+  /** Requests this agent's node until a server has answered. */
+  private void fetchOwnNode() {
+    var _ =
+        follower
+            .fetch(own)
+            .whenComplete(
+                (_, failure) -> {
+                  if (failure == null) {
+                    ready.complete(null);
+                  } else if (!closed) {
+                    CompletableFuture.delayedExecutor(
+                            RETRY_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+                        .execute(this::fetchOwnNode);
+                  }
+                });
+  }
+
+  /** Completes when the servers' data about this agent's node is known. */
+  public CompletionStage<@Nullable Void> ready() {
+    return ready;
+  }
+
+  /** Returns the last state that a server sent. */
+  public ServerState serverState() {
+    return contact.serverState();
+  }
+
+  /** Sets who is told of the other datacenters; it gets null while no server can be reached. */
+  public void onDatacenters(Consumer<@Nullable List<Reachability>> listener) {
+    datacenters = listener;
+    // A server may have answered already.
+    loop.runOnContext(_ -> listener.accept(contact.serverState().datacenters()));
+  }
+
+  /** Returns what the servers say about policies and tokens. */
+  public IdentitySource identities() {
+    return identities;
+  }
+
+  /** Sends a call that may be repeated to any server. */
+  public CompletableFuture<Reply> callAnyServer(Call call) {
+    return servers.callAny(call);
+  }
+
+  /** Requests the state of a server. */
+  private void poll() {
+    if (closed || polling) {
+      return;
+    }
+    polling = true;
+    loop.owner().cancelTimer(timer);
+    var _ =
+        servers
+            .call(ServerClient.GET_STATE, /* idempotent= */ true, /* waitForServer= */ false)
+            .whenComplete((answer, failure) -> loop.runOnContext(_ -> polled(answer, failure)));
+  }
+
+  private void polled(ServerClient.@Nullable Answer answer, @Nullable Throwable failure) {
+    boolean reachable = answer != null && answer.reply().status() == Reply.Status.DONE;
+    // The next request must follow in any case.
+    polling = false;
+    timer =
+        loop.owner()
+            .setTimer(reachable ? POLL_MILLIS : RETRY_MILLIS, _ -> loop.runOnContext(_ -> poll()));
+    if (answer != null && reachable) {
+      reached(answer.server(), ForwardingCodec.decodeState(answer.reply().body()));
+    } else {
+      unreachable(answer == null ? Failures.reason(failure) : answer.reply().text());
+    }
+  }
+
+  private void reached(String which, ServerState serverState) {
+    if (!contact.reachable()) {
+      LOG.log(System.Logger.Level.INFO, "server reached server=" + which);
+      directory.reached(which);
+    }
+    // In this order, so that an agent that has joined knows the datacenters.
+    datacenters.accept(serverState.datacenters());
+    contact = new Contact(serverState, System.nanoTime(), true);
+    servers.unreachable(false);
+    servers.setMembers(serverState.servers());
+    if (serverState.leader().isEmpty()) {
+      // Another server may know the leader; if none does, this server is soon used again.
+      servers.avoid(which);
+    }
+    identities.resume(!which.equals(server));
+    follower.resume(!which.equals(server));
+    server = which;
+    follower.removeUnused(true);
+    servers.closeUnused();
+  }
+
+  private void unreachable(String why) {
+    datacenters.accept(null);
+    servers.unreachable(true);
+    if (contact.reachable()) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "no server can be reached; queries are answered with the last known data: " + why);
+      contact = new Contact(contact.serverState(), contact.at(), false);
+    } else if (server.isEmpty() && ++failures == FAILURES_BEFORE_WARNING) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "no server reached yet tried="
+              + directory.servers()
+              + " why="
+              + why
+              + "; start a discovery agent with \"server\": true at one of these addresses");
+    }
+    follower.removeUnused(false);
+  }
+
+  /** Returns the data about this agent's node. */
+  @Override
+  public PublishedState published() {
+    Snapshot known = follower.known(own);
+    return published(known == null ? Snapshot.EMPTY : known);
+  }
+
+  private PublishedState published(Snapshot snapshot) {
+    Contact last = contact;
+    return new PublishedState(snapshot, 0, last.reachable() ? last.serverState().leader() : "");
+  }
+
+  @Override
+  public boolean canHold(List<Topic> topics) {
+    return topics.size() == 1
+        && TopicView.covers(topics.getFirst())
+        && !follower.isTooLong(topics.getFirst());
+  }
+
+  @Override
+  public @Nullable PublishedState published(List<Topic> topics) {
+    Snapshot known = canHold(topics) ? follower.known(topics.getFirst()) : null;
+    return known == null ? null : published(known);
+  }
+
+  @Override
+  public CompletionStage<?> fetch(List<Topic> topics) {
+    return follower.fetch(topics.getFirst());
+  }
+
+  /**
+   * Returns a registry that contains the topic completely, or null if the topic is unknown or its
+   * data is too old.
+   */
+  public @Nullable Registry registry(Topic topic) {
+    Snapshot known = follower.known(topic);
+    Contact last = contact;
+    return known == null || (!last.reachable() && System.nanoTime() - last.at() > maxStaleNanos)
+        ? null
+        : known.registry();
+  }
+
+  @Override
+  public boolean isCurrent(ReadConsistency guarantee) {
+    return false;
+  }
+
+  @Override
+  public CompletionStage<@Nullable Void> current(ReadConsistency guarantee) {
+    return CompletableFuture.failedStage(
+        new CommandFailure(CommandFailure.Kind.NO_SERVER, ServerClient.NO_SERVER));
+  }
+
+  @Override
+  public long lastContactMillis() {
+    return contact.serverState().contactMillis() + age();
+  }
+
+  @Override
+  public OptionalLong ageMillis() {
+    return OptionalLong.of(age());
+  }
+
+  /**
+   * Returns the age of the data, ms. It is 0 while a server can be reached, because the server
+   * reports every change at once.
+   */
+  private long age() {
+    Contact last = contact;
+    long silent = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - last.at());
+    return last.reachable() && silent <= CURRENT_MILLIS ? 0 : silent;
+  }
+
+  @Override
+  public CompletionStage<Applied> submit(Command command) {
+    return submit(command, "");
+  }
+
+  @Override
+  public CompletionStage<Applied> submit(Command command, String token) {
+    return left
+        ? CompletableFuture.failedStage(
+            new CommandFailure(CommandFailure.Kind.REFUSED, "this agent has left"))
+        : send(command, token)
+            .thenCompose(
+                applied -> {
+                  long index = follower.toLocalIndex(applied.index());
+                  return follower
+                      .awaitIndex(index)
+                      .thenApply(_ -> new Applied(index, applied.result()));
+                });
+  }
+
+  /**
+   * Removes a node from the catalog. After that, no further command of this agent is accepted.
+   * Fails with {@link CommandFailure}.
+   */
+  public CompletionStage<Applied> leave(String node) {
+    left = true;
+    return send(new Command.DeregisterNode(node), "")
+        .whenComplete((_, failure) -> left = failure == null);
+  }
+
+  private CompletionStage<Applied> send(Command command, String token) {
+    Call call =
+        new Call(Call.Method.SUBMIT, token, COMMAND_MILLIS, CommandCodec.encode(0, command));
+    return retry.run(
+        _ ->
+            servers
+                .call(call, /* idempotent= */ false, /* waitForServer= */ true)
+                .thenApply(ServerClient.Answer::reply)
+                .handle(LeaderCalls::outcome)
+                .thenCompose(outcome -> outcome));
+  }
+
+  @Override
+  public Watch watch(Topic topic, long index, Runnable wake) {
+    return follower.watch(topic, index, wake);
+  }
+
+  @Override
+  public CompletableFuture<ForwardedResponse> ask(ForwardedRequest request) {
+    return servers.forward(request);
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    retry.end();
+    follower.stop();
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.client;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.discovery.agent.clientrpc;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.discovery.agent.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.discovery.agent.datacenters;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.discovery.agent.remote;
-
-import org.jspecify.annotations.NullMarked;

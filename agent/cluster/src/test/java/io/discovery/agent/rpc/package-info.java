@@ -1,4 +1,0 @@
-@NullMarked
-package io.discovery.agent.rpc;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,83 @@
+package io.discovery.config;
+
+import io.discovery.document.Documents;
+import io.discovery.document.JsonDocument;
+import io.discovery.os.FileFailure;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A configuration file with its content.
+ *
+ * @param named whether the command line names the file; otherwise it is in a directory that the
+ *     command line names
+ * @param trusted whether only root and the agent's user can have written it, as far as that was
+ *     checked
+ * @param content may contain secrets; must not be modified
+ */
+public record ConfigFile(Path path, boolean named, boolean trusted, byte[] content) {
+  /** Reads a file; returns null if it cannot contain configuration. */
+  static @Nullable ConfigFile read(Path path, boolean named) throws ConfigException {
+    try {
+      if (Files.size(path) > JsonDocument.MAX_BYTES) {
+        return null;
+      }
+      byte[] content = Files.readAllBytes(path);
+      return named && isBlank(content) ? null : new ConfigFile(path, named, false, content);
+    } catch (IOException e) {
+      if (named) {
+        throw new ConfigException(
+            "configuration file "
+                + path
+                + " cannot be read ("
+                + FileFailure.why(e)
+                + "); correct the path or the file's permissions");
+      }
+      return null;
+    }
+  }
+
+  /** A blank file is an empty configuration: tools create a file first and fill it later. */
+  private static boolean isBlank(byte[] bytes) {
+    for (byte b : bytes) {
+      if (b > ' ') {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Paths of the configuration files in a directory, in alphabetical order. */
+  static List<Path> in(Path directory) throws ConfigException {
+    List<Path> found = new ArrayList<>();
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
+      for (Path entry : entries) {
+        String name = String.valueOf(entry.getFileName());
+        if (Documents.hasKnownExtension(name) && Files.isRegularFile(entry)) {
+          found.add(entry);
+        }
+      }
+    } catch (IOException e) {
+      throw new ConfigException(
+          "configuration directory "
+              + directory
+              + " cannot be read ("
+              + FileFailure.why(e)
+              + "); create it, or name another with -config-dir");
+    }
+    Collections.sort(found);
+    return found;
+  }
+
+  /** Without the content, because secrets must not get into a log. */
+  @Override
+  public String toString() {
+    return path.toString();
+  }
+}

@@ -1,0 +1,177 @@
+package io.discovery.config;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.discovery.document.DocumentException;
+import io.discovery.document.Fields;
+import io.discovery.document.JsonDocument;
+import io.discovery.document.Problems;
+import io.discovery.os.FileFailure;
+import io.discovery.os.FileTrust;
+import io.discovery.os.PrivateFile;
+import io.discovery.os.ServiceManager;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The configuration files with which the agent last served. If a restart finds broken files, the
+ * new process uses these instead, because the service manager has already ended the old process.
+ * This applies only to agents that a service manager runs; if a person starts an agent, it stops
+ * and reports the problems.
+ *
+ * <p>The files are stored in the data directory, readable only by the agent's user, as one line of
+ * JSON each. All methods block.
+ */
+public final class LastGoodConfiguration {
+  private static final System.Logger LOG = System.getLogger("io.discovery.config");
+
+  private static final String NAME = "last-good-configuration.jsonl";
+
+  /** Set by systemd for {@code StateDirectory=}, separated by colons. */
+  private static final String STATE_DIRECTORY = "STATE_DIRECTORY";
+
+  private LastGoodConfiguration() {}
+
+  /** Stores the files of a configuration with which the agent serves. */
+  public static void keep(AgentConfig config) {
+    if (!ServiceManager.isAvailable() || config.temporary() || !config.refused().isEmpty()) {
+      return;
+    }
+    Path file = config.dataDirectory().resolve(NAME).toAbsolutePath();
+    try {
+      byte[] text = text(config.files());
+      if (!Files.exists(file) || !Arrays.equals(text, Files.readAllBytes(file))) {
+        PrivateFile.replace(file, text);
+      }
+      link(file);
+    } catch (IOException e) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "last good configuration not kept file="
+              + file
+              + " why="
+              + FileFailure.why(e)
+              + "; a restart with a broken configuration would fail: check that file");
+    }
+  }
+
+  /**
+   * Links to the stored files from a known place, for when no readable file names the data
+   * directory.
+   */
+  private static void link(Path file) throws IOException {
+    Path state = stateDirectory();
+    if (state == null || !Files.isDirectory(state)) {
+      return;
+    }
+    Path link = state.resolve(NAME);
+    if (!Files.exists(link) || !Files.isSameFile(link, file)) {
+      Files.deleteIfExists(link);
+      Files.createSymbolicLink(link, file);
+    }
+  }
+
+  private static @Nullable Path stateDirectory() {
+    String all = System.getenv(STATE_DIRECTORY);
+    return all == null || all.isEmpty() ? null : Path.of(all.split(":", 2)[0]);
+  }
+
+  private static byte[] text(List<ConfigFile> files) throws IOException {
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    for (ConfigFile file : files) {
+      try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
+        json.writeStartObject();
+        json.writeStringField("file", file.path().toString());
+        json.writeBooleanField("named", file.named());
+        json.writeBooleanField("trusted", isTrusted(file));
+        json.writeStringField("content", new String(file.content(), StandardCharsets.UTF_8));
+        json.writeEndObject();
+      }
+      text.write('\n');
+    }
+    return text.toByteArray();
+  }
+
+  /** Checked before the file is read again: another user may have changed it since. */
+  private static boolean isTrusted(ConfigFile file) {
+    try {
+      return FileTrust.of(file.path()) == null
+          && Arrays.equals(file.content(), Files.readAllBytes(file.path()));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Reads the stored configuration, with the current options. Empty if there is none that can be
+   * used, or if no service manager runs the agent.
+   *
+   * @param refused why the current files cannot be used, one line for each problem
+   */
+  public static Optional<AgentConfig> read(AgentOptions options, String refused) {
+    if (!ServiceManager.isAvailable()) {
+      return Optional.empty();
+    }
+    for (Path directory : directories(options)) {
+      Path file = directory.resolve(NAME);
+      try {
+        if (Files.exists(file)) {
+          return Optional.of(ConfigReader.read(options, files(file), refused));
+        }
+      } catch (IOException e) {
+        LOG.log(System.Logger.Level.WARNING, unusable(file, FileFailure.why(e)));
+      } catch (ConfigException | DocumentException e) {
+        LOG.log(System.Logger.Level.WARNING, unusable(file, String.valueOf(e.getMessage())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static String unusable(Path file, String why) {
+    return "last good configuration not usable file=" + file + " why=" + why;
+  }
+
+  private static Set<Path> directories(AgentOptions options) {
+    Set<Path> directories = new LinkedHashSet<>();
+    try {
+      String named = ConfigReader.dataDirectory(options);
+      if (!named.isEmpty()) {
+        directories.add(Path.of(named));
+      }
+    } catch (InvalidPathException e) {
+      // The state directory links to the file, too.
+    }
+    Path state = stateDirectory();
+    if (state != null) {
+      directories.add(state);
+    }
+    return directories;
+  }
+
+  private static List<ConfigFile> files(Path file) throws IOException, DocumentException {
+    List<ConfigFile> files = new ArrayList<>();
+    for (String line : Files.readAllLines(file)) {
+      String source = file + ":" + (files.size() + 1);
+      byte[] text = line.getBytes(StandardCharsets.UTF_8);
+      Fields fields = Fields.of(JsonDocument.readObject(source, text), new Problems(source));
+      files.add(
+          new ConfigFile(
+              Path.of(fields.text("file", "")),
+              fields.bool("named", false),
+              fields.bool("trusted", false),
+              fields.text("content", "").getBytes(StandardCharsets.UTF_8)));
+    }
+    return files;
+  }
+}

@@ -1,0 +1,396 @@
+package io.discovery.config.files;
+
+import io.discovery.config.ConfigFile;
+import io.discovery.config.PolicyFiles;
+import io.discovery.config.Sections;
+import io.discovery.config.WatchFiles;
+import io.discovery.document.Problem;
+import io.discovery.localstate.definition.Declaration;
+import io.discovery.localstate.definition.DefinitionSet;
+import io.discovery.watches.Watch;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.nio.file.WatchKey;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Watches the configuration directories, and passes the definitions, watches, policies and Git
+ * sources to its listener, at the start and after every change. All methods may be called from any
+ * thread and return at once.
+ */
+public final class ConfigDirectories implements AutoCloseable {
+  private static final Logger LOG = System.getLogger("io.discovery.files");
+
+  /** Wait for further events after one, so that a rename or a burst of writes is one change. */
+  private static final Duration DEBOUNCE = Duration.ofMillis(2);
+
+  /** Longest wait for the end of a burst. */
+  private static final Duration MAX_DEBOUNCE = Duration.ofMillis(5);
+
+  /** Interval between two scans of all attributes, which find changes without an event. */
+  private static final Duration RESCAN = Duration.ofSeconds(10);
+
+  /** Interval between two scans while a directory is missing or cannot be watched. */
+  private static final Duration RESCAN_MISSING = Duration.ofSeconds(1);
+
+  /** Interval at which the end of a Puppet run is checked while it keeps removed definitions. */
+  private static final Duration RUN_CHECK_INTERVAL = Duration.ofMillis(500);
+
+  /** One of this many scans reads all contents: one every ten minutes. */
+  private static final int RESCANS_PER_REREAD = 60;
+
+  /** How long {@link #close} waits for a scan, which a network file system can block. */
+  private static final long STOP_MILLIS = 800;
+
+  /**
+   * The state of all definition files.
+   *
+   * @param inForce what each file declares, as far as it is in force
+   * @param quarantined the problems of each file that is refused, in part or as a whole
+   * @param watches the watches in force, of all files
+   * @param policies the policies that the files declare
+   * @param sections Git sources, prepared queries and the settings of notifications
+   */
+  public record Definitions(
+      SortedMap<String, Declaration> inForce,
+      SortedMap<String, List<Problem>> quarantined,
+      Set<Watch> watches,
+      PolicyFiles.Declared policies,
+      Sections.InForce sections) {}
+
+  /** Receives changes. */
+  @FunctionalInterface
+  public interface Listener {
+    /** Called on the files thread, first with the state at the start; must not block. */
+    void changed(Definitions definitions);
+  }
+
+  private sealed interface Message {
+    record Signalled(WatchKey key) implements Message {}
+
+    record Rescan(CompletableFuture<SortedMap<String, List<Problem>>> done) implements Message {}
+
+    record Stop() implements Message {}
+  }
+
+  private final LinkedBlockingQueue<Message> inbox = new LinkedBlockingQueue<>();
+  private final List<WatchedPath> roots;
+  private final BooleanSupplier puppetRuns;
+  private final Listener listener;
+  private final DefinitionSet set;
+  private final WatchFiles watchFiles = new WatchFiles();
+  private final PolicyFiles policyFiles = new PolicyFiles();
+  private final Sections sections = new Sections();
+  private final FileStates states;
+  private final UnreadFiles unread = new UnreadFiles();
+
+  /** Completes when the files thread has ended, so that no message is processed any more. */
+  private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
+  private volatile Definitions latest =
+      new Definitions(
+          Collections.emptySortedMap(),
+          Collections.emptySortedMap(),
+          Set.of(),
+          PolicyFiles.Declared.NOTHING,
+          Sections.InForce.NOTHING);
+
+  // The fields below are used by the files thread only.
+  private @Nullable InotifyWatches watches;
+
+  private SortedMap<String, List<Problem>> quarantined = Collections.emptySortedMap();
+  private boolean notified;
+  private long setWakesAt = Long.MAX_VALUE;
+  private boolean watchRun;
+
+  /** The first scan is due at once. */
+  private long rescanAt = System.nanoTime();
+
+  private int rescans;
+
+  private ConfigDirectories(
+      List<WatchedPath> roots,
+      DefinitionSet.Settings settings,
+      BooleanSupplier puppetRuns,
+      Listener listener) {
+    this.roots = roots;
+    this.puppetRuns = puppetRuns;
+    this.listener = listener;
+    this.set = new DefinitionSet(settings);
+    this.states = new FileStates(roots);
+  }
+
+  /**
+   * Starts the files thread.
+   *
+   * @param paths directories, and single files; they need not exist yet
+   * @param lastGood earlier contents of files in which something is refused now; what they declared
+   *     stays in force
+   * @param configKeys keys of the agent's configuration, which the same files may contain
+   * @param settleRemoved how long a removed definition stays in force in case it returns
+   * @param puppetRuns whether a run of the Puppet agent is in progress; definitions that it removes
+   *     stay in force until its end; called on the files thread
+   */
+  public static ConfigDirectories start(
+      Collection<Path> paths,
+      Collection<ConfigFile> lastGood,
+      Set<String> configKeys,
+      Duration settleRemoved,
+      BooleanSupplier puppetRuns,
+      Listener listener) {
+    List<WatchedPath> roots = new ArrayList<>();
+    for (Path path : paths) {
+      WatchedPath root = WatchedPath.of(path);
+      if (!roots.contains(root)) {
+        roots.add(root);
+      }
+    }
+    ConfigDirectories directories =
+        new ConfigDirectories(
+            List.copyOf(roots),
+            new DefinitionSet.Settings(settleRemoved, configKeys),
+            puppetRuns,
+            listener);
+    directories.adopt(lastGood);
+    Thread.ofPlatform().name("files").daemon().start(directories::run);
+    return directories;
+  }
+
+  /**
+   * Adopts earlier contents before the first scan, which finds how the files have changed. Their
+   * policies are ignored, because the cluster has newer ones.
+   */
+  private void adopt(Collection<ConfigFile> lastGood) {
+    SortedMap<String, DefinitionSet.PathState> files = new TreeMap<>();
+    for (ConfigFile file : lastGood) {
+      Path path = file.path().toAbsolutePath().normalize();
+      files.put(path.toString(), states.adopt(path, file.content(), file.trusted()));
+    }
+    if (!files.isEmpty()) {
+      var _ =
+          take(
+              new DefinitionSet.Input.Seen(
+                  sections.observe(watchFiles.observe(System.nanoTime(), files))));
+    }
+  }
+
+  /**
+   * Reads all files now. Completes on the files thread, after the listener was called, with the
+   * quarantined files by path. Fails with {@link RejectedExecutionException} after the end.
+   */
+  public CompletionStage<SortedMap<String, List<Problem>>> rescan() {
+    CompletableFuture<SortedMap<String, List<Problem>>> done = new CompletableFuture<>();
+    Message.Rescan rescan = new Message.Rescan(done);
+    inbox.add(rescan);
+    if (ended.isDone()) {
+      reject(rescan);
+    }
+    return done;
+  }
+
+  /** What the listener received last; empty before its first call. */
+  public Definitions definitions() {
+    return latest;
+  }
+
+  /** Stops watching; waits for a running scan. Definitions that were passed on stay in force. */
+  @Override
+  public void close() {
+    inbox.add(new Message.Stop());
+    var _ = ended.copy().completeOnTimeout(false, STOP_MILLIS, TimeUnit.MILLISECONDS).join();
+  }
+
+  private void run() {
+    watches = InotifyWatches.open(roots, key -> inbox.add(new Message.Signalled(key)));
+    try {
+      boolean running = true;
+      while (running) {
+        running = runIteration();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      if (watches != null) {
+        watches.close();
+      }
+      // Messages that are added from now on are failed by their sender; earlier ones are failed
+      // here.
+      ended.complete(true);
+      inbox.forEach(ConfigDirectories::reject);
+    }
+  }
+
+  private static void reject(Message message) {
+    if (message instanceof Message.Rescan rescan) {
+      rescan.done().completeExceptionally(new RejectedExecutionException("the agent is stopping"));
+    }
+  }
+
+  /** Runs one turn. A bug must not end the thread, because files must still be watched. */
+  private boolean runIteration() throws InterruptedException {
+    try {
+      return runOnce();
+    } catch (RuntimeException e) {
+      LOG.log(Level.ERROR, "reading definitions failed; this is a bug, please report it", e);
+      rescanAt = System.nanoTime() + RESCAN_MISSING.toNanos();
+      setWakesAt = Long.MAX_VALUE;
+      return true;
+    }
+  }
+
+  private boolean runOnce() throws InterruptedException {
+    long wait = Math.min(setWakesAt, rescanAt) - System.nanoTime();
+    Message message = inbox.poll(Math.max(0, wait), TimeUnit.NANOSECONDS);
+    switch (message) {
+      case null -> timePassed();
+      case Message.Stop stop -> {
+        return false;
+      }
+      case Message.Rescan rescan -> {
+        try {
+          scan(FileStates.Depth.CONTENT, Set.of(), new DefinitionSet.Input.ScanComplete());
+          rescan.done().complete(quarantined);
+        } finally {
+          // Has no effect unless the scan failed.
+          reject(rescan);
+        }
+      }
+      case Message.Signalled signalled -> {
+        return collectEvents(signalled);
+      }
+    }
+    return true;
+  }
+
+  private void timePassed() {
+    if (System.nanoTime() - rescanAt < 0) {
+      step(new DefinitionSet.Input.TimePassed());
+      return;
+    }
+    rescans++;
+    boolean reread = rescans % RESCANS_PER_REREAD == 0;
+    scan(
+        reread ? FileStates.Depth.CONTENT : FileStates.Depth.STAT,
+        Set.of(),
+        new DefinitionSet.Input.TimePassed());
+  }
+
+  /** Collects the events of the next moment, then checks all changed files at once. */
+  private boolean collectEvents(Message.Signalled first) throws InterruptedException {
+    InotifyWatches.Events events = new InotifyWatches.Events();
+    long latest = System.nanoTime() + MAX_DEBOUNCE.toNanos();
+    Message message = first;
+    while (message instanceof Message.Signalled signalled) {
+      if (watches != null) {
+        watches.process(signalled.key(), events);
+      }
+      long wait = Math.min(DEBOUNCE.toNanos(), latest - System.nanoTime());
+      message = inbox.poll(Math.max(0, wait), TimeUnit.NANOSECONDS);
+    }
+    if (events.everything || (events.others && states.anyLink())) {
+      scan(FileStates.Depth.STAT, events.touched, new DefinitionSet.Input.TimePassed());
+    } else {
+      readFiles(events.touched);
+    }
+    return switch (message) {
+      case null -> true;
+      case Message.Signalled signalled -> true;
+      case Message.Stop stop -> false;
+      case Message.Rescan rescan -> {
+        inbox.add(rescan);
+        yield true;
+      }
+    };
+  }
+
+  private void readFiles(Set<Path> touched) {
+    if (touched.isEmpty()) {
+      return;
+    }
+    SortedMap<String, DefinitionSet.PathState> changes = states.readFiles(touched);
+    if (changes.containsValue(new DefinitionSet.PathState.Gone())) {
+      // The file may have been renamed: find its new name too, or the id would be removed and
+      // added.
+      changes.putAll(states.scan(System.nanoTime(), FileStates.Depth.STAT, Set.of()));
+    }
+    if (!changes.isEmpty()) {
+      step(new DefinitionSet.Input.Seen(changes));
+    }
+  }
+
+  /** Scans everything, reads the given paths, then passes the last input to the definition set. */
+  private void scan(FileStates.Depth depth, Set<Path> closely, DefinitionSet.Input last) {
+    boolean watchedAll = watches != null && watches.refresh();
+    SortedMap<String, DefinitionSet.PathState> changes =
+        states.scan(System.nanoTime(), depth, closely);
+    if (!changes.isEmpty()) {
+      step(new DefinitionSet.Input.Seen(changes));
+    }
+    step(last);
+    unread.log(roots);
+    boolean soon = states.anyMissing() || !watchedAll;
+    rescanAt = System.nanoTime() + (soon ? RESCAN_MISSING : RESCAN).toNanos();
+  }
+
+  private void step(DefinitionSet.Input input) {
+    boolean changed = false;
+    if (watchRun || input instanceof DefinitionSet.Input.Seen) {
+      boolean live = puppetRuns.getAsBoolean();
+      watchFiles.puppetRun(System.nanoTime(), live);
+      changed = take(new DefinitionSet.Input.PuppetRun(live)).changed();
+    }
+    DefinitionSet.Output output =
+        take(
+            input instanceof DefinitionSet.Input.Seen seen
+                ? new DefinitionSet.Input.Seen(
+                    sections.observe(
+                        policyFiles.observe(watchFiles.observe(System.nanoTime(), seen.byPath()))))
+                : input);
+    Set<Watch> following = watchFiles.inForce();
+    changed |= output.changed() || !output.quarantined().equals(quarantined) || !notified;
+    PolicyFiles.Declared policies = policyFiles.declared(states.missingDirectories());
+    changed |= !following.equals(latest.watches()) || !policies.equals(latest.policies());
+    changed |= !sections.inForce().equals(latest.sections());
+    quarantined = output.quarantined();
+    if (!changed) {
+      return;
+    }
+    DefinitionChanges.between(notified ? latest.inForce() : null, output.inForce())
+        .forEach(DefinitionLog::log);
+    notified = true;
+    latest =
+        new Definitions(output.inForce(), quarantined, following, policies, sections.inForce());
+    try {
+      listener.changed(latest);
+    } catch (RuntimeException e) {
+      LOG.log(Level.ERROR, "listener failed; this is a bug, please report it", e);
+    }
+  }
+
+  private DefinitionSet.Output take(DefinitionSet.Input input) {
+    long now = System.nanoTime();
+    DefinitionSet.Output output = set.step(now, input);
+    watchRun = output.watchRun() || watchFiles.keepsForRun();
+    setWakesAt =
+        watchRun ? Math.min(output.wakeAt(), now + RUN_CHECK_INTERVAL.toNanos()) : output.wakeAt();
+    output
+        .reports()
+        .forEach(report -> DefinitionLog.log(report, watchFiles, policyFiles, sections));
+    return output;
+  }
+}

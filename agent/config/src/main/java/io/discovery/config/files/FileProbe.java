@@ -1,0 +1,157 @@
+package io.discovery.config.files;
+
+import io.discovery.document.JsonDocument;
+import io.discovery.document.Position;
+import io.discovery.document.Problem;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Examines one path without being blocked by it: only regular files of limited size are opened,
+ * after {@code stat}.
+ */
+final class FileProbe {
+  private static final String ATTRIBUTES = "unix:mode,dev,ino,size,lastModifiedTime,ctime";
+
+  /** The type bits of {@code st_mode} and their values, inode(7). */
+  private static final int TYPE = 0xf000;
+
+  private static final int REGULAR = 0x8000;
+  private static final int DIRECTORY = 0x4000;
+  private static final int FIFO = 0x1000;
+  private static final int SOCKET = 0xc000;
+
+  /** Longest chain of links that Linux follows, path_resolution(7). */
+  private static final int MAX_LINKS = 40;
+
+  private FileProbe() {}
+
+  /** The result of examining a path. */
+  sealed interface Found {
+    /** A regular file. */
+    record File(Stat stat) implements Found {}
+
+    /** Something that is not a readable file. */
+    record Unusable(Problem problem) implements Found {}
+
+    /** There is nothing at the path. */
+    record Missing() implements Found {}
+  }
+
+  /** Attributes that show a change of a file without reading it. */
+  record Stat(long device, long inode, long size, FileTime modified, FileTime changed) {}
+
+  /** Examines a path without opening it. */
+  static Found probe(Path path) {
+    try {
+      Map<String, Object> attributes = Files.readAttributes(path, ATTRIBUTES);
+      int type = number(attributes, "mode").intValue() & TYPE;
+      long size = number(attributes, "size").longValue();
+      if (type != REGULAR) {
+        return unusable(path, "is " + word(type) + ", not a file", "move or rename it");
+      }
+      if (size > JsonDocument.MAX_BYTES) {
+        return unusable(
+            path,
+            "has " + size + " bytes, more than " + JsonDocument.MAX_BYTES,
+            "split the file, or move data that is not a definition out of it");
+      }
+      return new Found.File(
+          new Stat(
+              number(attributes, "dev").longValue(),
+              number(attributes, "ino").longValue(),
+              size,
+              time(attributes, "lastModifiedTime"),
+              time(attributes, "ctime")));
+    } catch (IOException e) {
+      return failed(path, e);
+    }
+  }
+
+  private static Number number(Map<String, Object> attributes, String name) {
+    return (Number) Objects.requireNonNull(attributes.get(name));
+  }
+
+  private static FileTime time(Map<String, Object> attributes, String name) {
+    return (FileTime) Objects.requireNonNull(attributes.get(name));
+  }
+
+  /**
+   * Reads at most one byte more than a document may have; the caller refuses such a content. The
+   * JDK has no {@code O_NONBLOCK}, so a FIFO that replaces the file after {@link #probe} would
+   * block the reader. Only a user who may write the directory can do that.
+   */
+  static byte[] read(Path path) throws IOException {
+    try (InputStream in = Files.newInputStream(path)) {
+      return in.readNBytes(JsonDocument.MAX_BYTES + 1);
+    }
+  }
+
+  /** The state of a path that could not be examined or read. */
+  static Found failed(Path path, IOException failure) {
+    boolean link = Files.isSymbolicLink(path);
+    if (failure instanceof NoSuchFileException) {
+      return link
+          ? unusable(
+              path, "is a link to a missing file", "remove the link, or create what it points to")
+          : new Found.Missing();
+    }
+    if (failure instanceof AccessDeniedException) {
+      return unusable(
+          path,
+          "cannot be read by the agent's user",
+          "let that user read the file and enter the directories above it: chmod, or chown");
+    }
+    if (link && loops(path)) {
+      return unusable(path, "is a link that leads back to itself", "remove the link");
+    }
+    return unusable(path, "could not be read: " + reason(failure), "check the file and its disk");
+  }
+
+  private static Found unusable(Path path, String reason, String remedy) {
+    return new Found.Unusable(problem(path, reason, remedy));
+  }
+
+  static Problem problem(Path path, String reason, String remedy) {
+    return new Problem(path.toString(), Position.START, "", "", reason, remedy);
+  }
+
+  private static boolean loops(Path path) {
+    Path at = path;
+    for (int i = 0; i < MAX_LINKS; i++) {
+      if (!Files.isSymbolicLink(at)) {
+        return Files.notExists(at, LinkOption.NOFOLLOW_LINKS);
+      }
+      try {
+        at = at.resolveSibling(Files.readSymbolicLink(at));
+      } catch (IOException e) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  static String reason(IOException failure) {
+    String reason =
+        failure instanceof FileSystemException system ? system.getReason() : failure.getMessage();
+    return reason == null ? failure.getClass().getSimpleName() : reason;
+  }
+
+  private static String word(int type) {
+    return switch (type) {
+      case DIRECTORY -> "a directory";
+      case FIFO -> "a FIFO";
+      case SOCKET -> "a socket";
+      default -> "a device";
+    };
+  }
+}

@@ -1,0 +1,298 @@
+package io.discovery.config.files;
+
+import io.discovery.document.Problem;
+import io.discovery.localstate.definition.DefinitionPermissions;
+import io.discovery.localstate.definition.DefinitionSet.PathState;
+import io.discovery.os.FileTrust;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The last known state of every path, and the changes since then. Used by one thread. */
+final class FileStates {
+  /**
+   * How long a directory may be missing while it is replaced, before its files count as removed.
+   */
+  static final Duration SETTLE_DIRECTORY = Duration.ofSeconds(1);
+
+  /** For files without a visible command; a command that is hidden behind escapes is refused. */
+  private static final DefinitionPermissions NO_VISIBLE_COMMAND =
+      DefinitionPermissions.withoutCommands(
+          "commands are not accepted under a key with escape sequences",
+          "write \"args\" without escapes");
+
+  /** Differs from the attributes of every file. */
+  private static final FileProbe.Stat NO_ATTRIBUTES =
+      new FileProbe.Stat(0, 0, -1, FileTime.fromMillis(0), FileTime.fromMillis(0));
+
+  private final List<WatchedPath> roots;
+  private final Map<Path, Seen> seen = new HashMap<>();
+  private final Map<WatchedPath, Long> missingSince = new HashMap<>();
+
+  /** The last known state of a path: a file with this content, or something that is not a file. */
+  private sealed interface Seen {
+    record Content(FileProbe.Stat stat, long hash, boolean link, DefinitionPermissions trust)
+        implements Seen {}
+
+    record Unusable(Problem problem) implements Seen {}
+  }
+
+  /** How thoroughly files are compared. */
+  enum Depth {
+    /** By the attributes of {@code stat}. */
+    STAT,
+    /** By their contents. */
+    CONTENT
+  }
+
+  FileStates(List<WatchedPath> roots) {
+    this.roots = List.copyOf(roots);
+  }
+
+  /**
+   * Adopts an earlier content of a file, before any path is examined. The first scan reports the
+   * file even if it is unchanged.
+   */
+  PathState adopt(Path path, byte[] content, boolean trusted) {
+    DefinitionPermissions trust = trusted ? DefinitionPermissions.FULL : NO_VISIBLE_COMMAND;
+    seen.put(path, new Seen.Content(NO_ATTRIBUTES, hash(content), false, trust));
+    return new PathState.Contents(content, trust);
+  }
+
+  /** Reads the given paths and returns those that have changed. */
+  SortedMap<String, PathState> readFiles(Collection<Path> paths) {
+    SortedMap<String, PathState> changes = new TreeMap<>();
+    for (Path path : paths) {
+      examine(path, Depth.CONTENT, changes);
+    }
+    return changes;
+  }
+
+  /**
+   * Examines all paths and returns those that have changed.
+   *
+   * @param closely paths that are read in any case
+   */
+  SortedMap<String, PathState> scan(long now, Depth depth, Set<Path> closely) {
+    SortedMap<String, PathState> changes = new TreeMap<>();
+    Set<Path> there = new HashSet<>();
+    Set<Path> kept = new HashSet<>();
+    for (WatchedPath root : roots) {
+      switch (root.list()) {
+        case WatchedPath.Listing.Files listing -> {
+          missingSince.remove(root);
+          there.addAll(listing.files());
+          if (!root.single()) {
+            recordDirectoryProblem(root.path(), listing.problem().orElse(null), changes);
+          }
+        }
+        case WatchedPath.Listing.Missing missing -> {
+          if (isGone(now, root)) {
+            recordDirectoryProblem(root.path(), root.missing(), changes);
+          } else {
+            keep(root, kept);
+          }
+        }
+        case WatchedPath.Listing.Unlistable unlistable -> {
+          missingSince.remove(root);
+          keep(root, kept);
+          recordDirectoryProblem(root.path(), unlistable.problem(), changes);
+        }
+      }
+    }
+    for (Path path : List.copyOf(seen.keySet())) {
+      if (!there.contains(path) && !kept.contains(path) && !isDirectory(path)) {
+        gone(path, changes);
+      }
+    }
+    for (Path path : there) {
+      examine(path, closely.contains(path) ? Depth.CONTENT : depth, changes);
+    }
+    return changes;
+  }
+
+  /** Whether a directory has been missing for so long that its files count as removed. */
+  private boolean isGone(long now, WatchedPath root) {
+    long since = missingSince.computeIfAbsent(root, first -> now);
+    return now - since >= SETTLE_DIRECTORY.toNanos() || !anyOf(root);
+  }
+
+  private boolean anyOf(WatchedPath root) {
+    for (Path path : seen.keySet()) {
+      if (root.covers(path)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Keeps the files of a directory that cannot be listed at the moment. */
+  private void keep(WatchedPath root, Set<Path> kept) {
+    for (Path path : seen.keySet()) {
+      if (root.covers(path)) {
+        kept.add(path);
+      }
+    }
+  }
+
+  private boolean isDirectory(Path path) {
+    for (WatchedPath root : roots) {
+      if (!root.single() && root.path().equals(path)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Records a problem of the directory itself, or that it has none any more. */
+  private void recordDirectoryProblem(
+      Path directory, @Nullable Problem problem, SortedMap<String, PathState> changes) {
+    if (problem == null) {
+      gone(directory, changes);
+    } else {
+      unusable(directory, problem, changes);
+    }
+  }
+
+  private void examine(Path path, Depth depth, SortedMap<String, PathState> changes) {
+    Seen last = seen.get(path);
+    switch (FileProbe.probe(path)) {
+      case FileProbe.Found.Missing _ -> gone(path, changes);
+      case FileProbe.Found.Unusable unusable -> unusable(path, unusable.problem(), changes);
+      case FileProbe.Found.File file -> {
+        boolean same = last instanceof Seen.Content content && content.stat().equals(file.stat());
+        if (!same || depth == Depth.CONTENT) {
+          read(path, file.stat(), last, changes);
+        }
+      }
+    }
+  }
+
+  private void read(
+      Path path, FileProbe.Stat stat, @Nullable Seen last, SortedMap<String, PathState> changes) {
+    byte[] bytes;
+    DefinitionPermissions trust = NO_VISIBLE_COMMAND;
+    try {
+      bytes = FileProbe.read(path);
+      if (mayNeedTrust(bytes)) {
+        trust = trust(path);
+        // Another user may have written the content that was read before the permissions were
+        // checked.
+        bytes = FileProbe.read(path);
+      }
+    } catch (IOException e) {
+      switch (FileProbe.failed(path, e)) {
+        case FileProbe.Found.Unusable unusable -> unusable(path, unusable.problem(), changes);
+        case FileProbe.Found.Missing _ -> gone(path, changes);
+        case FileProbe.Found.File file -> gone(path, changes);
+      }
+      return;
+    }
+    long hash = hash(bytes);
+    seen.put(path, new Seen.Content(stat, hash, Files.isSymbolicLink(path), trust));
+    boolean same =
+        last instanceof Seen.Content content
+            && !content.stat().equals(NO_ATTRIBUTES)
+            && content.hash() == hash
+            && content.trust().equals(trust);
+    if (!same) {
+      changes.put(path.toString(), new PathState.Contents(bytes, trust));
+    }
+  }
+
+  /**
+   * Whether the content may contain a key for commands, policies, queries, Git sources, a mirror,
+   * datacenters or notifications, in any spelling.
+   */
+  private static boolean mayNeedTrust(byte[] bytes) {
+    return contains(bytes, "args")
+        || contains(bytes, "script")
+        || contains(bytes, "handler")
+        || contains(bytes, "policies")
+        || contains(bytes, "queries")
+        || contains(bytes, "sync")
+        || contains(bytes, "mirror")
+        || contains(bytes, "datacenters")
+        || contains(bytes, "notify");
+  }
+
+  /** Whether the letters occur in a row, in lower or upper case. */
+  private static boolean contains(byte[] bytes, String letters) {
+    int matched = 0;
+    for (byte each : bytes) {
+      int letter = each | 0x20;
+      matched =
+          letter == letters.charAt(matched) ? matched + 1 : letter == letters.charAt(0) ? 1 : 0;
+      if (matched == letters.length()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static DefinitionPermissions trust(Path path) throws IOException {
+    FileTrust.Violation others = FileTrust.of(path);
+    return others == null
+        ? DefinitionPermissions.FULL
+        : DefinitionPermissions.withoutCommands(
+            "commands are accepted only from files that no other user may write, and "
+                + others.reason(),
+            others.remedy());
+  }
+
+  private void gone(Path path, SortedMap<String, PathState> changes) {
+    if (seen.remove(path) != null) {
+      changes.put(path.toString(), new PathState.Gone());
+    }
+  }
+
+  private void unusable(Path path, Problem problem, SortedMap<String, PathState> changes) {
+    Seen last = seen.put(path, new Seen.Unusable(problem));
+    if (!new Seen.Unusable(problem).equals(last)) {
+      changes.put(path.toString(), new PathState.Unreadable(problem));
+    }
+  }
+
+  /** Whether a directory is missing, so that the next scan must follow soon. */
+  boolean anyMissing() {
+    return !missingSince.isEmpty();
+  }
+
+  /** The directories that do not exist. */
+  Set<String> missingDirectories() {
+    return missingSince.keySet().stream()
+        .map(root -> root.path().toString())
+        .collect(Collectors.toSet());
+  }
+
+  /** Whether files are reached through links, so that a change in another directory may matter. */
+  boolean anyLink() {
+    for (Seen one : seen.values()) {
+      if (one instanceof Seen.Content content && content.link()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** FNV-1a, 64 bits. It only detects changes: a user who may write the files need not forge it. */
+  private static long hash(byte[] bytes) {
+    long hash = 0xcbf29ce484222325L;
+    for (byte b : bytes) {
+      hash = (hash ^ (b & 0xff)) * 0x100000001b3L;
+    }
+    return hash;
+  }
+}

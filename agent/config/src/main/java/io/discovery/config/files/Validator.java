@@ -1,0 +1,206 @@
+package io.discovery.config.files;
+
+import io.discovery.config.PolicyFiles;
+import io.discovery.config.Sections;
+import io.discovery.config.WatchFiles;
+import io.discovery.document.DocumentException;
+import io.discovery.document.Documents;
+import io.discovery.document.Keys;
+import io.discovery.document.Problem;
+import io.discovery.document.Value;
+import io.discovery.localstate.definition.Declaration;
+import io.discovery.localstate.definition.Declared;
+import io.discovery.localstate.definition.DefinitionParser;
+import io.discovery.localstate.definition.DefinitionSet;
+import io.discovery.localstate.definition.DefinitionSet.Report;
+import io.discovery.localstate.definition.ParseResult;
+import io.discovery.localstate.definition.ServiceDefinition;
+import io.discovery.localstate.definition.SourceKind;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/** Checks definition files exactly like a starting agent, and changes nothing. Any thread. */
+public final class Validator {
+  private Validator() {}
+
+  /**
+   * Checks one file with any name that must contain definitions only. Configuration in it is
+   * refused, because in a directory of definitions it would take effect unnoticed at the next
+   * start.
+   *
+   * @param configKeys keys of the agent's configuration
+   */
+  public static Verdict definition(Path path, Collection<String> configKeys) {
+    String source = path.toString();
+    List<Problem> problems = new ArrayList<>();
+    try {
+      Value.@Nullable Obj top = read(path, problems);
+      if (top != null) {
+        refuseConfiguration(source, top, configKeys, problems);
+      }
+      if (top != null && problems.isEmpty()) {
+        return verdictOf(DefinitionParser.file(source, top, Set.of()));
+      }
+    } catch (DocumentException e) {
+      problems.add(e.problem());
+    }
+    return refused(problems);
+  }
+
+  /**
+   * Checks the definitions in a configuration file with any name. The configuration itself is not
+   * checked here. A file with definitions only is refused.
+   *
+   * @param configKeys keys of the agent's configuration
+   */
+  public static Verdict definitionsInConfigFile(Path path, Collection<String> configKeys) {
+    List<Problem> problems = new ArrayList<>();
+    try {
+      Value.@Nullable Obj top = read(path, problems);
+      if (top == null) {
+        return refused(problems);
+      }
+      return switch (SourceKind.classify(top, configKeys)) {
+        case DEFINITIONS -> refused(onlyDefinitions(path, top));
+        case CONFIG -> refused(List.of());
+        case BOTH -> verdictOf(DefinitionParser.file(path.toString(), top, configKeys));
+      };
+    } catch (DocumentException e) {
+      // This is not a document, so it has no definitions; the problem is reported as configuration.
+      return refused(List.of());
+    }
+  }
+
+  private static List<Problem> onlyDefinitions(Path path, Value.Obj top) {
+    for (String name : top.members().keySet()) {
+      if (SourceKind.DEFINITION_KEYS.contains(Keys.fold(name))) {
+        return List.of(
+            FileProbe.problem(
+                path,
+                "contains definitions, but no configuration of the agent",
+                "move it to a directory of definitions"));
+      }
+    }
+    return List.of();
+  }
+
+  private static Verdict verdictOf(ParseResult<Declared> parsed) {
+    return switch (parsed) {
+      case ParseResult.Refused<Declared> refused -> refused(refused.problems());
+      case ParseResult.Accepted<Declared> accepted ->
+          verdict(List.of(), accepted.notices(), List.of(accepted.value().declaration()));
+    };
+  }
+
+  private static Verdict refused(List<Problem> problems) {
+    return new Verdict(problems, List.of(), 0, 0);
+  }
+
+  private static Value.@Nullable Obj read(Path path, List<Problem> problems)
+      throws DocumentException {
+    FileProbe.Found found = FileProbe.probe(path);
+    if (found instanceof FileProbe.Found.File) {
+      try {
+        return Documents.readObject(path.toString(), FileProbe.read(path));
+      } catch (IOException e) {
+        found = FileProbe.failed(path, e);
+      }
+    }
+    problems.add(
+        found instanceof FileProbe.Found.Unusable unusable
+            ? unusable.problem()
+            : FileProbe.problem(path, "does not exist", "check the name"));
+    return null;
+  }
+
+  private static void refuseConfiguration(
+      String source, Value.Obj top, Collection<String> configKeys, List<Problem> problems) {
+    Set<String> folded = new HashSet<>();
+    configKeys.forEach(key -> folded.add(Keys.fold(key)));
+    top.members()
+        .forEach(
+            (name, member) -> {
+              if (folded.contains(Keys.fold(name))) {
+                problems.add(
+                    new Problem(
+                        source,
+                        member.keyAt(),
+                        name,
+                        "",
+                        "is a key of the agent's configuration, not of a definition",
+                        "write it into the agent's configuration file"));
+              }
+            });
+  }
+
+  /**
+   * The result of a validation.
+   *
+   * @param problems what the agent would refuse, in the order of the paths
+   * @param notices what it would accept with a notice, and files that it would not read
+   * @param services how many services would be in force
+   * @param checks how many checks would be in force, including those inside services
+   */
+  public record Verdict(List<Problem> problems, List<Problem> notices, int services, int checks) {}
+
+  /**
+   * Checks directories and single files together, including ids that two of them declare. Blocks
+   * while it reads.
+   *
+   * @param configKeys keys of the agent's configuration, which the same files may contain and which
+   *     are not checked here
+   */
+  public static Verdict validate(Collection<Path> paths, Set<String> configKeys) {
+    List<WatchedPath> roots = new ArrayList<>();
+    for (Path path : paths) {
+      roots.add(WatchedPath.of(path));
+    }
+    DefinitionSet set = new DefinitionSet(new DefinitionSet.Settings(Duration.ZERO, configKeys));
+    SortedMap<String, DefinitionSet.PathState> seen =
+        new FileStates(roots).scan(0, FileStates.Depth.STAT, Set.of());
+    for (WatchedPath root : roots) {
+      // The agent ignores a single file that is missing, but here the caller has named it.
+      if (root.single() && !seen.containsKey(root.path().toString())) {
+        seen.put(
+            root.path().toString(),
+            new DefinitionSet.PathState.Unreadable(
+                FileProbe.problem(root.path(), "does not exist", "check the name")));
+      }
+    }
+    List<Problem> notices = new ArrayList<>();
+    seen = new PolicyFiles().observe(new WatchFiles().observe(0, seen));
+    seen = new Sections().observe(seen);
+    for (Report report : set.step(0, new DefinitionSet.Input.Seen(seen)).reports()) {
+      if (report instanceof Report.Noticed noticed) {
+        notices.addAll(noticed.notices());
+      }
+    }
+    DefinitionSet.Output output = set.step(0, new DefinitionSet.Input.ScanComplete());
+    List<Problem> problems = new ArrayList<>();
+    output.quarantined().values().forEach(problems::addAll);
+    notices.addAll(UnreadFiles.in(roots).values());
+    return verdict(problems, notices, output.inForce().values());
+  }
+
+  private static Verdict verdict(
+      List<Problem> problems, List<Problem> notices, Collection<Declaration> declarations) {
+    int services = 0;
+    int checks = 0;
+    for (Declaration declaration : declarations) {
+      services += declaration.services().size();
+      checks += declaration.checks().size();
+      for (ServiceDefinition service : declaration.services()) {
+        checks += service.checks().size();
+      }
+    }
+    return new Verdict(problems, notices, services, checks);
+  }
+}

@@ -1,0 +1,122 @@
+package io.discovery.config.files;
+
+import io.discovery.document.Documents;
+import io.discovery.document.Problem;
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * A path of the agent's configuration: a directory with definitions, or a single file.
+ *
+ * @param path absolute
+ * @param single whether the path is a single file
+ */
+record WatchedPath(Path path, boolean single) {
+  /** Most files that are read in a directory; this bounds memory and the time of a scan. */
+  static final int MAX_FILES = 10_000;
+
+  /** Tells a directory from a file. A path that does not exist yet is a file if its name fits. */
+  static WatchedPath of(Path path) {
+    Path absolute = path.toAbsolutePath().normalize();
+    boolean directory =
+        Files.isDirectory(absolute) || (Files.notExists(absolute) && !isDefinition(absolute));
+    return new WatchedPath(absolute, !directory);
+  }
+
+  /**
+   * Whether the name ends like a JSON, YAML or HCL file and is not hidden, as a shell would match
+   * it.
+   */
+  static boolean isDefinition(Path path) {
+    Path name = path.getFileName();
+    if (name == null) {
+      return false;
+    }
+    String text = name.toString();
+    return Documents.hasKnownExtension(text) && !text.startsWith(".");
+  }
+
+  /** The directory that contains the files. */
+  Path directory() {
+    Path parent = path.getParent();
+    return single && parent != null ? parent : path;
+  }
+
+  /** Whether the name of the path makes it one of the files. */
+  boolean covers(Path file) {
+    return single ? file.equals(path) : path.equals(file.getParent()) && isDefinition(file);
+  }
+
+  /** The result of listing the files. */
+  sealed interface Listing {
+    /**
+     * The files.
+     *
+     * @param problem of the directory, which could be listed nevertheless
+     */
+    record Files(TreeSet<Path> files, Optional<Problem> problem) implements Listing {}
+
+    /** The directory does not exist. */
+    record Missing() implements Listing {}
+
+    /** The directory exists, but cannot be listed. */
+    record Unlistable(Problem problem) implements Listing {}
+  }
+
+  /** Lists the files. */
+  Listing list() {
+    TreeSet<Path> files = new TreeSet<>();
+    if (single) {
+      files.add(path);
+      return new Listing.Files(files, Optional.empty());
+    }
+    try (DirectoryStream<Path> stream = Files.newDirectoryStream(path, WatchedPath::isDefinition)) {
+      for (Path file : stream) {
+        if (files.size() == MAX_FILES) {
+          return new Listing.Files(files, Optional.of(tooMany()));
+        }
+        files.add(file);
+      }
+      return new Listing.Files(files, Optional.empty());
+    } catch (NoSuchFileException e) {
+      return new Listing.Missing();
+    } catch (NotDirectoryException e) {
+      return new Listing.Unlistable(
+          FileProbe.problem(
+              path, "is no longer a directory", "make it a directory, or restart the agent"));
+    } catch (DirectoryIteratorException e) {
+      return unlistable(Objects.requireNonNull(e.getCause()));
+    } catch (IOException e) {
+      return unlistable(e);
+    }
+  }
+
+  private Problem tooMany() {
+    return FileProbe.problem(
+        path,
+        "contains more than " + MAX_FILES + " definition files, and the rest is not read",
+        "put several definitions into one file under services and checks");
+  }
+
+  private Listing unlistable(IOException failure) {
+    return switch (FileProbe.failed(path, failure)) {
+      case FileProbe.Found.Unusable unusable -> new Listing.Unlistable(unusable.problem());
+      case FileProbe.Found.Missing _ -> new Listing.Missing();
+      case FileProbe.Found.File file -> new Listing.Missing();
+    };
+  }
+
+  /** The problem that is reported if the directory remains missing. */
+  Problem missing() {
+    return FileProbe.problem(
+        path, "does not exist", "create the directory, or remove it from -config-dir");
+  }
+}

@@ -1,0 +1,324 @@
+package io.discovery.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.catalog.AutopilotSettings;
+import io.discovery.gossip.swim.Timing;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ConfigReaderTest {
+  private static final String SINGLE_SERVER =
+      "\"server\": true, \"bootstrap_expect\": 1, \"data_dir\": \"d\", \"bind_addr\":"
+          + " \"127.0.0.1\"";
+
+  @TempDir private Path directory;
+  private final AgentOptions options = new AgentOptions();
+
+  private Path write(String name, String text) throws IOException {
+    return Files.writeString(directory.resolve(name), text);
+  }
+
+  private AgentConfig read(String keys) throws IOException, ConfigException {
+    options.configFiles.add(write("agent.json", "{" + SINGLE_SERVER + keys + "}"));
+    return ConfigReader.read(options);
+  }
+
+  private String refusal(String keys) {
+    return String.valueOf(assertThrows(ConfigException.class, () -> read(keys)).getMessage());
+  }
+
+  @Test
+  void aRefusedWatchDoesNotStopAnAgentButIsReportedByValidation() throws Exception {
+    String watches = ", \"watches\": [{\"type\": \"nodes\"}]";
+    assertEquals("dc1", read(watches).datacenter());
+    assertTrue(
+        ConfigReader.validateComplete(directory.resolve("agent.json"))
+            .toString()
+            .contains("watches[0]: needs exactly one of args and handler; write \"args\":"));
+  }
+
+  @Test
+  void aDevelopmentAgentNeedsNoConfiguration() throws ConfigException {
+    options.dev = true;
+    AgentConfig config = ConfigReader.read(options);
+    assertEquals("127.0.0.1", config.bindAddress());
+    assertEquals(List.of("127.0.0.1:8500"), config.httpAddresses());
+    assertEquals(List.of("127.0.0.1"), config.dnsAddresses());
+    assertEquals("discovery", config.dns().domain());
+    assertEquals("consul", config.dns().altDomain());
+    assertTrue(config.temporary());
+    assertEquals(Duration.ofSeconds(10), config.settleRun());
+    assertEquals(Path.of("/run/discovery/puppet"), config.puppetStateDirectory());
+  }
+
+  @Test
+  void theConfigurationOfAnExistingConsulServerIsAccepted() throws IOException, ConfigException {
+    AgentConfig config =
+        read(
+            ", \"datacenter\": \"home\", \"client_addr\": \"0.0.0.0\", \"node_name\":"
+                + " \"puppetmaster.example.lan\", \"ui_dir\": \"/opt/ui\"");
+    assertEquals("home", config.datacenter());
+    assertEquals("puppetmaster.example.lan", config.nodeName());
+    assertEquals(List.of("0.0.0.0:8500"), config.httpAddresses());
+    assertEquals(List.of(), config.notices());
+    assertEquals(new AgentConfig.Ui(true, false, List.of(), -1), config.ui());
+  }
+
+  @Test
+  void theReadOnlyPortListensOnTheBindAddress() throws IOException, ConfigException {
+    AgentConfig config = read(", \"ports\": {\"ui\": 8580}, \"ui\": false");
+    assertEquals(
+        new AgentConfig.Ui(false, false, List.of(config.bindAddress() + ":8580"), 8580),
+        config.ui());
+  }
+
+  @Test
+  void theReadOnlyPortHasSettingsOfItsOwn() throws IOException, ConfigException {
+    AgentConfig config =
+        read(
+            ", \"ports\": {\"ui\": 80}, \"addresses\": {\"ui\": \"::1\"}, \"ui_config\":"
+                + " {\"show_values\": true, \"metrics_provider\": \"prometheus\"}");
+    assertEquals(new AgentConfig.Ui(true, true, List.of("[::1]:80"), 80), config.ui());
+  }
+
+  @Test
+  void addressesToJoinGetTheGossipPortAndTheServerPort() throws IOException, ConfigException {
+    options.bootstrapExpect = 3;
+    options.servers.add("10.0.0.9");
+    AgentConfig config =
+        read(
+            ", \"retry_join\": [\"10.0.0.2\", \"10.0.0.3:8301\", \"s4.example.lan:9000\"],"
+                + " \"start_join\": [\"fd00::5\", \"10.0.0.2\"],"
+                + " \"performance\": {\"raft_multiplier\": 2}, \"state_max_mb\": 64,"
+                + " \"autopilot\": {\"min_quorum\": 3, \"last_contact_threshold\": \"1s\"}");
+    assertEquals(
+        new AgentConfig.Cluster(
+            3,
+            List.of(
+                "10.0.0.2:8300",
+                "10.0.0.3:8300",
+                "s4.example.lan:8300",
+                "10.0.0.9:8300",
+                "[fd00::5]:8300"),
+            List.of(),
+            2,
+            new AutopilotSettings(true, Duration.ofSeconds(1), 250, 3, Duration.ofSeconds(10)),
+            64),
+        config.cluster());
+    assertEquals(
+        List.of("10.0.0.2:8301", "10.0.0.3:8301", "s4.example.lan:9000", "10.0.0.9:8301"),
+        config.gossip().retryJoin());
+    assertEquals(List.of("[fd00::5]:8301", "10.0.0.2:8301"), config.gossip().startJoin());
+  }
+
+  @Test
+  void eachServiceMayHaveItsOwnTtl() throws IOException, ConfigException {
+    AgentConfig config =
+        read(
+            ", \"dns_config\": {\"service_ttl\": {\"*\": \"5s\", \"web\": \"10s\"},"
+                + " \"udp_answer_limit\": 3}");
+    assertEquals(
+        Map.of("*", Duration.ofSeconds(5), "web", Duration.ofSeconds(10)),
+        config.dns().serviceTtls());
+    assertTrue(config.notices().getFirst().toString().contains("udp_answer_limit"));
+  }
+
+  @Test
+  void theTimingOfGossipMayBeConfigured() throws IOException, ConfigException {
+    Timing timing =
+        read(", \"gossip_lan\": {\"probe_interval\": \"5s\", \"gossip_nodes\": 4}")
+            .gossip()
+            .timing();
+    assertEquals(Duration.ofSeconds(5).toNanos(), timing.probeIntervalNanos());
+    assertEquals(4, timing.gossipNodes());
+    assertEquals(Timing.LAN.gossipIntervalNanos(), timing.gossipIntervalNanos());
+  }
+
+  @Test
+  void aServerRemainsAMemberWhenItStopsUnlessConfiguredOtherwise()
+      throws IOException, ConfigException {
+    assertFalse(read("").gossip().leaveOnTerminate());
+    assertTrue(read("").gossip().skipLeaveOnInterrupt());
+    assertTrue(read(", \"leave_on_terminate\": true").gossip().leaveOnTerminate());
+  }
+
+  @Test
+  void anInvalidGossipKeyIsRefusedAndNotShown() throws IOException, ConfigException {
+    String secret = "c2VjcmV0";
+    String message = refusal(", \"encrypt\": \"" + secret + "\"");
+    assertTrue(message.contains("it must have 16, 24 or 32"), message);
+    assertFalse(message.contains(secret), message);
+  }
+
+  @Test
+  void theGossipKeyIsNotPrintedWithTheConfiguration() throws IOException, ConfigException {
+    String key = "MDEyMzQ1Njc4OWFiY2RlZg==";
+    AgentConfig config = read(", \"encrypt\": \"" + key + "\"");
+    assertEquals(key, config.gossip().encryption().key().reveal());
+    assertFalse(config.toString().contains(key));
+  }
+
+  @Test
+  void aBootstrapExpectationThatCannotBeMetIsRefused() {
+    options.bootstrapExpect = 3;
+    assertTrue(refusal(", \"ports\": {\"serf_lan\": -1}").contains("write their addresses"));
+    options.servers.add("10.0.0.2");
+    options.bootstrap = true;
+    assertTrue(refusal("").contains("remove bootstrap"));
+    options.bootstrap = false;
+    options.servers.add("provider=aws secret_access_key=x");
+    assertTrue(refusal("").contains("retry_join <hidden> is not the address of a server"));
+  }
+
+  @Test
+  void laterFilesOverrideEarlierOnesAndOptionsOverrideAll() throws IOException, ConfigException {
+    options.configFiles.add(
+        write("1.json", "{" + SINGLE_SERVER + ", \"ports\": {\"http\": 1, \"dns\": 2}}"));
+    options.configFiles.add(write("2.json", "{\"ports\": {\"dns\": 3}, \"node_name\": \"b\"}"));
+    options.nodeName = "c";
+    AgentConfig config = ConfigReader.read(options);
+    assertEquals(1, config.ports().http());
+    assertEquals(3, config.ports().dns());
+    assertEquals("c", config.nodeName());
+  }
+
+  @Test
+  void anEmptyFileIsAnEmptyConfiguration() throws IOException, ConfigException {
+    options.configFiles.add(write("later.json", "\n"));
+    assertEquals("dc1", read("").datacenter());
+  }
+
+  @Test
+  void brokenDefinitionsInADirectoryAreNotConfiguration() throws IOException, ConfigException {
+    options.configFiles.add(write("agent.conf", "{" + SINGLE_SERVER + "}"));
+    Path definitions = Files.createDirectory(directory.resolve("conf.d"));
+    Files.writeString(definitions.resolve("a.json"), "{\"servce\": {}}");
+    Files.writeString(definitions.resolve("b.json"), "{\"service\": {\"port\": \"x\"}");
+    Files.writeString(definitions.resolve("c.json"), "{\"datacenter\": \"home\"}");
+    Files.createDirectory(definitions.resolve("d.json"));
+    Files.writeString(definitions.resolve("e.yaml"), "node_name: web-1\n");
+    options.configDirectories.add(definitions);
+    assertEquals("home", ConfigReader.read(options).datacenter());
+    assertEquals("web-1", ConfigReader.read(options).nodeName());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "\"enable_acl_replication\": true",
+        "\"enable_agent_tls_for_checks\": true",
+        "\"auto_encrypt\": {\"tls\": true}"
+      })
+  void aKeyThatEnablesMissingProtectionIsRefused(String key) {
+    String message = refusal(", " + key);
+    assertTrue(message.contains("agent.json:1:"), message);
+    assertTrue(message.contains("enables protection that this version does not provide"), message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"\"acl\": {}", "\"encrypt\": \"\"", "\"verify_incoming\": false", "\"acl\": null"})
+  void aProtectionKeyThatEnablesNothingIsAccepted(String key) throws IOException, ConfigException {
+    assertEquals(List.of(), read(", " + key).notices());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "\"recusors\": [] | recusors: unknown key; did you mean recursors?",
+        "\"ports\": {\"http\": 99999} | ports.http: is not between -1 and 65535 (99999)",
+        "\"ports\": {\"htp\": 1} | ports.htp: unknown key; did you mean http?",
+        "\"datacenter\": \"a.b\" | datacenter \"a.b\"",
+        "\"client_addr\": \"localhost\" | client_addr \"localhost\" is not an IP address",
+        "\"recursors\": [\"10.0.0.1:99999\"] | has no port from 1 to 65535",
+        "\"log_level\": \"loud\" | log_level \"loud\"",
+        "\"node_id\": \"1\" | node_id \"1\" is not a UUID",
+        "\"settle_new\": \"soon\" | settle_new: invalid duration",
+        "\"retry_interval\": \"0s\" | retry_interval: must be greater than zero",
+        "\"gossip_lan\": {\"probe_timeout\": \"2s\"} | probe_timeout: is not shorter than",
+        "\"settle_run\": \"6m\" | write at most 5m",
+        "\"puppet_state_dir\": \"state\" | puppet_state_dir: is not an absolute path",
+        "\"data_dir\": \"e\" | the key is repeated"
+      })
+  void anInvalidValueIsRefusedWithItsKey(String key, String expected) {
+    String message = refusal(", " + key);
+    assertTrue(message.contains(expected), message);
+  }
+
+  @Test
+  void anAgentIsAClientByDefault() throws IOException, ConfigException {
+    options.configFiles.add(
+        write(
+            "a.json",
+            "{\"data_dir\": \"d\", \"bind_addr\": \"127.0.0.1\", \"retry_join\": [\"10.0.0.2\"]}"));
+    AgentConfig config = ConfigReader.read(options);
+    assertFalse(config.server());
+    assertEquals(List.of("10.0.0.2:8300"), config.cluster().addresses());
+    assertEquals(Duration.ofDays(3_650), config.dns().maxStale());
+  }
+
+  @Test
+  void aClientRefusesKeysOfServers() throws IOException {
+    options.configFiles.add(write("a.json", "{\"data_dir\": \"d\", \"bootstrap_expect\": 3}"));
+    String message =
+        String.valueOf(
+            assertThrows(ConfigException.class, () -> ConfigReader.read(options)).getMessage());
+    assertTrue(message.contains("bootstrap_expect is 3, but this agent is not a server"), message);
+    assertTrue(message.contains("\"server\": true"), message);
+  }
+
+  @Test
+  void aServerStoresSnapshotsNextToItsDataDirectoryByDefault() throws IOException, ConfigException {
+    assertEquals(
+        new AgentConfig.Snapshots(Duration.ofDays(1), 7, Path.of("d-snapshots").toAbsolutePath()),
+        read("").snapshots());
+    assertEquals(
+        new AgentConfig.Snapshots(Duration.ofHours(6), 28, Path.of("/b")),
+        read(", \"snapshots\": {\"every\": \"6h\", \"keep\": 28, \"directory\": \"/b\"}")
+            .snapshots());
+    assertNull(read(", \"snapshots\": {\"every\": 0}").snapshots());
+    assertTrue(refusal(", \"snapshots\": {\"every\": \"1ms\"}").contains("snapshots.every"));
+    assertTrue(refusal(", \"snapshots\": {\"directory\": \"b\"}").contains("not an absolute path"));
+    assertTrue(refusal(", \"snapshots\": {\"kept\": 3}").contains("snapshots.kept"));
+  }
+
+  @Test
+  void durationsAndBooleansMayBeStrings() throws IOException, ConfigException {
+    AgentConfig config =
+        read(
+            ", \"settle_new\": \"1m30s\", \"settle_removed\": 5, \"settle_run\": \"0s\","
+                + " \"puppet_state_dir\": \"/x\", \"enable_script_checks\": \"true\","
+                + " \"session_ttl_min\": \"2s\"");
+    assertEquals(Duration.ofSeconds(90), config.settleNew());
+    assertEquals(Duration.ofSeconds(5), config.settleRemoved());
+    assertEquals(Duration.ZERO, config.settleRun());
+    assertEquals(Path.of("/x"), config.puppetStateDirectory());
+    assertTrue(config.scriptChecksOverHttp());
+    assertEquals(Duration.ofSeconds(2), config.sessionTtlMin());
+  }
+
+  @Test
+  void theConnectionsOfOneClientAreLimitedAsInConsul() throws Exception {
+    assertEquals(new AgentConfig.Limits(4096, 100, Duration.ofSeconds(10)), read("").limits());
+    AgentConfig.Limits given =
+        read(", \"limits\": {\"http_max_conns_per_client\": 200, \"rpc_rate\": -1,"
+                + " \"rpc_max_conns_per_client\": 0, \"rpc_handshake_timeout\": \"5s\"}")
+            .limits();
+    assertEquals(new AgentConfig.Limits(200, Integer.MAX_VALUE, Duration.ofSeconds(5)), given);
+  }
+}

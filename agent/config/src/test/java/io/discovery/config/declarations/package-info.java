@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.config.declarations;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,116 @@
+package io.discovery.acl;
+
+import io.discovery.catalog.AlertCommands;
+import io.discovery.catalog.Check;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.GitCommands;
+import io.discovery.catalog.NodeEntry;
+import io.discovery.catalog.Operation;
+import io.discovery.catalog.PreparedQuery;
+import io.discovery.catalog.QueryCommands;
+import io.discovery.catalog.Service;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Versioned;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * What a command does to one object, for the audit log. It contains no value and no secret.
+ *
+ * @param action such as {@code key.write}
+ * @param oldIndex modify index of the object before the command; 0 if it did not exist or has none
+ */
+public record AuditedChange(String action, String object, long oldIndex) {
+  /**
+   * The changes of a command. New output of a check and repeated registrations are left out: they
+   * arrive all the time.
+   */
+  public static List<AuditedChange> of(Command command, Snapshot before) {
+    return switch (command) {
+      case Command.Register c -> registered(c, before);
+      case Command.DeregisterNode c ->
+          one("node.delete", c.node(), before.registry().node(c.node()).map(NodeEntry::node));
+      case Command.DeregisterService c ->
+          one(
+              "service.delete",
+              c.node() + "/" + c.serviceId(),
+              before.registry().node(c.node()).map(on -> on.services().get(c.serviceId())));
+      case Command.DeregisterCheck c ->
+          one(
+              "check.delete",
+              c.node() + "/" + c.checkId(),
+              before.registry().node(c.node()).map(on -> on.checks().get(c.checkId())));
+      case Command.UpdateCoordinate c -> one("coordinate.write", c.node(), Optional.empty());
+      case Command.KvPut c -> one("key.write", c.key(), before.kv().get(c.key()));
+      case Command.KvDelete c -> one("key.delete", c.key(), before.kv().get(c.key()));
+      case Command.KvAcquire c -> one("key.acquire", c.key(), before.kv().get(c.key()));
+      case Command.KvRelease c -> one("key.release", c.key(), before.kv().get(c.key()));
+      case Command.KvDeleteTree c -> one("key.delete_tree", c.prefix(), Optional.empty());
+      case Command.SessionCreate c -> one("session.create", c.session().id(), Optional.empty());
+      case Command.SessionDestroy c ->
+          one("session.destroy", c.session(), before.sessions().get(c.session()));
+      case Command.GossipKeysSet _ -> one("keyring.rotate", "", Optional.empty());
+      case Command.AutopilotSet _ ->
+          one("autopilot.write", "", Optional.ofNullable(before.autopilot()));
+      case Command.RestoreEnd _ ->
+          List.of(new AuditedChange("snapshot.restore", "", before.index()));
+      case Command.Acl c ->
+          List.of(new AuditedChange("acl.write", c.subject(), before.acl().modifyIndexOf(c)));
+      case Command.Transaction c ->
+          c.operations().stream()
+              .map(Operation::change)
+              .filter(Objects::nonNull)
+              .flatMap(each -> of(each, before).stream())
+              .toList();
+      case AlertCommands.Acknowledge c -> one("incident.acknowledge", c.name(), Optional.empty());
+      case Command.Alert _ -> List.of();
+      case QueryCommands.Create c -> query("query.write", c.query().name(), c.query().id(), before);
+      case QueryCommands.Update c -> query("query.write", c.query().name(), c.query().id(), before);
+      case QueryCommands.Delete c -> query("query.delete", "", c.id(), before);
+      case QueryCommands.Declare c -> one("query.declare", c.server(), Optional.empty());
+      case GitCommands.Reset c -> one("git.reset", c.source(), Optional.empty());
+      case GitCommands.Forget c -> one("git.forget", c.source(), Optional.empty());
+      case Command.RestoreBegin _, Command.RestorePart _, Command.SessionExpire _, Command.Git _ ->
+          List.of();
+    };
+  }
+
+  /** Names the query, because its id is a secret if it has no name. */
+  private static List<AuditedChange> query(String action, String name, String id, Snapshot before) {
+    Optional<Versioned<PreparedQuery>> old = Optional.ofNullable(before.queries().withId(id));
+    return one(
+        action, name.isEmpty() ? old.map(each -> each.value().name()).orElse("") : name, old);
+  }
+
+  private static List<AuditedChange> one(
+      String action, String object, Optional<? extends Versioned<?>> old) {
+    return List.of(
+        new AuditedChange(action, object, old.isPresent() ? old.get().modifyIndex() : 0));
+  }
+
+  private static List<AuditedChange> registered(Command.Register c, Snapshot before) {
+    String node = c.node().name();
+    Optional<NodeEntry> known = before.registry().node(node);
+    List<AuditedChange> changes = new ArrayList<>();
+    if (known.isEmpty() || !(c.keepNode() || known.get().node().value().equals(c.node()))) {
+      changes.addAll(one("node.write", node, known.map(NodeEntry::node)));
+    }
+    for (Service service : c.services()) {
+      Optional<Versioned<Service>> old = known.map(on -> on.services().get(service.id()));
+      if (old.isEmpty() || !old.get().value().equals(service)) {
+        changes.addAll(one("service.write", node + "/" + service.id(), old));
+      }
+    }
+    for (Check check : c.checks()) {
+      Optional<Versioned<Check>> old = known.map(on -> on.checks().get(check.id()));
+      if (old.isEmpty()
+          || old.get().value().status() != check.status()
+          || !old.get().value().serviceId().equals(check.serviceId())) {
+        changes.addAll(one("check.write", node + "/" + check.id(), old));
+      }
+    }
+    return changes;
+  }
+}

@@ -1,0 +1,400 @@
+package io.discovery.localstate;
+
+import io.discovery.catalog.Check;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.Node;
+import io.discovery.catalog.NodeEntry;
+import io.discovery.catalog.Service;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates commands for the differences between the desired state and the catalog.
+ *
+ * <p>An item is <em>dirty</em> if it may differ. Planning compares the dirty items and unmarks
+ * those that are equal. While a command for an item is in flight, no other command for it is sent.
+ * This lasts until the outcome of the command is known <em>and</em> the agent has a view of the
+ * catalog that includes it; then the item is dirty again. So no command is repeated only because
+ * its result is not visible yet. If a command takes effect late, or after the agent gave it up,
+ * that change in the catalog causes another comparison, which corrects it.
+ */
+final class AntiEntropy {
+  /**
+   * Maximum number of commands in flight: enough to keep group commits busy, few enough to limit
+   * the load.
+   */
+  static final int MAX_IN_FLIGHT = 16;
+
+  /**
+   * Number of services and checks at which a command is sent; a service and its checks are never
+   * split.
+   */
+  static final int MAX_BATCH = 64;
+
+  /** Time after which a command without a response counts as failed: 10 s in ns. */
+  static final long TIMEOUT = 10_000_000_000L;
+
+  /** First and longest pause after consecutive failures: 50 ms and 5 s in ns. */
+  static final long MIN_PAUSE = 50_000_000L;
+
+  static final long MAX_PAUSE = 5_000_000_000L;
+
+  /** Pause before an item that was refused in a command of its own is retried: 30 s in ns. */
+  static final long REFUSED_PAUSE = 30_000_000_000L;
+
+  /**
+   * A command in flight.
+   *
+   * @param units number of items that could be sent in separate commands
+   * @param appliedAt log index at which the command was applied, or -1 while unknown
+   */
+  private record InFlightCommand(Set<SyncItem> subjects, int units, long appliedAt) {}
+
+  private final Node node;
+  private final DesiredState desired;
+  private final TimerQueue timers;
+  private final long seed;
+  private final CatalogState catalog = new CatalogState();
+  private final LinkedHashSet<SyncItem> dirty = new LinkedHashSet<>();
+  private final Map<Long, InFlightCommand> inFlightCommands = new HashMap<>();
+  private final Set<SyncItem> itemsInFlight = new HashSet<>();
+
+  /** Items that must be sent in a command of their own, because a shared command was refused. */
+  private final Set<SyncItem> separate = new HashSet<>();
+
+  private final SyncBackoff backoff = new SyncBackoff();
+  private final StaleCatalogEntries staleEntries;
+  private final WriteConflicts conflicts = new WriteConflicts();
+  private final UndeclaredEntries undeclared = new UndeclaredEntries(catalog);
+  private final SyncNotices notices;
+  private final FullComparison comparison;
+  private final Function<SyncItem, String> source;
+  private long commands;
+  private int failures;
+  private String lastFailure = "the agent has not read the catalog yet";
+
+  /**
+   * @param source returns the source that declares an item: a file, the API or the agent; empty if
+   *     there is none
+   */
+  AntiEntropy(
+      Node node,
+      DesiredState desired,
+      TimerQueue timers,
+      long seed,
+      Function<SyncItem, String> source) {
+    this.node = node;
+    this.desired = desired;
+    this.timers = timers;
+    this.seed = seed;
+    this.source = source;
+    MirroredEntries mirrored = new MirroredEntries(desired, catalog);
+    this.staleEntries =
+        new StaleCatalogEntries(node.name(), desired, catalog, backoff, undeclared, mirrored);
+    this.notices = new SyncNotices(catalog, desired, undeclared);
+    this.comparison = new FullComparison(seed);
+    dirty.add(new SyncItem.OfNode());
+  }
+
+  CatalogState catalog() {
+    return catalog;
+  }
+
+  /** Marks an item whose desired state may have changed. */
+  void markDirty(SyncItem subject) {
+    conflicts.desiredChanged(subject);
+    notices.desiredChanged(subject);
+    dirty.add(subject);
+  }
+
+  /** Whether the item may still differ in the catalog. */
+  boolean mayDiffer(SyncItem subject) {
+    return dirty.contains(subject) || itemsInFlight.contains(subject);
+  }
+
+  /** Whether all these items are known to be equal in the catalog. */
+  boolean inSync(Set<SyncItem> subjects) {
+    return catalog.seen() && subjects.stream().noneMatch(this::mayDiffer);
+  }
+
+  /**
+   * Whether no command may be sent now: after a failure, or before the first view of the catalog.
+   */
+  boolean waiting() {
+    return !catalog.seen() || timers.has(new ScheduledEvent.Retry());
+  }
+
+  /** Why the item cannot be written to the catalog now, or null. */
+  @Nullable String problem(SyncItem subject) {
+    return waiting() ? lastFailure : backoff.why(subject);
+  }
+
+  /** Sets the number of cluster members, on which the interval of full comparisons depends. */
+  void members(int count) {
+    comparison.members(count);
+  }
+
+  void compareAll(long now) {
+    conflicts.clean(now);
+    notices.compared();
+    undeclared.compared(catalog.index());
+    dirty.addAll(undeclared.expireIndeterminate(now));
+    dirty.add(new SyncItem.OfNode());
+    dirty.addAll(desired.all());
+    catalog.each(dirty::add);
+    timers.set(new ScheduledEvent.Comparison(), comparison.after(now));
+  }
+
+  void update(long index, @Nullable NodeEntry entry) {
+    long created = catalog.createdAt();
+    catalog.update(index, entry, this::differs);
+    if (catalog.createdAt() != created) {
+      // Entries that were created with the node were not written later by another client.
+      undeclared.compared(catalog.createdAt());
+    }
+    for (Map.Entry<Long, InFlightCommand> flight : List.copyOf(inFlightCommands.entrySet())) {
+      long appliedAt = flight.getValue().appliedAt();
+      if (appliedAt >= 0 && appliedAt <= catalog.index()) {
+        complete(flight.getKey());
+      }
+    }
+  }
+
+  private void differs(SyncItem subject) {
+    dirty.add(subject);
+    if (subject instanceof SyncItem.OfService s) {
+      for (String id : desired.checksOf(s.id())) {
+        SyncItem check = new SyncItem.OfCheck(id);
+        if (backoff.endIfRefused(check)) {
+          dirty.add(check);
+        }
+      }
+    }
+  }
+
+  void settled(long command, CommandOutcome outcome, StepContext step) {
+    InFlightCommand flight = inFlightCommands.get(command);
+    if (flight == null || flight.appliedAt() >= 0) {
+      return;
+    }
+    switch (outcome) {
+      case CommandOutcome.Done done -> {
+        failures = 0;
+        conflicts.done(flight.subjects(), step.now);
+        undeclared.answered(done.index());
+        if (done.index() <= catalog.index()) {
+          complete(command);
+        } else {
+          inFlightCommands.put(
+              command, new InFlightCommand(flight.subjects(), flight.units(), done.index()));
+        }
+      }
+      case CommandOutcome.Refused no -> {
+        undeclared.answered(catalog.index());
+        refused(command, flight, no.why(), step);
+      }
+      case CommandOutcome.Failed failed -> failed(command, failed.why(), step);
+    }
+  }
+
+  /** The command got no response, or its effect did not appear in the catalog. */
+  void unanswered(long command, StepContext step) {
+    failed(command, "no answer", step);
+  }
+
+  private void refused(long command, InFlightCommand flight, String why, StepContext step) {
+    complete(command);
+    if (flight.units() > 1) {
+      separate.addAll(flight.subjects());
+      return;
+    }
+    step.warn("catalog refused subject=" + flight.subjects() + " why=" + why + "; retried in 30s");
+    for (SyncItem subject : flight.subjects()) {
+      backoff.refused(subject, why);
+      pause(subject, step.now + REFUSED_PAUSE);
+    }
+  }
+
+  private void pause(SyncItem subject, long until) {
+    dirty.remove(subject);
+    timers.set(new ScheduledEvent.RetryOf(subject), until);
+  }
+
+  /**
+   * Pauses an item that differs again immediately after the agent corrected it. Returns whether it
+   * pauses.
+   */
+  boolean pauseOnConflict(SyncItem subject, long now) {
+    long until = conflicts.pauseUntil(subject, now);
+    if (until <= now) {
+      return false;
+    }
+    backoff.conflict(subject);
+    pause(subject, until);
+    return true;
+  }
+
+  private void failed(long command, String why, StepContext step) {
+    InFlightCommand flight = inFlightCommands.get(command);
+    if (flight != null) {
+      undeclared.unknown(flight.subjects(), step.now);
+    }
+    complete(command);
+    lastFailure = why;
+    if (timers.has(new ScheduledEvent.Retry())) {
+      return; // another command failed at the same time and started the pause
+    }
+    failures++;
+    long longest = Math.min(MAX_PAUSE, MIN_PAUSE << Math.min(failures - 1, 10));
+    long pause = longest / 2 + DeterministicJitter.below(longest / 2, commands, seed);
+    if (failures == 1) {
+      step.notice("catalog not reachable why=" + why + "; retrying until it is");
+    }
+    timers.set(new ScheduledEvent.Retry(), step.now + pause);
+  }
+
+  void retry(SyncItem subject) {
+    backoff.end(subject);
+    dirty.add(subject);
+  }
+
+  private void complete(long command) {
+    InFlightCommand flight = inFlightCommands.remove(command);
+    timers.cancel(new ScheduledEvent.Unanswered(command));
+    if (flight != null) {
+      itemsInFlight.removeAll(flight.subjects());
+      dirty.addAll(flight.subjects());
+    }
+  }
+
+  /** Submits commands for the differences, up to the maximum in flight. */
+  void plan(StepContext step) {
+    if (!waiting() && !dirty.isEmpty() && !isFull()) {
+      submit(step);
+    }
+    if (dirty.isEmpty() && inFlightCommands.isEmpty()) {
+      notices.idle(step);
+    }
+  }
+
+  private void submit(StepContext step) {
+    new RegistrationBatches(this, desired, step).fill();
+    if (desired.complete()) {
+      for (SyncItem subject : dirty()) {
+        if (!isFull()) {
+          remove(subject, step);
+        }
+      }
+    }
+  }
+
+  List<SyncItem> dirty() {
+    return List.copyOf(dirty);
+  }
+
+  boolean isFull() {
+    return inFlightCommands.size() >= MAX_IN_FLIGHT;
+  }
+
+  boolean isInFlight(SyncItem subject) {
+    return itemsInFlight.contains(subject);
+  }
+
+  /** Clears the mark that the item needs a command of its own. Returns whether it was set. */
+  boolean clearSeparate(SyncItem subject) {
+    return separate.remove(subject);
+  }
+
+  void endPause(SyncItem subject) {
+    backoff.end(subject);
+  }
+
+  /** Unmarks an item that is part of the next command. */
+  void unmark(SyncItem subject) {
+    dirty.remove(subject);
+  }
+
+  /** Marks an item again whose command could not be sent. */
+  void mark(SyncItem subject) {
+    dirty.add(subject);
+  }
+
+  boolean busy(SyncItem subject) {
+    return itemsInFlight.contains(subject) || backoff.has(subject);
+  }
+
+  private void remove(SyncItem subject, StepContext step) {
+    if (busy(subject)) {
+      return;
+    }
+    if (staleEntries.mirrored().keeps(subject)) {
+      dirty.remove(subject);
+      return;
+    }
+    Command command = staleEntries.removal(subject);
+    if (command != null && pauseOnConflict(subject, step.now)) {
+      return;
+    }
+    if (command != null) {
+      submit(command, Set.of(subject), 1, step);
+      dirty.remove(subject);
+    } else if (isSynced(subject)) {
+      onSynced(subject, step);
+    } else if (!undeclared.isDue(subject)) {
+      dirty.remove(subject);
+      if (undeclared.leave(subject)) {
+        notices.left(subject, step);
+      }
+    }
+  }
+
+  /**
+   * Whether the item is in the catalog as desired. Every process registers the node once, even if
+   * it is already there. So entries that are written later are not those of an earlier process.
+   */
+  boolean isSynced(SyncItem subject) {
+    boolean known = undeclared.begun() || !(subject instanceof SyncItem.OfNode);
+    return known && catalog.isSynced(subject, node, desired);
+  }
+
+  /** Handles an item that is in the catalog as desired and has no command in flight. */
+  void onSynced(SyncItem subject, StepContext step) {
+    dirty.remove(subject);
+    separate.remove(subject);
+    catalog.settled(subject);
+    staleEntries.mirrored().remainders(subject, dirty::add);
+    if (desired.has(subject)) {
+      undeclared.declared(subject, source.apply(subject));
+    }
+    notices.onSynced(subject, step);
+    if (!desired.has(subject)) {
+      undeclared.gone(subject);
+    }
+  }
+
+  void register(
+      List<Service> services,
+      List<Check> checks,
+      Set<SyncItem> subjects,
+      int units,
+      StepContext step) {
+    subjects.forEach(each -> undeclared.declared(each, source.apply(each)));
+    submit(new Command.Register(node, false, services, checks), subjects, units, step);
+  }
+
+  private void submit(Command command, Set<SyncItem> subjects, int units, StepContext step) {
+    long number = ++commands;
+    inFlightCommands.put(number, new InFlightCommand(Set.copyOf(subjects), units, -1));
+    itemsInFlight.addAll(subjects);
+    subjects.forEach(notices::submitted);
+    conflicts.sent(subjects);
+    timers.set(new ScheduledEvent.Unanswered(number), step.now + TIMEOUT);
+    step.submit(number, command);
+  }
+}

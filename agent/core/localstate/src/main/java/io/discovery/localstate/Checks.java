@@ -1,0 +1,355 @@
+package io.discovery.localstate;
+
+import io.discovery.catalog.Check;
+import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.NodeEntry;
+import io.discovery.catalog.Service;
+import io.discovery.catalog.ShellWords;
+import io.discovery.catalog.Versioned;
+import io.discovery.localstate.definition.CheckDefinition;
+import io.discovery.localstate.definition.CheckKind;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.HashTreePSet;
+import org.pcollections.PSet;
+
+/** The active checks: their states, and the events that change them. */
+final class Checks {
+  /**
+   * Minimum time between two updates of a check's output in the catalog while its status stays the
+   * same: 30 s in ns. Otherwise a plugin that prints the time would cause a log entry on every
+   * server for each run. Consul waits for 5 min. The first change after a longer time is written at
+   * once.
+   */
+  static final long OUTPUT_PAUSE = 30_000_000_000L;
+
+  private final Map<String, CheckState> states = new HashMap<>();
+  private final TimerQueue timers;
+  private final Schedule schedule;
+
+  /**
+   * Whether there was a view of the catalog. Before the first one it is unknown which checks are
+   * new.
+   */
+  private boolean catalogSeen;
+
+  private PSet<String> flapping = HashTreePSet.empty();
+
+  /** Receives the id of each check whose catalog entry may have to change. */
+  private final Consumer<String> changed;
+
+  Checks(TimerQueue timers, long seed, Consumer<String> changed) {
+    this.timers = timers;
+    this.schedule = new Schedule(timers, seed);
+    this.changed = changed;
+  }
+
+  @Nullable CheckState get(String id) {
+    return states.get(id);
+  }
+
+  Iterable<String> ids() {
+    return states.keySet();
+  }
+
+  /** Sets the definition of a check; null if the check must not be active. */
+  void declare(
+      String id, @Nullable CheckDefinition definition, @Nullable NodeEntry held, StepContext step) {
+    CheckState old = states.get(id);
+    if (definition == null) {
+      retire(old, step);
+      return;
+    }
+    long digest = definition.digest();
+    if (old != null && old.digest == digest) {
+      old.definition = definition;
+      limit(old, step.now);
+    } else {
+      retire(old, step);
+      CheckState fresh = new CheckState(definition, digest);
+      states.put(id, fresh);
+      if (old != null && old.confirmation.hasBegun() && old.checksTheSameAs(definition)) {
+        fresh.continueFrom(old);
+      }
+      boolean known = remember(fresh, held);
+      schedule.begin(fresh, known || !catalogSeen, step.now);
+    }
+    changed.accept(id);
+  }
+
+  private void retire(@Nullable CheckState state, StepContext step) {
+    if (state != null) {
+      String id = state.definition.id();
+      states.remove(id);
+      flapping = flapping.minus(id);
+      schedule.end(state, step);
+      timers.cancel(new ScheduledEvent.OutputShown(id));
+      timers.cancel(new ScheduledEvent.DeregisterCritical(id));
+      changed.accept(id);
+    }
+  }
+
+  /**
+   * Handles the first view of the catalog. Checks without a result continue with their status in
+   * the catalog; checks that are not there are new.
+   */
+  void rememberAll(@Nullable NodeEntry held, StepContext step) {
+    catalogSeen = true;
+    for (Map.Entry<String, CheckState> entry : states.entrySet()) {
+      CheckState state = entry.getValue();
+      if (remember(state, held)) {
+        step.touchedChecks.add(entry.getKey());
+      } else if (!state.measured && state.definition.kind().runs()) {
+        schedule.due(state, step.now);
+      }
+    }
+  }
+
+  private static boolean remember(CheckState state, @Nullable NodeEntry held) {
+    Versioned<Check> check = held == null ? null : held.checks().get(state.definition.id());
+    return check != null && state.continueFrom(check.value());
+  }
+
+  void start(StepContext step) {
+    schedule.start(states::get, step);
+  }
+
+  /** Handles the result of a run; the result of an unknown or cancelled run is ignored. */
+  void finished(long run, CheckStatus status, String output, StepContext step) {
+    CheckDefinition ran = schedule.finished(run);
+    CheckState state = ran == null ? null : states.get(ran.id());
+    if (state != null && state.run == run) {
+      state.run = 0;
+      CheckStatus next = state.confirmation.count(status, state.definition.handling());
+      boolean soft = next != status;
+      if (soft) {
+        retryLater(state, status, step);
+      } else {
+        timers.cancel(new ScheduledEvent.Recheck(state.definition.id()));
+      }
+      countChange(state, next, step);
+      found(state, status, CheckOutput.head(output), step);
+      // The output of a soft result would contradict a status that stays passing or critical.
+      boolean silent = soft && next != CheckStatus.WARNING;
+      applyConfirmed(state, next, silent ? state.output : kept(state, output), step);
+    }
+  }
+
+  private static void found(CheckState state, CheckStatus status, String output, StepContext step) {
+    step.found(state.definition.id(), status, output, state.flapping.now());
+  }
+
+  /** Counts a status change. Logs once when the check starts flapping, and once when it stops. */
+  private void countChange(CheckState state, CheckStatus status, StepContext step) {
+    CheckDefinition check = state.definition;
+    if (!state.flapping.count(status, check.handling().flaps())) {
+      return;
+    }
+    String what =
+        " flapping id=%s service=%s change=%d%%"
+            .formatted(check.id(), check.serviceId(), Math.round(state.flapping.percent()));
+    if (state.flapping.now()) {
+      flapping = flapping.plus(check.id());
+      step.warn(
+          "check started"
+              + what
+              + "; "
+              + ShellWords.of("discovery", "history", check.id())
+              + " shows it");
+    } else {
+      flapping = flapping.minus(check.id());
+      step.notice("check stopped" + what);
+    }
+  }
+
+  /** Ids of the checks that are flapping. */
+  PSet<String> flapping() {
+    return flapping;
+  }
+
+  /** Applies a confirmed result; while a check is held, a better result changes nothing. */
+  private void applyConfirmed(
+      CheckState state, CheckStatus status, String output, StepContext step) {
+    boolean better = state.isHeld() && status.compareTo(state.status) < 0;
+    result(state, better ? state.status : status, better ? state.output : output, step);
+  }
+
+  private void retryLater(CheckState state, CheckStatus found, StepContext step) {
+    String id = state.definition.id();
+    long pause = state.definition.handling().retryInterval().toNanos();
+    step.notice("check result not confirmed yet id=" + id + " found=" + found.wireName());
+    if (pause > 0) {
+      timers.set(new ScheduledEvent.Recheck(id), step.now + pause);
+    }
+  }
+
+  /** Handles a run that takes long. */
+  void markSlow(long run, long now) {
+    schedule.markSlow(run, now);
+  }
+
+  void retry(String id) {
+    schedule.runNow(Objects.requireNonNull(states.get(id), "an active check runs"));
+  }
+
+  /**
+   * Applies the result of an alias check, which follows from other checks. Returns whether it
+   * changed.
+   */
+  boolean applyDerived(Aliases.Finding finding, StepContext step) {
+    CheckState state = states.get(finding.checkId());
+    String output = CheckOutput.head(finding.output());
+    if (state == null
+        || (state.measured && state.status == finding.status() && state.output.equals(output))) {
+      return false;
+    }
+    found(state, finding.status(), output, step);
+    result(state, finding.status(), output, step);
+    return true;
+  }
+
+  /** Handles a run without a result long after its timeout. */
+  void overdue(long run, StepContext step) {
+    step.stop(run);
+    String why = "No result, although the timeout of the check has passed";
+    step.warn("check run lost run=" + run + "; it is cancelled and counts as critical");
+    finished(run, CheckStatus.CRITICAL, why, step);
+  }
+
+  /** The part of an output that is kept. For programs, the runner has already cut it to its end. */
+  private static String kept(CheckState state, String output) {
+    return switch (state.definition.kind()) {
+      case CheckKind.Script _, CheckKind.Docker _ -> CheckOutput.head(output);
+      default -> CheckOutput.head(output, state.definition.handling().outputMaxSize());
+    };
+  }
+
+  /**
+   * Handles a report for a TTL check; refuses it if there is no such check. Consul's clients
+   * recognise this exact message and then register again.
+   */
+  void report(Input.Report report, StepContext step) {
+    String id = report.checkId();
+    CheckState state = states.get(id);
+    if (state == null || !(state.definition.kind() instanceof CheckKind.Ttl ttl)) {
+      step.refuse(state == null, "CheckID \"" + id + "\" does not have associated TTL");
+      return;
+    }
+    state.lastReport = kept(state, report.output());
+    timers.set(new ScheduledEvent.Expiry(id), step.now + ttl.ttl().toNanos());
+    apply(state, report.status(), state.lastReport, step);
+  }
+
+  void expired(String id, StepContext step) {
+    CheckState state = Objects.requireNonNull(states.get(id), "an active check expires");
+    String output =
+        state.lastReport.isEmpty()
+            ? "TTL expired"
+            : "TTL expired (last output before timeout follows): " + state.lastReport;
+    apply(state, CheckStatus.CRITICAL, CheckOutput.head(output), step);
+  }
+
+  private void apply(CheckState state, CheckStatus status, String output, StepContext step) {
+    countChange(state, status, step);
+    found(state, status, output, step);
+    applyConfirmed(state, status, output, step);
+  }
+
+  void runDue(String id, long now) {
+    schedule.due(Objects.requireNonNull(states.get(id), "an active check runs"), now);
+  }
+
+  private void result(CheckState state, CheckStatus status, String output, StepContext step) {
+    boolean statusChanged = state.status != status;
+    String id = state.definition.id();
+    if (statusChanged) {
+      step.notice(transition(state, status, output));
+    }
+    if (statusChanged || !state.measured) {
+      state.changedAt = step.now;
+    }
+    state.resultAt = step.now;
+    state.measured = true;
+    state.status = status;
+    state.output = output;
+    limit(state, step.now);
+    step.touchedChecks.add(id);
+    if (statusChanged) {
+      show(state, step.now);
+    } else if (output.equals(state.shownOutput)) {
+      timers.cancel(new ScheduledEvent.OutputShown(id));
+    } else if (state.shownAt == Long.MIN_VALUE || step.now >= state.shownAt + OUTPUT_PAUSE) {
+      show(state, step.now);
+    } else if (!timers.has(new ScheduledEvent.OutputShown(id))) {
+      timers.set(new ScheduledEvent.OutputShown(id), state.shownAt + OUTPUT_PAUSE);
+    }
+  }
+
+  /**
+   * Starts or stops the timer for how long a check may be critical. It runs from the first critical
+   * result.
+   */
+  private void limit(CheckState state, long now) {
+    ScheduledEvent.DeregisterCritical end =
+        new ScheduledEvent.DeregisterCritical(state.definition.id());
+    long after = state.definition.handling().deregisterAfter().toNanos();
+    if (after == 0 || !state.measured || state.status != CheckStatus.CRITICAL) {
+      timers.cancel(end);
+    } else if (!timers.has(end)) {
+      timers.set(end, now + after);
+    }
+  }
+
+  /**
+   * Returns the id of the service that must be deregistered because this check was critical for too
+   * long.
+   */
+  String serviceToDeregister(String id, StepContext step) {
+    CheckState state =
+        Objects.requireNonNull(states.get(id), "only an active check deregisters its service");
+    String serviceId = state.definition.serviceId();
+    step.warn(
+        "service deregistered id="
+            + serviceId
+            + " check="
+            + id
+            + "; it has been critical for longer than its deregister_critical_service_after");
+    return serviceId;
+  }
+
+  /** Handles the end of the pause after the last change of the output. */
+  void outputShown(String id, long now) {
+    show(Objects.requireNonNull(states.get(id), "an active check shows output"), now);
+  }
+
+  private void show(CheckState state, long now) {
+    timers.cancel(new ScheduledEvent.OutputShown(state.definition.id()));
+    state.shownOutput = state.output;
+    state.shownAt = now;
+    changed.accept(state.definition.id());
+  }
+
+  private static String transition(CheckState state, CheckStatus next, String output) {
+    int end = output.indexOf('\n');
+    String line = end < 0 ? output : output.substring(0, end);
+    return "check result id="
+        + state.definition.id()
+        + " service="
+        + state.definition.serviceId()
+        + " from="
+        + state.status.wireName()
+        + " to="
+        + next.wireName()
+        + " output="
+        + line;
+  }
+
+  /** The check as the agent's own API returns it, or null if it is not active. */
+  @Nullable Check here(String id, @Nullable Service service) {
+    CheckState state = states.get(id);
+    return state == null ? null : state.here(service);
+  }
+}

@@ -1,0 +1,104 @@
+package io.discovery.localstate;
+
+import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.NodeEntry;
+import io.discovery.localstate.definition.CheckDefinition;
+import io.discovery.localstate.definition.Declaration;
+import io.discovery.localstate.definition.ServiceDefinition;
+import io.discovery.localstate.intervention.Intervention;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * An input of the local state. A {@code ticket} is a number that the caller uses only once. {@link
+ * Output#finished} contains it when the catalog shows the requested change, or when further waiting
+ * is useless.
+ */
+public sealed interface Input {
+  /** The declarations in force of all definition files, by path. They replace all earlier ones. */
+  record FilesInForce(SortedMap<String, Declaration> byPath) implements Input {}
+
+  /**
+   * The API registrations and interventions that were stored before the restart. The caller passes
+   * this once, before any other API input. No command is submitted before it.
+   *
+   * @param wallClock the wall-clock time, in milliseconds since 1970
+   */
+  record Restored(
+      List<ServiceDefinition> services,
+      List<CheckDefinition> checks,
+      List<Intervention> interventions,
+      long wallClock)
+      implements Input {
+    public Restored {
+      services = List.copyOf(services);
+      checks = List.copyOf(checks);
+      interventions = List.copyOf(interventions);
+    }
+
+    /** Stored registrations without interventions. */
+    public Restored(List<ServiceDefinition> services, List<CheckDefinition> checks) {
+      this(services, checks, List.of(), 0);
+    }
+  }
+
+  /**
+   * An API client registers a service; {@code replaceChecks} removes its other checks of the API.
+   */
+  record Register(long ticket, ServiceDefinition service, boolean replaceChecks) implements Input {}
+
+  /** An API client registers a check. */
+  record RegisterCheck(long ticket, CheckDefinition check) implements Input {}
+
+  /** An API client removes a service of any source. */
+  record DeregisterService(long ticket, String id) implements Input {}
+
+  /** An API client removes a check of any source. */
+  record DeregisterCheck(long ticket, String id) implements Input {}
+
+  /** An operator starts an intervention. */
+  record Intervene(long ticket, Intervention intervention) implements Input {}
+
+  /** An operator ends an intervention. */
+  record EndIntervention(long ticket, Intervention.Key key) implements Input {}
+
+  /** A client reports the status of a TTL check. */
+  record Report(long ticket, String checkId, CheckStatus status, String output) implements Input {}
+
+  /**
+   * An operator requested a reload: file definitions that were removed over the API are in force
+   * again.
+   */
+  record Reloaded() implements Input {}
+
+  /**
+   * Whether a run of the Puppet agent is in progress on this machine. The caller passes this while
+   * {@link Output#watchRun} requests it.
+   */
+  record PuppetRun(boolean live) implements Input {}
+
+  /** A run of a check ended. */
+  record Finished(long run, CheckStatus status, String output) implements Input {}
+
+  /**
+   * The catalog entry of this node.
+   *
+   * @param index log index of this view of the catalog
+   */
+  record CatalogEntry(long index, Optional<NodeEntry> node) implements Input {}
+
+  /** The catalog entry of another node that {@link Output#aliasedNodes} requested. */
+  record AliasedNodeEntry(String name, Optional<NodeEntry> node) implements Input {}
+
+  /**
+   * The number of cluster members, agents and servers. The caller passes it whenever it changes.
+   */
+  record Members(int count) implements Input {}
+
+  /** The outcome of a submitted command. */
+  record Settled(long command, CommandOutcome outcome) implements Input {}
+
+  /** Only time has passed. */
+  record TimePassed() implements Input {}
+}

@@ -1,0 +1,382 @@
+package io.discovery.localstate;
+
+import io.discovery.catalog.Check;
+import io.discovery.catalog.Service;
+import io.discovery.localstate.definition.AnnouncePolicy;
+import io.discovery.localstate.definition.CheckDefinition;
+import io.discovery.localstate.intervention.Intervention;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.TreePMap;
+
+/**
+ * The local state of the agent: what this machine declares and measures, and which changes the
+ * catalog needs. It is a deterministic state machine; see the package documentation.
+ *
+ * <p>Used by one thread. The cost of a step is at most proportional to the number of declarations,
+ * and usually to the number of items that the input affects.
+ */
+public final class LocalState {
+  private final Settings settings;
+  private final TimerQueue timers = new TimerQueue();
+  private final Ownership ownership;
+  private final Services services = new Services();
+  private final Checks checks;
+  private final AntiEntropy antiEntropy;
+  private final Announcements announcements;
+  private final Interventions interventions = new Interventions(timers);
+  private final PendingCallers pendingCallers = new PendingCallers(timers);
+  private final ServiceReporter reporter;
+  private final Aliases aliases;
+  private final Aliases.ServiceChecks serviceChecks = new VisibleChecks();
+  private final DesiredStateReader desired;
+  private PSortedMap<String, Service> serviceView = TreePMap.empty();
+  private PSortedMap<String, Check> checkView = TreePMap.empty();
+  private PSortedMap<String, String> pending = TreePMap.empty();
+  private boolean filesRead;
+  private boolean storeRead;
+  private boolean begun;
+  private long last = Long.MIN_VALUE;
+
+  public LocalState(Settings settings) {
+    this.settings = settings;
+    this.ownership = new Ownership(settings.own());
+    this.aliases = new Aliases(settings.node().name());
+    this.checks = new Checks(timers, settings.seed(), this::markCheckDirty);
+    this.announcements = new Announcements(settings.settleRun(), timers, this::announcementChanged);
+    this.desired =
+        new DesiredStateReader(
+            services, checks, announcements, interventions, () -> filesRead && storeRead);
+    this.antiEntropy =
+        new AntiEntropy(settings.node(), desired, timers, settings.seed(), ownership::source);
+    this.reporter = new ServiceReporter(ownership, services, checks, antiEntropy);
+  }
+
+  /**
+   * Processes all events that are due, then one input.
+   *
+   * @param now monotonic time in nanoseconds, never less than in the step before
+   */
+  public Output step(long now, Input input) {
+    if (now < last) {
+      throw new IllegalStateException("invariant broken: time went back");
+    }
+    last = now;
+    StepContext step = new StepContext(now);
+    if (!begun) {
+      begun = true;
+      ownership.touchOwn(step);
+    }
+    for (TimerQueue.Entry due = timers.poll(now); due != null; due = timers.poll(now)) {
+      handle(due.due(), step);
+    }
+    accept(input, step);
+    resolve(step);
+    updateAliases(step);
+    checks.start(step);
+    // Before the stored interventions are read, an instance that an operator excluded could be
+    // registered without its intervention.
+    if (storeRead) {
+      antiEntropy.plan(step);
+    }
+    pendingCallers.finish(antiEntropy, step);
+    LocalView view =
+        new LocalView(serviceView, checkView, pending, interventions.view(), checks.flapping());
+    return step.output(view, watchRun(), aliases.nodes(), timers.next());
+  }
+
+  /** Reports the state of all services with this name. Does not change the state. */
+  public ServiceReport serviceReport(long now, String serviceName) {
+    return reporter.reportOn(serviceName, checkView, now);
+  }
+
+  /** Before the first view of the catalog it is unknown which services are new. */
+  private boolean watchRun() {
+    return antiEntropy.catalog().seen() && announcements.anyWaiting();
+  }
+
+  private void handle(ScheduledEvent due, StepContext step) {
+    switch (due) {
+      case ScheduledEvent.Run run -> checks.runDue(run.checkId(), step.now);
+      case ScheduledEvent.Recheck again -> checks.retry(again.checkId());
+      case ScheduledEvent.Slow slow -> checks.markSlow(slow.run(), step.now);
+      case ScheduledEvent.DeregisterCritical end ->
+          ownership.deregisterCritical(checks.serviceToDeregister(end.checkId(), step), step);
+      case ScheduledEvent.Overdue overdue -> checks.overdue(overdue.run(), step);
+      case ScheduledEvent.Expiry expiry -> checks.expired(expiry.checkId(), step);
+      case ScheduledEvent.OutputShown shown -> checks.outputShown(shown.checkId(), step.now);
+      case ScheduledEvent.Settled settled -> settle(settled.serviceId());
+      case ScheduledEvent.Announced announced -> announcements.due(announced.serviceId(), step);
+      case ScheduledEvent.Ended ended ->
+          interventions.end(ended.key(), "its time has expired", step);
+      case ScheduledEvent.DropInterventions gone ->
+          interventions.forgotten(gone.serviceId(), services.has(gone.serviceId()), step);
+      case ScheduledEvent.Unanswered command -> antiEntropy.unanswered(command.command(), step);
+      case ScheduledEvent.Retry _ -> {}
+      case ScheduledEvent.RetryOf retry -> antiEntropy.retry(retry.subject());
+      case ScheduledEvent.Comparison _ -> antiEntropy.compareAll(step.now);
+      case ScheduledEvent.CallerTimeout waited -> pendingCallers.waited(waited.ticket(), step);
+    }
+  }
+
+  private void accept(Input input, StepContext step) {
+    switch (input) {
+      case Input.FilesInForce files -> {
+        ownership.files(files.byPath(), step);
+        filesRead = true;
+        nowComplete(step.now);
+      }
+      case Input.Restored restored -> {
+        ownership.restored(restored, step);
+        interventions.restored(restored.interventions(), restored.wallClock(), step);
+        storeRead = true;
+        nowComplete(step.now);
+      }
+      case Input.Register r -> {
+        ownership.register(r.service(), r.replaceChecks(), step);
+        if (!step.refused()) {
+          antiEntropy.catalog().retagged(r.service().service().id());
+        }
+        await(r.ticket(), step);
+      }
+      case Input.RegisterCheck r -> {
+        refuseUnknownService(r.check(), step);
+        if (!step.refused()) {
+          ownership.register(r.check(), step);
+        }
+        await(r.ticket(), step);
+      }
+      case Input.DeregisterService d -> {
+        ownership.deregisterService(d.id(), step);
+        await(d.ticket(), step);
+      }
+      case Input.DeregisterCheck d -> {
+        ownership.deregisterCheck(d.id(), step);
+        await(d.ticket(), step);
+      }
+      case Input.Intervene i -> {
+        intervene(i.intervention(), step);
+        await(i.ticket(), step);
+      }
+      case Input.EndIntervention e -> {
+        endIntervention(e.key(), step);
+        await(e.ticket(), step);
+      }
+      case Input.Report report -> {
+        checks.report(report, step);
+        await(report.ticket(), step);
+      }
+      case Input.Reloaded _ -> ownership.reloaded(step);
+      case Input.PuppetRun run -> announcements.puppetRun(run.live(), step);
+      case Input.Finished f -> checks.finished(f.run(), f.status(), f.output(), step);
+      case Input.CatalogEntry view -> update(view, step);
+      case Input.AliasedNodeEntry n -> aliases.update(n.name(), n.node().orElse(null));
+      case Input.Members members -> antiEntropy.members(members.count());
+      case Input.Settled s -> antiEntropy.settled(s.command(), s.outcome(), step);
+      case Input.TimePassed _ -> {}
+    }
+  }
+
+  private void nowComplete(long now) {
+    if (filesRead && storeRead && !timers.has(new ScheduledEvent.Comparison())) {
+      antiEntropy.compareAll(now);
+    }
+  }
+
+  private void refuseUnknownService(CheckDefinition check, StepContext step) {
+    String id = check.serviceId();
+    if (!id.isEmpty() && !services.has(id)) {
+      step.refuse(
+          true,
+          "ServiceID \""
+              + id
+              + "\" does not exist: check \""
+              + check.id()
+              + "\" refers to a service that is not registered on this agent; register it first");
+    }
+  }
+
+  private void intervene(Intervention given, StepContext step) {
+    String id = given.key().serviceId();
+    if (id.isEmpty() || ownership.service(id) != null) {
+      interventions.begin(given, step);
+    } else {
+      step.refuse(true, Ownership.unknownService(id));
+    }
+  }
+
+  /** The interventions of a removed service are kept for a while, and can be ended. */
+  private void endIntervention(Intervention.Key key, StepContext step) {
+    String id = key.serviceId();
+    if (id.isEmpty() || ownership.service(id) != null || !interventions.checksOf(id).isEmpty()) {
+      interventions.end(key, "an operator ended it", step);
+    } else {
+      step.refuse(true, Ownership.unknownService(id));
+    }
+  }
+
+  /** Makes the caller wait for all items that its input affected, unless the input was refused. */
+  private void await(long ticket, StepContext step) {
+    if (step.refused()) {
+      return;
+    }
+    Set<SyncItem> subjects = new HashSet<>();
+    step.touchedServices.forEach(id -> subjects.add(new SyncItem.OfService(id)));
+    step.touchedChecks.forEach(id -> subjects.add(new SyncItem.OfCheck(id)));
+    pendingCallers.open(ticket, subjects, step.now);
+  }
+
+  private void update(Input.CatalogEntry view, StepContext step) {
+    boolean first = !antiEntropy.catalog().seen();
+    antiEntropy.update(view.index(), view.node().orElse(null));
+    if (first) {
+      checks.rememberAll(antiEntropy.catalog().entry(), step);
+      announcements.firstView(antiEntropy.catalog(), step.now);
+    }
+    for (String id : services.settling()) {
+      if (antiEntropy.catalog().service(id) != null) {
+        settle(id);
+      }
+    }
+  }
+
+  /** Updates all affected services and checks to their current declarations. */
+  private void resolve(StepContext step) {
+    for (String id : step.touchedServices) {
+      resolveService(id, step);
+    }
+    // The service determines whether its checks are pending, and their service name and tags.
+    for (String id : step.touchedServices) {
+      step.touchedChecks.addAll(services.checksOf(id));
+      step.touchedChecks.addAll(interventions.checksOf(id));
+    }
+    for (String id : step.touchedChecks) {
+      resolveCheck(id, step);
+    }
+  }
+
+  /** Updates the alias checks, which depend on the current results of all others. */
+  private void updateAliases(StepContext step) {
+    for (Aliases.Finding finding : aliases.findings(serviceChecks)) {
+      if (checks.applyDerived(finding, step)) {
+        resolveCheck(finding.checkId(), step);
+      }
+    }
+  }
+
+  private void resolveService(String id, StepContext step) {
+    Owned<Service> owned = ownership.service(id);
+    if (owned == null) {
+      if (services.has(id)) {
+        announcements.disappeared(id, step.now);
+        interventions.serviceGone(id, step.now);
+        reporter.undeclared(id, step.now);
+      }
+      services.remove(id);
+      serviceView = serviceView.minus(id);
+      timers.cancel(new ScheduledEvent.Settled(id));
+    } else {
+      Service old = services.get(id);
+      boolean added = old == null;
+      reporter.declared(owned);
+      Service service = interventions.weighted(owned.value());
+      if (old != null && !old.tags().equals(service.tags())) {
+        antiEntropy.catalog().retagged(id);
+      }
+      services.put(service);
+      if (!(owned.owner() instanceof Owner.Agent)) {
+        serviceView = serviceView.plus(id, service);
+      }
+      if (added && mustSettle(id, owned.owner())) {
+        services.unsettle(id);
+        timers.set(new ScheduledEvent.Settled(id), step.now + settings.settleNew().toNanos());
+      }
+      if (added) {
+        announcements.appeared(id, ownership.announce(id), antiEntropy.catalog(), step);
+      } else {
+        announcements.changed(id, ownership.announce(id));
+      }
+    }
+    announcementChanged(id);
+    antiEntropy.markDirty(new SyncItem.OfService(id));
+  }
+
+  /** Updates the check that holds back a new service. */
+  private void announcementChanged(String serviceId) {
+    String id = AnnouncePolicy.checkId(serviceId);
+    Check here = announcements.check(services.get(serviceId));
+    checkView = here == null ? checkView.minus(id) : checkView.plus(id, here);
+    antiEntropy.markDirty(new SyncItem.OfCheck(id));
+  }
+
+  /**
+   * Whether a new service must wait for a check. API clients register a service with its checks;
+   * only files arrive one after the other.
+   */
+  private boolean mustSettle(String id, Owner owner) {
+    return owner instanceof Owner.File
+        && settings.settleNew().isPositive()
+        && antiEntropy.catalog().service(id) == null
+        && services.checksOf(id).isEmpty();
+  }
+
+  private void settle(String id) {
+    timers.cancel(new ScheduledEvent.Settled(id));
+    services.settle(id);
+    antiEntropy.markDirty(new SyncItem.OfService(id));
+    services.checksOf(id).forEach(check -> antiEntropy.markDirty(new SyncItem.OfCheck(check)));
+    announcementChanged(id);
+  }
+
+  private void markCheckDirty(String id) {
+    antiEntropy.markDirty(new SyncItem.OfCheck(id));
+  }
+
+  private void resolveIntervention(Intervention.Key key) {
+    String id = key.checkId();
+    Check here = interventions.check(key, services.get(key.serviceId()));
+    checkView = here == null ? checkView.minus(id) : checkView.plus(id, here);
+    antiEntropy.markDirty(new SyncItem.OfCheck(id));
+  }
+
+  private void resolveCheck(String id, StepContext step) {
+    Intervention.Key intervention = Intervention.Key.ofCheck(id);
+    if (intervention != null) {
+      resolveIntervention(intervention);
+      return;
+    }
+    Owned<CheckDefinition> owned = ownership.check(id);
+    CheckDefinition definition = owned == null ? null : owned.value();
+    services.assign(id, definition == null ? null : definition.serviceId());
+    String serviceId = definition == null ? "" : definition.serviceId();
+    boolean waits = !serviceId.isEmpty() && !services.has(serviceId);
+    pending = waits ? pending.plus(id, serviceId) : pending.minus(id);
+    checks.declare(id, waits ? null : definition, antiEntropy.catalog().entry(), step);
+    aliases.declare(id, waits ? null : definition);
+    if (services.isSettling(serviceId)) {
+      settle(serviceId);
+    }
+    Check here = checks.here(id, services.get(serviceId));
+    checkView = here == null ? checkView.minus(id) : checkView.plus(id, here);
+  }
+
+  /** The checks of services as the agent's API shows them. */
+  private final class VisibleChecks implements Aliases.ServiceChecks {
+    @Override
+    public Set<String> of(String serviceId) {
+      return desired.checksOf(serviceId);
+    }
+
+    @Override
+    public @Nullable Check check(String id) {
+      return checkView.get(id);
+    }
+
+    @Override
+    public boolean hasService(String id) {
+      return services.has(id);
+    }
+  }
+}

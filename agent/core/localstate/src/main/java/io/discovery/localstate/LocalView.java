@@ -1,0 +1,33 @@
+package io.discovery.localstate;
+
+import io.discovery.catalog.Check;
+import io.discovery.catalog.Service;
+import io.discovery.localstate.intervention.Intervention;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+
+/**
+ * An immutable snapshot of the local state, which {@code /v1/agent/services} and {@code
+ * /v1/agent/checks} return.
+ *
+ * @param services by id, without those that the agent declares itself: a client that deregisters
+ *     all listed services must not affect them
+ * @param checks by id, without pending checks, whose service is not declared yet
+ * @param pending ids of pending checks, each with the id of its missing service
+ * @param interventions sorted by service; those of the node come first
+ * @param flapping ids of the checks that are flapping
+ */
+public record LocalView(
+    SortedMap<String, Service> services,
+    SortedMap<String, Check> checks,
+    SortedMap<String, String> pending,
+    List<Intervention> interventions,
+    Set<String> flapping) {
+
+  /** A view with only services and checks. */
+  public LocalView(SortedMap<String, Service> services, SortedMap<String, Check> checks) {
+    this(services, checks, Collections.emptySortedMap(), List.of(), Set.of());
+  }
+}

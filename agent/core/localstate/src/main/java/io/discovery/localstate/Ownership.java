@@ -1,0 +1,330 @@
+package io.discovery.localstate;
+
+import io.discovery.catalog.Check;
+import io.discovery.catalog.Service;
+import io.discovery.localstate.definition.AnnouncePolicy;
+import io.discovery.localstate.definition.BuiltInChecks;
+import io.discovery.localstate.definition.CheckDefinition;
+import io.discovery.localstate.definition.Declaration;
+import io.discovery.localstate.definition.ServiceDefinition;
+import io.discovery.localstate.intervention.Intervention;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines the owner of each id. The agent itself takes precedence over files, and files over the
+ * API.
+ *
+ * <p>An API client cannot register an id that a file declares; the refusal names the file. If a
+ * file declares an id that was registered over the API, the registration is deleted, so that it
+ * does not reappear when the file is removed. As in Consul, an API client can remove a service or
+ * check that a file declares. The removal lasts until the definition changes, a reload, or a
+ * restart.
+ */
+final class Ownership {
+  static final String RESERVED =
+      "the id " + Check.SERF_HEALTH + " is reserved for the cluster's own check; choose another id";
+
+  private final Map<String, Service> ownServices = new HashMap<>();
+  private final Map<String, CheckDefinition> ownChecks = new HashMap<>();
+  private final ApiRegistrations api = new ApiRegistrations();
+
+  /** Services and checks that were removed over the API although a file declares them. */
+  private final Set<String> hiddenServices = new HashSet<>();
+
+  private final Set<String> hiddenChecks = new HashSet<>();
+  private FileDefinitions files = FileDefinitions.NONE;
+
+  Ownership(Declaration own) {
+    for (ServiceDefinition definition : own.services()) {
+      ownServices.put(definition.service().id(), definition.service());
+      definition.checks().forEach(check -> ownChecks.put(check.id(), check));
+    }
+    own.checks().forEach(check -> ownChecks.put(check.id(), check));
+  }
+
+  void touchOwn(StepContext step) {
+    step.touchedServices.addAll(ownServices.keySet());
+    step.touchedChecks.addAll(ownChecks.keySet());
+  }
+
+  @Nullable Owned<Service> service(String id) {
+    Service own = ownServices.get(id);
+    if (own != null) {
+      return new Owned<>(own, new Owner.Agent());
+    }
+    FileDefinitions.FileService file = files.services.get(id);
+    if (file != null) {
+      return hiddenServices.contains(id)
+          ? null
+          : new Owned<>(file.definition().service(), new Owner.File(file.path()));
+    }
+    ServiceDefinition registered = api.service(id);
+    return registered == null ? null : new Owned<>(registered.service(), new Owner.Api());
+  }
+
+  /**
+   * The owner for log lines: the path of a file, {@code api} or {@code agent}; empty if there is
+   * none.
+   */
+  String source(SyncItem subject) {
+    Owned<?> owned =
+        switch (subject) {
+          case SyncItem.OfNode _ -> null;
+          case SyncItem.OfService s -> service(s.id());
+          case SyncItem.OfCheck c -> check(c.id());
+        };
+    return owned == null
+        ? ""
+        : switch (owned.owner()) {
+          case Owner.Agent _ -> "agent";
+          case Owner.File file -> file.path();
+          case Owner.Api _ -> "api";
+        };
+  }
+
+  /** Whether the service was removed over the API although a file declares it. */
+  boolean isOverridden(String id) {
+    return hiddenServices.contains(id);
+  }
+
+  /** When a new service may be answered; only files can set this. */
+  AnnouncePolicy announce(String id) {
+    FileDefinitions.FileService file = files.services.get(id);
+    return file == null || ownServices.containsKey(id)
+        ? AnnouncePolicy.AT_ONCE
+        : file.definition().announce();
+  }
+
+  @Nullable Owned<CheckDefinition> check(String id) {
+    CheckDefinition own = ownChecks.get(id);
+    if (own != null) {
+      return new Owned<>(own, new Owner.Agent());
+    }
+    FileDefinitions.FileCheck file = files.checks.get(id);
+    if (file != null) {
+      boolean hidden = hiddenChecks.contains(id) || hiddenServices.contains(file.inside());
+      return hidden ? null : new Owned<>(file.definition(), new Owner.File(file.path()));
+    }
+    CheckDefinition registered = api.check(id);
+    return registered == null ? null : new Owned<>(registered, new Owner.Api());
+  }
+
+  /** Replaces the declarations of all files, and marks the differences as affected. */
+  void files(SortedMap<String, Declaration> byPath, StepContext step) {
+    FileDefinitions old = files;
+    files = FileDefinitions.of(byPath, step);
+    Set<String> services = new TreeSet<>(old.services.keySet());
+    services.addAll(files.services.keySet());
+    for (String id : services) {
+      ServiceDefinition now = files.service(id);
+      if (now == null || !now.equals(old.service(id))) {
+        hiddenServices.remove(id);
+        step.touchedServices.add(id);
+      }
+    }
+    Set<String> checks = new TreeSet<>(old.checks.keySet());
+    checks.addAll(files.checks.keySet());
+    for (String id : checks) {
+      CheckDefinition now = files.check(id);
+      if (now == null || !now.equals(old.check(id))) {
+        hiddenChecks.remove(id);
+      }
+      // Marked even if it is equal, because it may have moved out of a removed service.
+      step.touchedChecks.add(id);
+    }
+    takeOver(step);
+  }
+
+  private void takeOver(StepContext step) {
+    for (String id : api.serviceIds()) {
+      FileDefinitions.FileService file = files.services.get(id);
+      if (file != null) {
+        step.notice(taken("service", id, file.path()));
+        api.deregisterService(id, false, step);
+      }
+    }
+    for (String id : api.checkIds()) {
+      FileDefinitions.FileCheck file = files.checks.get(id);
+      if (file != null) {
+        step.notice(taken("check", id, file.path()));
+        api.deregisterCheck(id, step);
+      }
+    }
+  }
+
+  private static String taken(String what, String id, String path) {
+    return what
+        + " taken over id="
+        + id
+        + " file="
+        + path
+        + "; the registration made over the API is deleted";
+  }
+
+  /** Puts all declarations of files in force again. */
+  void reloaded(StepContext step) {
+    for (String id : hiddenServices) {
+      step.touchedServices.add(id);
+      files.checks.forEach(
+          (checkId, check) -> {
+            if (check.inside().equals(id)) {
+              step.touchedChecks.add(checkId);
+            }
+          });
+    }
+    step.touchedChecks.addAll(hiddenChecks);
+    hiddenServices.clear();
+    hiddenChecks.clear();
+  }
+
+  /** Registers a service with its checks; refuses it if one of the ids has another owner. */
+  void register(ServiceDefinition given, boolean replaceChecks, StepContext step) {
+    refuseTaken(given.service().id(), step);
+    given.checks().forEach(check -> refuseTakenCheck(check.id(), step));
+    if (!step.refused()) {
+      api.register(given, replaceChecks, step);
+    }
+  }
+
+  /** Registers a check; refuses it if its id has another owner. */
+  void register(CheckDefinition given, StepContext step) {
+    refuseTakenCheck(given.id(), step);
+    if (!step.refused()) {
+      api.register(given, step);
+    }
+  }
+
+  private void refuseTaken(String id, StepContext step) {
+    FileDefinitions.FileService file = files.services.get(id);
+    if (ownServices.containsKey(id)) {
+      step.refuse(false, "service \"" + id + "\" is this agent's own; choose another id");
+    } else if (file != null) {
+      step.refuse(false, belongsToFile("service", id, file.path()));
+    }
+  }
+
+  private void refuseTakenCheck(String id, StepContext step) {
+    FileDefinitions.FileCheck file = files.checks.get(id);
+    String reserved = id.equals(Check.SERF_HEALTH) ? RESERVED : BuiltInChecks.reserved(id);
+    if (reserved != null) {
+      step.refuse(false, "check \"" + id + "\" cannot be registered: " + reserved);
+    } else if (ownChecks.containsKey(id)) {
+      step.refuse(false, "check \"" + id + "\" is this agent's own; choose another id");
+    } else if (file != null) {
+      step.refuse(false, belongsToFile("check", id, file.path()));
+    }
+  }
+
+  private static String belongsToFile(String what, String id, String path) {
+    return what
+        + " \""
+        + id
+        + "\" is declared by "
+        + path
+        + "; change that file, or remove it from there first";
+  }
+
+  /**
+   * Removes a service with its API checks. Its checks from files become pending until the service
+   * returns.
+   */
+  void deregisterService(String id, StepContext step) {
+    FileDefinitions.FileService file = files.services.get(id);
+    if (ownServices.containsKey(id)) {
+      step.refuse(false, "service \"" + id + "\" is this agent's own and cannot be deregistered");
+    } else if (service(id) == null) {
+      step.refuse(true, unknownService(id));
+    } else if (file != null) {
+      hiddenServices.add(id);
+      step.touchedServices.add(id);
+      file.definition().checks().forEach(check -> step.touchedChecks.add(check.id()));
+      step.notice(hidden("service", id, file.path()));
+    }
+    if (!step.refused()) {
+      api.deregisterService(id, true, step);
+    }
+  }
+
+  /** Removes a service whose check was critical for too long. Services of the agent itself stay. */
+  void deregisterCritical(String id, StepContext step) {
+    if (service(id) != null && !ownServices.containsKey(id)) {
+      deregisterService(id, step);
+    }
+  }
+
+  /** Removes a check. */
+  void deregisterCheck(String id, StepContext step) {
+    FileDefinitions.FileCheck file = files.checks.get(id);
+    if (AnnouncePolicy.isCheckId(id)) {
+      step.refuse(
+          false,
+          "check \""
+              + id
+              + "\" belongs to the agent, which removes it after the Puppet run; to announce the"
+              + " service now, set \"announce\": \"at_once\" in its definition");
+    } else if (Intervention.Key.ofCheck(id) != null) {
+      step.refuse(
+          false,
+          "check \""
+              + id
+              + "\" represents a maintenance mode or drain; end it with"
+              + " \"discovery maint -disable\" or \"discovery drain -disable\"");
+    } else if (ownChecks.containsKey(id) || id.equals(Check.SERF_HEALTH)) {
+      step.refuse(false, "check \"" + id + "\" is this agent's own and cannot be deregistered");
+    } else if (check(id) == null) {
+      step.refuse(true, "Unknown check \"" + id + "\"; /v1/agent/checks lists the known ids");
+    } else if (file != null) {
+      hiddenChecks.add(id);
+      step.touchedChecks.add(id);
+      step.notice(hidden("check", id, file.path()));
+    } else {
+      api.deregisterCheck(id, step);
+    }
+  }
+
+  static String unknownService(String id) {
+    return "Unknown service \""
+        + id
+        + "\": No service registered with ID \""
+        + id
+        + "\"; /v1/agent/services lists the known ids";
+  }
+
+  private static String hidden(String what, String id, String path) {
+    return what
+        + " removed although declared id="
+        + id
+        + " file="
+        + path
+        + "; it returns after a reload, a restart or a change of the file; remove it there as well";
+  }
+
+  /**
+   * Restores the registrations from before the restart. Those whose id has another owner now are
+   * deleted.
+   */
+  void restored(Input.Restored stored, StepContext step) {
+    // Restored registrations need not be stored again.
+    StepContext transientStep = new StepContext(step.now);
+    for (ServiceDefinition definition : stored.services()) {
+      String id = definition.service().id();
+      if (ownServices.containsKey(id)) {
+        step.warn(
+            "stored registration dropped service=" + id + "; the agent itself declares that id");
+        step.store(new Output.Storing.DropService(id));
+      } else {
+        api.register(definition, false, transientStep);
+      }
+    }
+    stored.checks().forEach(check -> api.register(check, transientStep));
+    step.touchedServices.addAll(transientStep.touchedServices);
+    step.touchedChecks.addAll(transientStep.touchedChecks);
+    takeOver(step);
+  }
+}

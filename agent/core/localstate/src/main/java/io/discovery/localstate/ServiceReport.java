@@ -1,0 +1,77 @@
+package io.discovery.localstate;
+
+import io.discovery.catalog.Check;
+import io.discovery.catalog.Service;
+import io.discovery.localstate.definition.CheckKind;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this agent knows about the services with one name, for explanations why they are answered or
+ * not. Ages are in nanoseconds.
+ *
+ * @param declared instances that are declared here, sorted by id
+ * @param gone instances that were removed recently, the latest first
+ */
+public record ServiceReport(List<Declared> declared, List<Gone> gone) {
+  /** An unknown age: the event was before the start of the agent, or never happened. */
+  public static final long UNKNOWN = -1;
+
+  public ServiceReport {
+    declared = List.copyOf(declared);
+    gone = List.copyOf(gone);
+  }
+
+  /**
+   * * A declared instance.
+   *
+   * @param service with its current weights
+   * @param syncStatus its progress towards the catalog
+   * @param problem why it cannot be registered, if it is {@link SyncStatus#KEPT}; else empty
+   * @param checks all checks that affect it: its own, those of the node, and those that the agent
+   *     created
+   */
+  public record Declared(
+      Service service, Owner owner, SyncStatus syncStatus, String problem, List<Measured> checks) {
+    public Declared {
+      checks = List.copyOf(checks);
+    }
+  }
+
+  /** The progress of an instance towards the catalog. */
+  public enum SyncStatus {
+    /** The instance is in the catalog. */
+    REGISTERED,
+    /** The instance is new and waits briefly for a check that may follow in another file. */
+    SETTLING,
+    /** The instance is being registered. */
+    IN_PROGRESS,
+    /** The catalog cannot be reached or refuses the instance. */
+    KEPT
+  }
+
+  /**
+   * * A check with its age.
+   *
+   * @param kind null for checks that the agent created itself
+   * @param file that declares it; empty if none does
+   * @param unchanged how long the check has had this status
+   * @param sinceResult how long ago the last result arrived
+   * @param flapping whether its status changes frequently
+   */
+  public record Measured(
+      Check check,
+      @Nullable CheckKind kind,
+      String file,
+      long unchanged,
+      long sinceResult,
+      boolean flapping) {}
+
+  /**
+   * An instance that is no longer declared.
+   *
+   * @param owner the source that declared it
+   * @param overridden whether it was removed over the API although its file still declares it
+   */
+  public record Gone(Service service, Owner owner, boolean overridden, long age) {}
+}

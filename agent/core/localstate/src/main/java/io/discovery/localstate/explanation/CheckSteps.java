@@ -1,0 +1,216 @@
+package io.discovery.localstate.explanation;
+
+import io.discovery.catalog.Check;
+import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.Service;
+import io.discovery.catalog.ShellWords;
+import io.discovery.localstate.ServiceReport;
+import io.discovery.localstate.ServiceReport.Measured;
+import io.discovery.localstate.definition.CheckKind;
+
+/** Explains how the checks of an instance affect it, and how to repair them. */
+final class CheckSteps {
+  /** How much of a check's output is shown, in characters: the first line usually suffices. */
+  private static final int SHOWN = 200;
+
+  private static final String CONNECTION_REFUSED = "connection refused";
+
+  private final String node;
+  private final Service service;
+  private final ExplanationInput evidence;
+  private final boolean onlyPassing;
+  private final boolean protectedNow;
+
+  /**
+   * @param protectedNow whether the protect threshold keeps the instance in answers although it is
+   *     unhealthy
+   */
+  CheckSteps(String node, Service service, ExplanationInput evidence, boolean protectedNow) {
+    this.node = node;
+    this.service = service;
+    this.evidence = evidence;
+    this.onlyPassing = evidence.here().onlyPassing();
+    this.protectedNow = protectedNow;
+  }
+
+  ExplanationStep of(Measured measured) {
+    Check check = measured.check();
+    if (check.id().equals(Check.SERF_HEALTH) && check.status() != CheckStatus.WARNING) {
+      return nodeHealth(check);
+    }
+    CheckStatus own =
+        check.type().equals(Check.WEIGHT) ? CheckStatus.PASSING : CheckStatus.CRITICAL;
+    // Any client can write a check with such a type. With another status, only the status counts.
+    return switch (check.status() == own ? check.type() : "") {
+      case Check.MAINTENANCE -> maintenance(check);
+      case Check.WEIGHT -> weight(check);
+      case Check.ANNOUNCEMENT ->
+          ExplanationStep.stops(
+              ExplanationStep.Link.ANNOUNCEMENT,
+              "it is new and " + check.output(),
+              "wait: the agent announces it after the run; to announce it now, set \"announce\":"
+                  + " \"at_once\" in its definition");
+      default -> measured(measured);
+    };
+  }
+
+  private ExplanationStep nodeHealth(Check check) {
+    if (check.status() != CheckStatus.CRITICAL) {
+      return ExplanationStep.fine(ExplanationStep.Link.NODE, "the node " + node + " is alive");
+    }
+    String text = "the agent on " + node + " cannot be reached by the other agents";
+    String remedy =
+        "check that the machine and its agent are running: systemctl status discovery; if the node"
+            + " was removed permanently: "
+            + ShellWords.of("discovery", "force-leave", "-prune", node);
+    return protectedNow
+        ? ExplanationStep.note(ExplanationStep.Link.NODE, text, remedy)
+        : ExplanationStep.stops(ExplanationStep.Link.NODE, text, remedy);
+  }
+
+  private ExplanationStep maintenance(Check check) {
+    boolean ofNode = check.serviceId().isEmpty();
+    return ExplanationStep.stops(
+        ExplanationStep.Link.INTERVENTION,
+        (ofNode ? "the node " + node + " is " : "it is ") + check.output() + reason(check),
+        (ofNode
+                ? "discovery maint -disable"
+                : ShellWords.of("discovery", "maint", "-disable", "-service", check.serviceId()))
+            + on());
+  }
+
+  private ExplanationStep weight(Check check) {
+    String text = "it is at " + check.output() + reason(check);
+    String remedy =
+        ShellWords.of("discovery", "drain", "-disable", "-service", check.serviceId()) + on();
+    return service.weights().passing() == 0
+        ? ExplanationStep.stops(
+            ExplanationStep.Link.INTERVENTION, text.replaceFirst("at drained", "drained"), remedy)
+        : ExplanationStep.note(ExplanationStep.Link.INTERVENTION, text, remedy);
+  }
+
+  private static String reason(Check check) {
+    return check.notes().isEmpty() ? "" : ": " + check.notes();
+  }
+
+  private String on() {
+    return ", on " + node;
+  }
+
+  private ExplanationStep measured(Measured measured) {
+    Check check = measured.check();
+    String text = "check \"" + check.id() + "\" " + statusText(measured);
+    return switch (check.status()) {
+      case PASSING ->
+          measured.flapping()
+              ? ExplanationStep.note(ExplanationStep.Link.CHECK, text, flapping(check))
+              : ExplanationStep.fine(ExplanationStep.Link.CHECK, text);
+      case WARNING ->
+          onlyPassing && !protectedNow
+              ? ExplanationStep.stops(
+                  ExplanationStep.Link.CHECK,
+                  text,
+                  remedy(measured) + "; dns_config.only_passing excludes instances with warnings")
+              : ExplanationStep.note(ExplanationStep.Link.CHECK, text, remedy(measured));
+      case CRITICAL ->
+          protectedNow
+              ? ExplanationStep.note(ExplanationStep.Link.CHECK, text, remedy(measured))
+              : ExplanationStep.stops(ExplanationStep.Link.CHECK, text, remedy(measured));
+    };
+  }
+
+  private static String statusText(Measured measured) {
+    Check check = measured.check();
+    boolean hasResult = measured.sinceResult() != ServiceReport.UNKNOWN;
+    if (measured.kind() != null && !hasResult && check.output().isEmpty()) {
+      return "has no result yet, and counts as " + check.status().wireName();
+    }
+    String since =
+        (hasResult ? " for " + AgeText.text(measured.unchanged()) : "")
+            + (measured.flapping() ? ", and flapping" : "");
+    String last =
+        hasResult ? " (last result " + AgeText.text(measured.sinceResult()) + " ago)" : "";
+    String output = line(check.output());
+    return "is "
+        + check.status().wireName()
+        + since
+        + (output.isEmpty() ? "" : ": " + output)
+        + last;
+  }
+
+  private static String line(String output) {
+    String first = output.lines().findFirst().orElse("").strip();
+    return first.length() > SHOWN ? first.substring(0, SHOWN) + "…" : first;
+  }
+
+  private String remedy(Measured measured) {
+    return remedyNow(measured) + (measured.flapping() ? "; " + flapping(measured.check()) : "");
+  }
+
+  private String flapping(Check check) {
+    return "its status changes frequently: see "
+        + ShellWords.of("discovery", "history", check.id())
+        + on();
+  }
+
+  private String remedyNow(Measured measured) {
+    Check check = measured.check();
+    if (measured.kind() == null) {
+      return "read its output; the agent on " + node + " has the details";
+    }
+    if (measured.sinceResult() == ServiceReport.UNKNOWN && check.output().isEmpty()) {
+      return measured.kind() instanceof CheckKind.Ttl
+          ? report(check)
+          : "wait for its first result, and ask again";
+    }
+    if (measured.kind() instanceof CheckKind.Refused refused) {
+      return "correct " + refused.problem().source() + "; the agent reads it at once";
+    }
+    if (measured.kind() instanceof CheckKind.Tcp tcp) {
+      return tcp(tcp, measured);
+    }
+    if (measured.kind() instanceof CheckKind.Http http) {
+      return check.output().contains(CONNECTION_REFUSED)
+          ? notListening(http.url().origin(), measured)
+          : manual(measured).http(http);
+    }
+    if (measured.kind() instanceof CheckKind.Script script) {
+      return manual(measured).script(script.command());
+    }
+    if (measured.kind() instanceof CheckKind.Ttl && check.output().startsWith("TTL expired")) {
+      return report(check);
+    }
+    return "read its output, on " + node;
+  }
+
+  private ManualChecks manual(Measured measured) {
+    return new ManualChecks(
+        node, DefinitionLocations.of(measured, evidence.files()), evidence.showsSecrets());
+  }
+
+  private String report(Check check) {
+    return "find out why the service no longer reports its status: it must do so on "
+        + node
+        + " with PUT /v1/agent/check/pass/"
+        + check.id();
+  }
+
+  private String tcp(CheckKind.Tcp tcp, Measured measured) {
+    String at = tcp.host() + ":" + tcp.port();
+    String other =
+        tcp.port() == service.port()
+            ? ""
+            : "; the service itself is declared with port " + service.port();
+    return measured.check().output().contains(CONNECTION_REFUSED)
+        ? notListening(at, measured) + other
+        : "check that " + at + " can be reached from " + node;
+  }
+
+  private String notListening(String at, Measured measured) {
+    String place = DefinitionLocations.of(measured, evidence.files());
+    return "nothing listens at "
+        + at
+        + ": start the program, or correct the check"
+        + (place.isEmpty() ? "" : ", see " + place);
+  }
+}

@@ -1,0 +1,230 @@
+package io.discovery.localstate.explanation;
+
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Instance;
+import io.discovery.catalog.InstanceSelection;
+import io.discovery.catalog.ShellWords;
+import io.discovery.localstate.ServiceReport;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Explains from the collected input why a service is answered or not. No side effects. */
+public final class Explainer {
+  private final ExplanationRequest question;
+  private final ExplanationInput evidence;
+  private final InstanceSelection selection;
+  private final InstanceSteps instances;
+  private final List<ExplanationStep> steps = new ArrayList<>();
+  private final List<InstanceExplanation> chains = new ArrayList<>();
+
+  private Explainer(ExplanationRequest question, ExplanationInput evidence) {
+    this.question = question;
+    this.evidence = evidence;
+    this.selection =
+        InstanceSelection.of(evidence.catalog().instances(), evidence.here().onlyPassing());
+    this.instances = new InstanceSteps(question, evidence, selection);
+  }
+
+  /** Explains why the service is answered or not. */
+  public static Explanation explain(ExplanationRequest question, ExplanationInput evidence) {
+    return new Explainer(question, evidence).explain();
+  }
+
+  private Explanation explain() {
+    String ownDatacenter = evidence.here().datacenter();
+    String requestedDatacenter = question.datacenter();
+    if (!requestedDatacenter.isEmpty()
+        && !FoldedNames.fold(requestedDatacenter).equals(FoldedNames.fold(ownDatacenter))) {
+      steps.add(
+          ExplanationStep.stops(
+              ExplanationStep.Link.QUESTION,
+              "this agent answers for the datacenter \""
+                  + ownDatacenter
+                  + "\", not for \""
+                  + requestedDatacenter
+                  + '"',
+              "ask an agent of that datacenter, or leave it out of the name"));
+      return new Explanation(question, steps, chains);
+    }
+    cluster();
+    registered();
+    declaredOnly();
+    refused();
+    if (chains.isEmpty()) {
+      gone();
+    }
+    if (chains.isEmpty()) {
+      notFound();
+    }
+    return new Explanation(question, steps, chains);
+  }
+
+  private void cluster() {
+    ExplanationInput.Catalog catalog = evidence.catalog();
+    if (!catalog.problem().isEmpty()) {
+      steps.add(
+          ExplanationStep.note(
+              ExplanationStep.Link.CLUSTER,
+              "the servers cannot be reached ("
+                  + catalog.problem()
+                  + "), so the following may be out of date",
+              "check which servers are running: discovery members"));
+    } else if (!catalog.leader()) {
+      steps.add(
+          ExplanationStep.note(
+              ExplanationStep.Link.CLUSTER,
+              "the cluster has no leader: it returns the last known data and accepts no changes",
+              "check which servers are running, and start the others: discovery members"));
+    }
+  }
+
+  private boolean isRequested(String node) {
+    return question.node().isEmpty()
+        || FoldedNames.fold(question.node()).equals(FoldedNames.fold(node));
+  }
+
+  private boolean isLocalNode(String node) {
+    return FoldedNames.fold(node).equals(FoldedNames.fold(evidence.here().node()));
+  }
+
+  private void registered() {
+    for (Instance instance : evidence.catalog().instances()) {
+      String node = instance.node().value().name();
+      if (isRequested(node)) {
+        boolean here = isLocalNode(node);
+        Optional<ServiceReport.Declared> own =
+            here ? declared(instance.service().value().id()) : Optional.empty();
+        chains.add(instances.registered(instance, here, own));
+      }
+    }
+  }
+
+  private Optional<ServiceReport.Declared> declared(String id) {
+    return evidence.local().declared().stream()
+        .filter(each -> each.service().id().equals(id))
+        .findFirst();
+  }
+
+  private void declaredOnly() {
+    if (!isRequested(evidence.here().node())) {
+      return;
+    }
+    Set<String> known = new HashSet<>();
+    for (Instance instance : evidence.catalog().instances()) {
+      if (isLocalNode(instance.node().value().name())) {
+        known.add(instance.service().value().id());
+      }
+    }
+    for (ServiceReport.Declared each : evidence.local().declared()) {
+      if (!known.contains(each.service().id())) {
+        chains.add(instances.unregistered(each));
+      }
+    }
+  }
+
+  /** Adds refused files that contain the service's name and of which nothing is in force. */
+  private void refused() {
+    if (!isRequested(evidence.here().node())) {
+      return;
+    }
+    for (ExplanationInput.File file : evidence.files()) {
+      boolean inForce =
+          evidence.local().declared().stream()
+              .anyMatch(
+                  each ->
+                      DefinitionLocations.isFrom(each, file)
+                          || DefinitionLocations.isReportedByCheck(each, file));
+      if (file.named() && !file.problems().isEmpty() && !inForce) {
+        chains.add(here(file.path(), DefinitionLocations.refusal(file)));
+      }
+    }
+  }
+
+  private InstanceExplanation here(String id, ExplanationStep step) {
+    ExplanationInput.LocalNode here = evidence.here();
+    return new InstanceExplanation(here.node(), here.address(), id, "", true, List.of(step));
+  }
+
+  private void gone() {
+    if (isRequested(evidence.here().node())) {
+      for (ServiceReport.Gone each : evidence.local().gone()) {
+        chains.add(here(each.service().id(), DefinitionLocations.departure(each)));
+      }
+    }
+  }
+
+  /** Explains that no node has such a service. */
+  private void notFound() {
+    String service = question.service();
+    ExplanationInput.Catalog catalog = evidence.catalog();
+    boolean noData = catalog.services().isEmpty() && catalog.nodes().isEmpty();
+    if (noData && !catalog.problem().isEmpty() && !isLocalNode(question.node())) {
+      steps.add(
+          ExplanationStep.stops(
+              ExplanationStep.Link.QUESTION,
+              "this agent has no information about a service \"" + service + '"',
+              "restore the connection to the servers, then ask again"));
+      return;
+    }
+    if (!question.node().isEmpty()) {
+      onRequestedNode();
+      return;
+    }
+    Set<String> names = new TreeSet<>(catalog.services());
+    List<String> near = NearNames.of(service, names);
+    String ask =
+        "if a file on another node declares it, ask about that node: "
+            + ShellWords.of("discovery", "why", service, "-node", "NODE");
+    steps.add(
+        ExplanationStep.stops(
+            ExplanationStep.Link.QUESTION,
+            "no node has registered a service \"" + service + '"',
+            near.isEmpty() ? ask : "did you mean " + String.join(" or ", near) + "? Or " + ask));
+  }
+
+  private void onRequestedNode() {
+    String node = question.node();
+    if (isLocalNode(node)) {
+      chains.add(
+          here(
+              "",
+              ExplanationStep.stops(
+                  ExplanationStep.Link.DEFINITION,
+                  "nothing on " + node + " declares a service \"" + question.service() + '"',
+                  "write a definition file, and check it with discovery validate; "
+                      + refusedFiles())));
+      return;
+    }
+    for (Map.Entry<String, String> known : evidence.catalog().nodes().entrySet()) {
+      if (FoldedNames.fold(known.getKey()).equals(FoldedNames.fold(node))) {
+        ExplanationStep step =
+            ExplanationStep.stops(
+                ExplanationStep.Link.REGISTRATION,
+                known.getKey() + " has registered no service \"" + question.service() + '"',
+                "run this on that node: " + ShellWords.of("discovery", "why", question.service()));
+        chains.add(
+            new InstanceExplanation(
+                known.getKey(), known.getValue(), "", "", false, List.of(step)));
+        return;
+      }
+    }
+    List<String> near = NearNames.of(node, evidence.catalog().nodes().keySet());
+    steps.add(
+        ExplanationStep.stops(
+            ExplanationStep.Link.QUESTION,
+            "there is no node \"" + node + '"',
+            near.isEmpty()
+                ? "discovery catalog nodes lists all nodes"
+                : "did you mean " + String.join(" or ", near) + "?"));
+  }
+
+  private String refusedFiles() {
+    long refused = evidence.files().stream().filter(file -> !file.problems().isEmpty()).count();
+    return refused == 0 ? "no file is refused now" : refused + " are refused now";
+  }
+}

@@ -1,0 +1,184 @@
+package io.discovery.localstate.explanation;
+
+import io.discovery.catalog.Check;
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Instance;
+import io.discovery.catalog.InstanceSelection;
+import io.discovery.catalog.Mirrored;
+import io.discovery.catalog.Service;
+import io.discovery.catalog.Versioned;
+import io.discovery.localstate.ServiceReport;
+import io.discovery.localstate.ServiceReport.Measured;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Collects the steps of one instance. */
+final class InstanceSteps {
+  private final ExplanationRequest question;
+  private final ExplanationInput evidence;
+  private final InstanceSelection selection;
+
+  InstanceSteps(
+      ExplanationRequest question, ExplanationInput evidence, InstanceSelection selection) {
+    this.question = question;
+    this.evidence = evidence;
+    this.selection = selection;
+  }
+
+  /**
+   * Explains an instance that is in the catalog.
+   *
+   * @param whole whether the instance is on the node of this agent
+   * @param own the agent's own report, if it declares the instance
+   */
+  InstanceExplanation registered(
+      Instance instance, boolean whole, Optional<ServiceReport.Declared> own) {
+    String node = instance.node().value().name();
+    Service service = instance.service().value();
+    List<ExplanationStep> steps = new ArrayList<>();
+    own.ifPresent(
+        declared -> steps.add(DefinitionLocations.definition(declared, evidence.files())));
+    steps.add(
+        ExplanationStep.fine(
+            ExplanationStep.Link.REGISTRATION,
+            "it is in the catalog, last changed at index " + instance.service().modifyIndex()));
+    MirrorSteps.of(instance, evidence.now()).ifPresent(steps::add);
+    CheckSteps checks =
+        new CheckSteps(node, service, evidence, selection.selectsForProtection(instance));
+    for (Versioned<Check> check : instance.checks()) {
+      if (!Mirrored.isMarker(check.value()) || hasFinding(check.value())) {
+        steps.add(checks.of(measured(check.value(), own)));
+      }
+    }
+    threshold().ifPresent(steps::add);
+    tag(service).ifPresent(steps::add);
+    return chain(
+        node,
+        instance.node().value().address(),
+        service,
+        instance.effectiveAddress(),
+        whole,
+        steps);
+  }
+
+  /** The marker of a mirrored service repeats that of its node. */
+  private static boolean hasFinding(Check marker) {
+    return !marker.serviceId().isEmpty() && !marker.output().isEmpty();
+  }
+
+  /** DNS uses the status in the catalog. The agent adds when it measured that status. */
+  private static Measured measured(Check check, Optional<ServiceReport.Declared> own) {
+    for (Measured each : own.map(ServiceReport.Declared::checks).orElse(List.of())) {
+      if (each.check().id().equals(check.id()) && each.check().status() == check.status()) {
+        return each;
+      }
+    }
+    return new Measured(check, null, "", ServiceReport.UNKNOWN, ServiceReport.UNKNOWN, false);
+  }
+
+  /** Explains an instance that is declared on this node, but not in the catalog. */
+  InstanceExplanation unregistered(ServiceReport.Declared declared) {
+    ExplanationInput.LocalNode here = evidence.here();
+    List<ExplanationStep> steps = new ArrayList<>();
+    steps.add(DefinitionLocations.definition(declared, evidence.files()));
+    steps.add(registration(declared));
+    CheckSteps checks = new CheckSteps(here.node(), declared.service(), evidence, false);
+    declared.checks().forEach(each -> steps.add(checks.of(each)));
+    tag(declared.service()).ifPresent(steps::add);
+    String own = declared.service().address();
+    return chain(
+        here.node(),
+        here.address(),
+        declared.service(),
+        own.isEmpty() ? here.address() : own,
+        true,
+        steps);
+  }
+
+  private ExplanationStep registration(ServiceReport.Declared declared) {
+    return switch (declared.syncStatus()) {
+      case REGISTERED, IN_PROGRESS ->
+          evidence.catalog().leader()
+              ? ExplanationStep.stops(
+                  ExplanationStep.Link.REGISTRATION,
+                  "it is being registered now",
+                  "wait a moment, then ask again")
+              : leaderless("the cluster has no leader");
+      case SETTLING ->
+          ExplanationStep.stops(
+              ExplanationStep.Link.REGISTRATION,
+              "it is new, and the agent waits briefly for a check in another file (settle_new)",
+              "wait a moment, then ask again");
+      case KEPT ->
+          evidence.catalog().leader() && evidence.catalog().problem().isEmpty()
+              ? ExplanationStep.stops(
+                  ExplanationStep.Link.REGISTRATION,
+                  "it is not in the catalog: " + declared.problem(),
+                  "see the agent's log; if another writer changes the entry, look for a second"
+                      + " agent with the name of this node")
+              : leaderless(declared.problem());
+    };
+  }
+
+  private static ExplanationStep leaderless(String why) {
+    return ExplanationStep.stops(
+        ExplanationStep.Link.REGISTRATION,
+        "it is not registered yet, and the catalog accepts no changes now: " + why,
+        "check which servers are running, and start the others: discovery members");
+  }
+
+  private Optional<ExplanationStep> threshold() {
+    if (selection.threshold() == 0) {
+      return Optional.empty();
+    }
+    String share =
+        selection.healthy()
+            + " of "
+            + selection.counted()
+            + " instances are healthy, and the threshold is "
+            + selection.threshold()
+            + "%";
+    return Optional.of(
+        selection.protects()
+            ? ExplanationStep.note(
+                ExplanationStep.Link.THRESHOLD,
+                share + ": too few, so unhealthy instances are answered, too",
+                "repair what their checks report; to turn this off, set protect_threshold to 0 in"
+                    + " the definition")
+            : ExplanationStep.fine(ExplanationStep.Link.THRESHOLD, share));
+  }
+
+  private Optional<ExplanationStep> tag(Service service) {
+    String wanted = FoldedNames.fold(question.tag());
+    if (wanted.isEmpty()) {
+      return Optional.empty();
+    }
+    if (service.tags().stream().anyMatch(tag -> FoldedNames.fold(tag).equals(wanted))) {
+      return Optional.of(
+          ExplanationStep.fine(
+              ExplanationStep.Link.TAG, "it has the tag \"" + question.tag() + '"'));
+    }
+    String tags = service.tags().isEmpty() ? "none" : String.join(", ", service.tags());
+    return Optional.of(
+        ExplanationStep.stops(
+            ExplanationStep.Link.TAG,
+            "it does not have the tag \"" + question.tag() + "\"; its tags: " + tags,
+            "ask without the tag, or add it to the definition"));
+  }
+
+  private static InstanceExplanation chain(
+      String node,
+      String nodeAddress,
+      Service service,
+      String host,
+      boolean whole,
+      List<ExplanationStep> steps) {
+    String plain = host.indexOf(':') >= 0 ? "[" + host + "]" : host;
+    String address = service.port() == 0 ? host : plain + ":" + service.port();
+    List<ExplanationStep> sorted = new ArrayList<>(steps);
+    sorted.sort(Comparator.comparing(ExplanationStep::link));
+    return new InstanceExplanation(node, nodeAddress, service.id(), address, whole, sorted);
+  }
+}

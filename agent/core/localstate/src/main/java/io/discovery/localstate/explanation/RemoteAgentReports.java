@@ -1,0 +1,112 @@
+package io.discovery.localstate.explanation;
+
+import io.discovery.catalog.ShellWords;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces explanations that are based on the catalog by those of the agents on the instances'
+ * nodes. No side effects.
+ */
+public final class RemoteAgentReports {
+  /**
+   * Maximum number of agents that are asked for one explanation. With more failed instances, their
+   * number matters more than the line in each definition file.
+   */
+  public static final int MAX_AGENTS = 16;
+
+  /** The result of asking an agent. */
+  public sealed interface Report {
+    /** The agent explained the instances on its node. */
+    record Explained(List<InstanceExplanation> chains) implements Report {
+      public Explained {
+        chains = List.copyOf(chains);
+      }
+    }
+
+    /**
+     * The agent gave no explanation.
+     *
+     * @param why the reason, as a sentence without a full stop
+     */
+    record Unavailable(String why) implements Report {}
+  }
+
+  private RemoteAgentReports() {}
+
+  /**
+   * Nodes whose agents may be able to explain why an instance is not answered; at most {@link
+   * #MAX_AGENTS}.
+   */
+  public static SortedSet<String> wanted(Explanation known) {
+    SortedSet<String> nodes = new TreeSet<>();
+    for (InstanceExplanation chain : known.chains()) {
+      if (nodes.size() < MAX_AGENTS && needsOwnAgent(chain)) {
+        nodes.add(chain.node());
+      }
+    }
+    return nodes;
+  }
+
+  /**
+   * Whether the node's own agent should explain the instance: not if the node has failed, nor if
+   * the instance is answered.
+   */
+  private static boolean needsOwnAgent(InstanceExplanation chain) {
+    return !chain.whole()
+        && !chain.answered()
+        && !MirrorSteps.isIn(chain)
+        && chain.steps().stream()
+            .noneMatch(
+                step ->
+                    step.link() == ExplanationStep.Link.NODE
+                        && step.finding() == ExplanationStep.Finding.STOPS);
+  }
+
+  /**
+   * Merges the explanations of the agents into {@code known}.
+   *
+   * @param accounts the results by node, for the agents that were asked
+   */
+  public static Explanation with(Explanation known, Map<String, Report> accounts) {
+    List<InstanceExplanation> chains = new ArrayList<>();
+    Set<String> explained = new HashSet<>();
+    accounts.forEach(
+        (node, account) -> {
+          if (account instanceof Report.Explained it && !it.chains().isEmpty()) {
+            chains.addAll(it.chains());
+            explained.add(node);
+          }
+        });
+    for (InstanceExplanation chain : known.chains()) {
+      if (!explained.contains(chain.node())) {
+        chains.add(
+            needsOwnAgent(chain) ? withNote(known, chain, accounts.get(chain.node())) : chain);
+      }
+    }
+    return new Explanation(known.question(), known.steps(), chains);
+  }
+
+  /** Adds a note why the node's own agent did not explain the instance. */
+  private static InstanceExplanation withNote(
+      Explanation known, InstanceExplanation chain, @Nullable Report account) {
+    String service = known.question().service();
+    String why =
+        account instanceof Report.Unavailable silent
+            ? silent.why()
+                + "; only that agent has its definition files and the times of its checks"
+            : "its agent was not asked, because too many nodes are affected;"
+                + " to ask it: "
+                + ShellWords.of("discovery", "why", service, "-node", chain.node());
+    List<ExplanationStep> steps = new ArrayList<>(chain.steps());
+    steps.addFirst(ExplanationStep.note(ExplanationStep.Link.DEFINITION, why, ""));
+    return new InstanceExplanation(
+        chain.node(), chain.nodeAddress(), chain.id(), chain.address(), chain.whole(), steps);
+  }
+}

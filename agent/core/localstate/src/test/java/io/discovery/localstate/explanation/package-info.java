@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.localstate.explanation;
+
+import org.jspecify.annotations.NullMarked;

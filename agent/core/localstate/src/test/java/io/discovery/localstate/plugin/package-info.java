@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.localstate.plugin;
+
+import org.jspecify.annotations.NullMarked;

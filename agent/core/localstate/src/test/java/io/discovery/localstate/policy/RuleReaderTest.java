@@ -1,0 +1,74 @@
+package io.discovery.localstate.policy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.catalog.AclRule;
+import io.discovery.catalog.AclState;
+import io.discovery.document.Problems;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RuleReaderTest {
+  private static List<AclRule> read(String text) {
+    Problems problems = new Problems("f");
+    List<AclRule> rules = RuleReader.read(text, problems);
+    assertEquals(List.of(), problems.all());
+    return rules;
+  }
+
+  private static void assertRefused(String text, String message) {
+    Problems problems = new Problems("f");
+    RuleReader.read(text, problems);
+    assertTrue(problems.all().toString().contains(message), problems.all().toString());
+  }
+
+  @Test
+  void hclAndBothFormsOfJsonGiveTheSameRules() {
+    List<AclRule> expected =
+        List.of(
+            new AclRule(AclRule.Resource.KEY, "a_b", true, AclRule.Level.LIST),
+            new AclRule(AclRule.Resource.KEY, "AB", true, AclRule.Level.DENY),
+            new AclRule(AclRule.Resource.OPERATOR, "", true, AclRule.Level.READ));
+    for (String text :
+        List.of(
+            "key_prefix 'a_b' { policy = 'list' } operator = 'READ' key_prefix AB { Policy = 'deny'"
+                + " }",
+            "{'key_prefix': {'a_b': {'policy': 'list'}, 'AB': {'policy': 'deny'}}, 'operator':"
+                + " 'read'}",
+            "{'key_prefix': [{'a_b': [{'policy': 'list'}]}, {'AB': [{'policy': 'deny'}]}],"
+                + " 'operator': 'read'}")) {
+      assertEquals(expected, read(text.replace('\'', '"')));
+    }
+  }
+
+  @Test
+  void meshRulesHaveNoEffect() {
+    assertEquals(
+        List.of(new AclRule(AclRule.Resource.SERVICE, "w", false, AclRule.Level.READ)),
+        read(
+            "mesh = \"write\" peering = \"read\" acl = \"\" service w { policy = \"read\""
+                + " intentions = \"write\" }"));
+  }
+
+  @Test
+  void theTextOfTheManagementPolicyMatchesItsRules() {
+    AclState.EMPTY
+        .policies()
+        .values()
+        .forEach(each -> assertEquals(each.value().rules(), read(each.value().text())));
+  }
+
+  @Test
+  void mistakesAreRefusedWithTheirLine() {
+    assertRefused("\nkey_prefx a { policy = \"deny\" }", "f:2:1: key_prefx");
+    assertRefused(
+        "node a {\npolicy = \"list\" }", "f:2:10: node.policy: is not an access level (\"list\")");
+    assertRefused("key a {}", "key.policy: is missing");
+    assertRefused("key { policy = \"read\" }", "needs a name and a policy");
+    assertRefused("operator { policy = \"read\" }", "not a string");
+    assertRefused("key a {", "f:1:7: the bracket is never closed");
+    assertRefused(
+        "key a { policy = \"read\" }".repeat(RuleReader.MAX_RULES + 1), "split the policy");
+  }
+}

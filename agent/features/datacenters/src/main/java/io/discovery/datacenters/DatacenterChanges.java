@@ -1,0 +1,78 @@
+package io.discovery.datacenters;
+
+import io.discovery.os.HostPort;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.PeerConnections;
+import io.discovery.rpc.Reply;
+import io.discovery.rpc.wire.ChangeRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Joins and forgets datacenters on all servers of the cluster. The servers are called directly, not
+ * through the log, so that this works without a leader. Any thread; returns at once.
+ */
+public final class DatacenterChanges {
+  /** Timeout of a call to another server, ms. */
+  private static final int CALL_MILLIS = 3_000;
+
+  private final PeerConnections servers;
+  private final String self;
+  private final ServerDatacenters local;
+
+  /**
+   * @param self address of this server in its cluster
+   */
+  DatacenterChanges(PeerConnections servers, String self, ServerDatacenters local) {
+    this.servers = servers;
+    this.self = self;
+    this.local = local;
+  }
+
+  /**
+   * Adds an address and connects to it. Fails with {@link CommandFailure} if that fails; the
+   * address is kept and tried again.
+   */
+  public CompletableFuture<?> join(String address) {
+    return onAll(ChangeRequest.newBuilder().setJoin(address).build())
+        .thenCompose(_ -> local.dial(address));
+  }
+
+  /** Forgets a datacenter. Completes with the addresses of the servers that did not confirm it. */
+  public CompletableFuture<List<String>> remove(String datacenter) {
+    return onAll(ChangeRequest.newBuilder().setRemove(datacenter).build());
+  }
+
+  private CompletableFuture<List<String>> onAll(ChangeRequest change) {
+    Call call = new Call(Call.Method.CHANGE_DATACENTERS, "", CALL_MILLIS, change.toByteArray());
+    Set<String> unconfirmed = ConcurrentHashMap.newKeySet();
+    List<CompletableFuture<?>> all = new ArrayList<>(List.of(apply(call.body())));
+    for (String each : servers.addresses()) {
+      if (!each.equals(self)) {
+        all.add(
+            servers
+                .call(each, call)
+                .handle(
+                    (reply, _) ->
+                        (reply != null && reply.status() == Reply.Status.DONE)
+                            || unconfirmed.add(each))
+                .toCompletableFuture());
+      }
+    }
+    return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
+        .thenApply(_ -> unconfirmed.stream().sorted().toList());
+  }
+
+  /** Makes the change in the body of CHANGE_DATACENTERS on this server. */
+  CompletableFuture<?> apply(byte[] body) {
+    ChangeRequest change = DatacenterCodec.parse(ChangeRequest::parseFrom, body);
+    return switch (change.getWhatCase()) {
+      case JOIN -> local.join(HostPort.of(change.getJoin()).toString());
+      case REMOVE -> local.remove(change.getRemove());
+      case WHAT_NOT_SET -> throw new IllegalArgumentException("unknown change of a newer version");
+    };
+  }
+}

@@ -1,0 +1,34 @@
+package io.discovery.datacenters;
+
+import io.discovery.acl.Caller;
+import io.discovery.federation.Reachability;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.PeerIdentity;
+import io.discovery.rpc.Reply;
+import io.vertx.core.net.NetSocket;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** What the server port needs of the other datacenters. Called on its event loop. */
+public interface DatacenterService {
+  /** For a server that connects to no other datacenter. */
+  DatacenterService NONE = new DatacenterService() {};
+
+  /** Takes a connection that another datacenter has opened. */
+  default void accept(NetSocket socket, Supplier<Caller> caller) {
+    var _ = socket.close();
+  }
+
+  /** Answers a call of an admitted agent of this datacenter. */
+  default CompletionStage<Reply> called(PeerIdentity from, Call call) {
+    return CompletableFuture.completedStage(
+        Reply.of(Reply.Status.REFUSED, "no other datacenter is known"));
+  }
+
+  /** Returns the other datacenters, the nearest first. Any thread. */
+  default List<Reachability> reach() {
+    return List.of();
+  }
+}

@@ -1,0 +1,61 @@
+package io.discovery.datacenters;
+
+import io.discovery.federation.Directory;
+import io.discovery.os.PrivateFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/**
+ * What a server has learned of other datacenters, so that it finds and admits them after a restart
+ * although the configured servers are down. The file exists only if there is another datacenter.
+ */
+final class DirectoryFile {
+  private static final System.Logger LOG = System.getLogger("io.discovery.datacenters");
+
+  private final Path file;
+  private byte[] written = {};
+
+  DirectoryFile(Path dataDirectory) {
+    file = dataDirectory.resolve("datacenters.pb");
+  }
+
+  /**
+   * Adds the content of the file. A damaged file is ignored: its content is learned again. Blocks.
+   */
+  Directory restore(Directory configured) {
+    if (!Files.exists(file)) {
+      return configured;
+    }
+    try {
+      written = Files.readAllBytes(file);
+      return configured.restore(DatacenterCodec.decodeDirectory(written));
+    } catch (IOException | IllegalArgumentException e) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "known datacenters not read file="
+              + file
+              + ": "
+              + e.getMessage()
+              + "; repeat discovery join -wan if you used it");
+      return configured;
+    }
+  }
+
+  /** Writes the file if its content has changed. Blocks. */
+  void save(Directory directory) {
+    byte[] content = DatacenterCodec.encode(directory);
+    if (Arrays.equals(content, written)) {
+      return;
+    }
+    try {
+      PrivateFile.replace(file, content);
+      written = content;
+    } catch (IOException e) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "known datacenters not saved file=" + file + ": " + e.getMessage());
+    }
+  }
+}

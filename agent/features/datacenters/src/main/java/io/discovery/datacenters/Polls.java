@@ -1,0 +1,36 @@
+package io.discovery.datacenters;
+
+import io.discovery.backend.CommandFailure;
+import io.discovery.federation.Poll;
+import io.discovery.federation.Update;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.Reply;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Polls as calls. */
+final class Polls {
+  private Polls() {}
+
+  static Call call(String datacenter, Poll poll) {
+    return new Call(
+        Call.Method.POLL,
+        "",
+        FollowedCatalog.POLL_MILLIS,
+        DatacenterCodec.encode(datacenter, poll));
+  }
+
+  /** Decodes a reply. Cancelling the result cancels the call. */
+  static CompletableFuture<List<Update>> updates(CompletableFuture<Reply> call) {
+    CompletableFuture<List<Update>> updates =
+        call.thenApply(
+            reply -> {
+              if (reply.status() != Reply.Status.DONE) {
+                throw new CommandFailure(CommandFailure.Kind.NO_SERVER, reply.text());
+              }
+              return DatacenterCodec.decodeUpdates(reply.body());
+            });
+    var _ = updates.whenComplete((_, _) -> call.cancel(false));
+    return updates;
+  }
+}

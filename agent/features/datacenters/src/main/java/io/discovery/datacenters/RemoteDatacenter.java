@@ -1,0 +1,256 @@
+package io.discovery.datacenters;
+
+import io.discovery.backend.CommandFailure;
+import io.discovery.backend.forwarding.ForwardedRequest;
+import io.discovery.backend.forwarding.ForwardedResponse;
+import io.discovery.backend.forwarding.ForwardingCodec;
+import io.discovery.backend.forwarding.ResponsePart;
+import io.discovery.federation.ConnectionOrder;
+import io.discovery.federation.Directory;
+import io.discovery.federation.Poll;
+import io.discovery.federation.Reachability;
+import io.discovery.federation.Update;
+import io.discovery.os.Failures;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.CallFailure;
+import io.discovery.rpc.DatacenterConnection;
+import io.discovery.rpc.Reply;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Another datacenter of a server: the connections to it, and the calls over them. Belongs to the
+ * {@link DatacenterThread}, except where stated.
+ */
+final class RemoteDatacenter {
+  private static final System.Logger LOG = System.getLogger("io.discovery.datacenters");
+
+  /** Most connections: one in each direction for each server. */
+  private static final int MAX_CONNECTIONS = 2 * Directory.MAX_SERVERS;
+
+  /**
+   * Timeout of an HTTP request, and of a blocking query, ms. They end before those of client
+   * agents.
+   */
+  private static final int REQUEST_MILLIS = 25_000;
+
+  private static final int BLOCKING_MILLIS = 650_000;
+
+  /** The round-trip time is the lowest of so many, so that the order of datacenters is stable. */
+  private static final int SAMPLES = 30;
+
+  final String name;
+  final FollowedCatalog catalog;
+
+  /** The addresses at which it has answered. */
+  final Set<String> dialed = new HashSet<>();
+
+  private final DatacenterThread thread;
+  private final ConnectionOrder<DatacenterConnection> connections = new ConnectionOrder<>();
+  private final Map<DatacenterConnection, String> leaders = new HashMap<>();
+  private final Deque<Long> roundTrips = new ArrayDeque<>();
+  private String problem = "none of its servers has answered since this server started";
+
+  RemoteDatacenter(
+      String name, DatacenterThread thread, Supplier<Reachability> reach, Duration maxStale) {
+    this.name = name;
+    this.thread = thread;
+    catalog = new FollowedCatalog(thread, this::poll, reach, maxStale);
+  }
+
+  List<DatacenterConnection> connections() {
+    return connections.all();
+  }
+
+  boolean isConnectedTo(String node) {
+    return leaders.keySet().stream().anyMatch(each -> each.peer().node().equals(node));
+  }
+
+  /** Takes the answer to ANNOUNCE. A connection is used from its first one on. */
+  void announced(DatacenterConnection connection, String leader, long roundTripNanos) {
+    if (leaders.isEmpty()) {
+      LOG.log(
+          System.Logger.Level.INFO,
+          "datacenter reached name=%s server=%s tls=%b"
+              .formatted(name, connection.peer().node(), connection.peer().certnames() != null));
+    }
+    if (leaders.size() >= MAX_CONNECTIONS && !leaders.containsKey(connection)) {
+      connection.close("there are too many connections to " + name);
+      return;
+    }
+    leaders.put(connection, leader);
+    connections.add(connection);
+    if (leader.isEmpty()) {
+      connections.avoid(connection);
+    }
+    if (!connection.peer().dialed().isEmpty()) {
+      dialed.add(connection.peer().dialed());
+    }
+    roundTrips.addLast(roundTripNanos);
+    if (roundTrips.size() > SAMPLES) {
+      roundTrips.removeFirst();
+    }
+  }
+
+  void disconnected(DatacenterConnection connection, String why) {
+    connections.remove(connection);
+    if (leaders.remove(connection) != null && leaders.isEmpty()) {
+      problem = "server " + connection.peer().node() + ": " + why;
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "datacenter unreachable name="
+              + name
+              + "; names that were used before are answered with the last known data: "
+              + problem);
+    }
+  }
+
+  /** Records why an attempt to connect has failed. */
+  void notReached(String address, String why) {
+    problem = address + ": " + why;
+  }
+
+  /** Returns the round-trip time, µs; -1 if it is unknown. */
+  long roundTripMicros() {
+    return roundTrips.isEmpty() ? -1 : TimeUnit.NANOSECONDS.toMicros(Collections.min(roundTrips));
+  }
+
+  Reachability reach() {
+    String leader =
+        leaders.values().stream().filter(each -> !each.isEmpty()).findFirst().orElse("");
+    return new Reachability(name, !leaders.isEmpty(), leader, leaders.isEmpty() ? problem : "");
+  }
+
+  private CompletableFuture<List<Update>> poll(Poll poll) {
+    CompletableFuture<Answer> call = call(Polls.call(name, poll), true);
+    CompletableFuture<Reply> reply = call.thenApply(Answer::reply);
+    var _ = reply.whenComplete((_, _) -> call.cancel(false));
+    CompletableFuture<List<Update>> updates = Polls.updates(reply);
+    var _ =
+        updates.thenAcceptAsync(all -> connections.answered(call.resultNow().from(), all), thread);
+    return updates;
+  }
+
+  /**
+   * Forwards an HTTP request. Any thread. The caller cancels the result if it no longer waits for
+   * it.
+   */
+  CompletableFuture<ForwardedResponse> forward(ForwardedRequest request) {
+    int millis = request.target().contains("index=") ? BLOCKING_MILLIS : REQUEST_MILLIS;
+    CompletableFuture<Answer> call =
+        call(
+            new Call(Call.Method.FORWARD_HTTP, "", millis, ForwardingCodec.encode(request)),
+            request.method().equals("GET"));
+    CompletableFuture<ForwardedResponse> response =
+        call.thenApply(
+            answer ->
+                ForwardingCodec.decodeResponse(
+                    body(answer.reply()), ticket -> new Rest(answer.from(), ticket)));
+    var _ = response.whenComplete((_, _) -> call.cancel(false));
+    return response;
+  }
+
+  private static byte[] body(Reply reply) {
+    if (reply.status() != Reply.Status.DONE) {
+      throw new CommandFailure(
+          reply.status() == Reply.Status.BUSY
+              ? CommandFailure.Kind.BUSY
+              : CommandFailure.Kind.NO_SERVER,
+          reply.text());
+    }
+    return reply.body();
+  }
+
+  /** The rest of a long response, which the other server keeps. */
+  private record Rest(DatacenterConnection from, long ticket) implements ResponsePart.Continuation {
+    @Override
+    public CompletionStage<ResponsePart> next() {
+      return call(false)
+          .thenApply(
+              reply -> ForwardingCodec.decodePart(body(reply), more -> new Rest(from, more)));
+    }
+
+    @Override
+    public void drop() {
+      var _ = call(true);
+    }
+
+    private CompletableFuture<Reply> call(boolean drop) {
+      return from.call(
+          new Call(
+              Call.Method.NEXT_PART, "", REQUEST_MILLIS, ForwardingCodec.encode(ticket, drop)));
+    }
+  }
+
+  private record Answer(DatacenterConnection from, Reply reply) {}
+
+  /** Calls the first server that answers. Any thread. Fails with {@link CommandFailure}. */
+  private CompletableFuture<Answer> call(Call call, boolean isRead) {
+    CompletableFuture<Answer> answer = new CompletableFuture<>();
+    thread.execute(
+        () -> attempt(call, isRead, connections.all().iterator(), reach().problem(), answer));
+    return answer;
+  }
+
+  private void attempt(
+      Call call,
+      boolean isRead,
+      Iterator<DatacenterConnection> left,
+      String lastFailure,
+      CompletableFuture<Answer> answer) {
+    if (answer.isDone() || !left.hasNext()) {
+      answer.completeExceptionally(
+          new CommandFailure(
+              CommandFailure.Kind.NO_SERVER,
+              new Reachability(name, false, "", lastFailure).noPath()));
+      return;
+    }
+    DatacenterConnection connection = left.next();
+    CompletableFuture<Reply> sent = connection.call(call);
+    var _ = answer.whenComplete((_, _) -> sent.cancel(false));
+    var _ =
+        sent.whenCompleteAsync(
+            (reply, failure) -> {
+              if (answer.isDone()) {
+                return;
+              }
+              boolean notDone =
+                  failure == null
+                      && (reply.status() == Reply.Status.BUSY
+                          || reply.status() == Reply.Status.NOT_LEADER);
+              if (failure == null && !(notDone && left.hasNext())) {
+                answer.complete(new Answer(connection, reply));
+                return;
+              }
+              connections.avoid(connection);
+              String why =
+                  "server "
+                      + connection.peer().node()
+                      + ": "
+                      + (failure == null ? reply.text() : Failures.reason(failure));
+              boolean mayHaveArrived =
+                  failure != null && !(failure instanceof CallFailure known && !known.sent());
+              if (ConnectionOrder.mayRepeat(isRead, mayHaveArrived)) {
+                attempt(call, isRead, left, why, answer);
+              } else {
+                answer.completeExceptionally(
+                    new CommandFailure(
+                        CommandFailure.Kind.INDETERMINATE,
+                        "datacenter " + name + " did not answer: " + why));
+              }
+            },
+            thread);
+  }
+}

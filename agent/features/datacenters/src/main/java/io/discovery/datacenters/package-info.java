@@ -1,0 +1,18 @@
+/**
+ * The other datacenters of an agent: the threads, sockets and files around {@code
+ * io.discovery.federation}.
+ *
+ * <p>Begin with {@link io.discovery.datacenters.ServerDatacenters}. It keeps connections to the
+ * servers of other datacenters ({@code Dialer}, {@code DatacenterPolicy}), and a {@code
+ * RemoteDatacenter} for each of them. A client agent has {@link
+ * io.discovery.datacenters.ClientDatacenters} instead, and asks only its own servers. Both read
+ * through a {@code FollowedCatalog}; {@code PollResponder} is the other end of it.
+ *
+ * <p><b>Isolation.</b> Nothing here needs a leader or writes to the log. Contents are encoded and
+ * decoded on the thread {@code datacenters}, which exists only if there is another datacenter. No
+ * request waits for an unreachable datacenter: it fails at once.
+ */
+@NullMarked
+package io.discovery.datacenters;
+
+import org.jspecify.annotations.NullMarked;

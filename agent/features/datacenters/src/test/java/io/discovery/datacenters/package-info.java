@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.datacenters;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,83 @@
+package io.discovery.git;
+
+import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.GitProblem;
+import io.discovery.catalog.GitSource;
+import io.discovery.catalog.ShellWords;
+import io.discovery.catalog.Snapshot;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A source as one server sees it.
+ *
+ * @param settings null if this server has no such entry of {@code git_sync}
+ * @param problem the replicated problem, or one that this server sees itself; null if none
+ */
+public record GitStatus(
+    String name, @Nullable GitSettings settings, GitSource source, @Nullable GitProblem problem) {
+  static final String OLD_SERVERS = "a server has a version without git_sync; upgrade all servers";
+
+  static GitStatus of(String name, @Nullable GitSettings settings, Snapshot state) {
+    GitSource source = state.git().source(name);
+    GitSource.Reported reported = source.problem();
+    GitProblem problem = reported == null ? null : reported.what();
+    if (settings == null) {
+      problem =
+          new GitProblem(
+              "configuration",
+              "",
+              "",
+              0,
+              "not every server has this entry of git_sync, and only the leader fetches; add it on"
+                  + " all servers, or run "
+                  + ShellWords.of("discovery", "git", "forget", name)
+                  + ", which keeps the keys");
+    } else if (state.featureLevel() > 0 && state.featureLevel() < FeatureLevel.GIT) {
+      problem = new GitProblem("configuration", "", "", 0, OLD_SERVERS);
+    }
+    return new GitStatus(name, settings, source, problem);
+  }
+
+  /** A prefix of all keys that the source owns or is going to write. */
+  public String prefix() {
+    String owned = source.revision().prefix();
+    if (settings == null) {
+      return owned;
+    }
+    String wanted = settings.mapping().prefix();
+    if (source.revision().commit().isEmpty()) {
+      return wanted;
+    }
+    int same = 0;
+    while (same < Math.min(owned.length(), wanted.length())
+        && owned.charAt(same) == wanted.charAt(same)) {
+      same++;
+    }
+    return owned.substring(0, same);
+  }
+
+  /** What an operator should know, one sentence each; empty if the keys are those of the branch. */
+  public List<String> findings() {
+    List<String> found = new ArrayList<>();
+    if (problem != null) {
+      String commit = CommitPlan.abbreviated(problem.commit());
+      found.add(
+          "Git source %s %s: %s"
+              .formatted(
+                  name,
+                  commit.isEmpty() ? "is not updated" : "has not applied commit " + commit,
+                  problem.text()));
+    }
+    if (!source.edited().isEmpty()) {
+      found.add(
+          "Git source %s: keys were edited by hand (%s); commit the change, or run %s"
+              .formatted(
+                  name,
+                  CommitPlan.examples(source.edited()),
+                  ShellWords.of("discovery", "git", "reset", name)));
+    }
+    return found;
+  }
+}

@@ -1,0 +1,20 @@
+/**
+ * Writes the files of a Git branch to the key/value store.
+ *
+ * <p>Begin with {@link io.discovery.git.Synchronizer}, which makes one attempt: fetch the branch,
+ * compute a {@link io.discovery.git.CommitPlan}, check whether it needs an operator's consent,
+ * stage it and publish it at one index. {@link io.discovery.git.SourceLoop} repeats that while this
+ * server leads, and {@link io.discovery.git.GitSync} has one loop for each configured source.
+ *
+ * <p>All that a new leader needs is replicated ({@link io.discovery.catalog.GitSource}): the commit
+ * in force, the owned keys with their values, and the present problem. The clone in the data
+ * directory is only a cache. A deletion always follows from a commit that was read completely,
+ * never from an error.
+ *
+ * <p>This module does not depend on JGit. {@link io.discovery.git.GitLibrary} loads the
+ * implementation of {@link io.discovery.git.GitRepository} when it is first needed.
+ */
+@NullMarked
+package io.discovery.git;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,84 @@
+package io.discovery.jgit;
+
+import io.discovery.tls.HostAuthorities;
+import java.io.IOException;
+import java.net.Proxy;
+import java.net.URL;
+import java.security.GeneralSecurityException;
+import javax.net.ssl.TrustManager;
+import org.eclipse.jgit.transport.http.HttpConnection;
+import org.eclipse.jgit.transport.http.HttpConnectionFactory;
+import org.eclipse.jgit.transport.http.JDKHttpConnection;
+import org.eclipse.jgit.util.HttpSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connections of one fetch. They trust the certificate authorities of this machine, as the
+ * program git does, and send credentials only to the server of the first one. JGit itself would
+ * give them to every server that a redirect leads to.
+ */
+final class HttpConnections implements HttpConnectionFactory {
+  private static final TrustManager AUTHORITIES = HostAuthorities.of(System.getenv());
+
+  private @Nullable URL first;
+  private String deniedOrigin = "";
+
+  @Override
+  public HttpConnection create(URL url) throws IOException {
+    return create(url, null);
+  }
+
+  @Override
+  public HttpConnection create(URL url, @Nullable Proxy proxy) throws IOException {
+    if (first == null) {
+      first = url;
+    }
+    HttpConnection connection = new Connection(url, proxy, mayGetCredentials(first, url));
+    if (url.getProtocol().equals("https")) {
+      try {
+        connection.configure(null, new TrustManager[] {AUTHORITIES}, null);
+      } catch (GeneralSecurityException e) {
+        throw new IOException("TLS is not available", e);
+      }
+    }
+    return connection;
+  }
+
+  /** Scheme, host and port of another server that asked for credentials; empty if none did. */
+  String deniedOrigin() {
+    return deniedOrigin;
+  }
+
+  /** The same origin, or the same host after a redirect from port 80 to HTTPS on port 443. */
+  static boolean mayGetCredentials(URL source, URL url) {
+    boolean same = source.getProtocol().equals(url.getProtocol()) && port(source) == port(url);
+    boolean upgraded =
+        url.getProtocol().equals("https")
+            && port(source) == source.getDefaultPort()
+            && port(url) == url.getDefaultPort();
+    return source.getHost().equalsIgnoreCase(url.getHost()) && (same || upgraded);
+  }
+
+  private static int port(URL url) {
+    return url.getPort() < 0 ? url.getDefaultPort() : url.getPort();
+  }
+
+  private final class Connection extends JDKHttpConnection {
+    private final boolean getsCredentials;
+
+    Connection(URL url, @Nullable Proxy proxy, boolean getsCredentials) throws IOException {
+      super(url, proxy);
+      this.getsCredentials = getsCredentials;
+    }
+
+    @Override
+    public void setRequestProperty(String name, String value) {
+      if (getsCredentials || !name.equalsIgnoreCase(HttpSupport.HDR_AUTHORIZATION)) {
+        super.setRequestProperty(name, value);
+      } else {
+        URL url = getURL();
+        deniedOrigin = url.getProtocol() + "://" + url.getHost() + ":" + port(url);
+      }
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package io.discovery.migration;
+
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.PublishedState;
+import io.discovery.backend.sessions.Leadership;
+import io.discovery.catalog.mirror.Mirror;
+import io.discovery.telemetry.metrics.Metric;
+import io.discovery.telemetry.metrics.MetricValues;
+import java.time.Duration;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the catalog follow Consul's while this server leads. A server without {@code consul_mirror}
+ * takes part, too: as the leader, it has to record that mirrored entries are no longer updated. Any
+ * thread; all methods return at once.
+ */
+public final class ConsulMirror implements MetricValues.Source, AutoCloseable {
+  private static final System.Logger LOG = System.getLogger("io.discovery.mirror");
+
+  /** Time between two looks at who leads. */
+  private static final Duration TICK = Duration.ofMillis(500);
+
+  /** Time between two rounds that only mark or remove entries. */
+  private static final Duration IDLE = Duration.ofSeconds(10);
+
+  private final CatalogAccess catalog;
+  private final Leadership leadership;
+  private final String datacenter;
+  private volatile @Nullable MirrorSettings settings;
+  private volatile @Nullable MirrorTerm term;
+  private volatile boolean closed;
+  private boolean started;
+
+  /** Of the thread: the term and settings of the last round, and when the next one is due, ns. */
+  private long termNumber;
+
+  private @Nullable MirrorSettings used;
+  private long due;
+
+  public ConsulMirror(CatalogAccess catalog, Leadership leadership, String datacenter) {
+    this.catalog = catalog;
+    this.leadership = leadership;
+    this.datacenter = datacenter;
+  }
+
+  /** Sets what the files say; null if none has the key. The first call starts the thread. */
+  public synchronized void use(@Nullable MirrorSettings configured) {
+    settings = configured;
+    if (!started) {
+      started = true;
+      Thread.ofPlatform().name("consul-mirror").daemon().start(this::run);
+    }
+  }
+
+  private void run() {
+    while (!closed) {
+      LockSupport.parkNanos(TICK.toNanos());
+      try {
+        tick();
+      } catch (CompletionException e) {
+        LOG.log(System.Logger.Level.DEBUG, "mirror of Consul waits for an election", e);
+      } catch (RuntimeException e) {
+        LOG.log(System.Logger.Level.ERROR, "mirror of Consul has failed, and is repeated", e);
+        LockSupport.parkNanos(IDLE.toNanos());
+      }
+    }
+  }
+
+  @SuppressWarnings("ReferenceEquality") // an unchanged file yields the same object
+  private void tick() {
+    PublishedState published = catalog.published();
+    MirrorSettings configured = settings;
+    if (!leadership.leads(published) || published.snapshot().featureLevel() == 0) {
+      term = null;
+      return;
+    }
+    if (published.term() == termNumber && configured == used && System.nanoTime() - due < 0) {
+      return;
+    }
+    if (published.term() != termNumber) {
+      term = null;
+    }
+    termNumber = published.term();
+    used = configured;
+    boolean follows = configured != null && configured.enabled();
+    due =
+        System.nanoTime()
+            + (configured != null && follows ? configured.interval() : IDLE).toNanos();
+    if (!follows && term == null && markers() == 0) {
+      return;
+    }
+    MirrorTerm current = term;
+    if (current == null) {
+      // Only then are all entries of earlier terms applied.
+      var _ = leadership.confirmed(published).toCompletableFuture().join();
+      current = new MirrorTerm(catalog, datacenter, () -> lasts(published.term()));
+      term = current;
+    }
+    if (configured != null || markers() > 0) {
+      current.round(configured);
+    }
+    if (!follows && markers() == 0) {
+      term = null;
+    }
+  }
+
+  private int markers() {
+    return Mirror.summary(catalog.published().snapshot().registry()).markers();
+  }
+
+  private boolean lasts(long number) {
+    PublishedState now = catalog.published();
+    return !closed && leadership.leads(now) && now.term() == number;
+  }
+
+  @Override
+  public void collect(MetricValues values) {
+    MirrorTerm current = term;
+    if (current != null) {
+      values.add(
+          Metric.MIRROR_AGE, Math.max(0, System.currentTimeMillis() - current.updatedAt()) / 1e3);
+      values.add(
+          Metric.MIRROR_INSTANCES,
+          Mirror.summary(catalog.published().snapshot().registry()).instances());
+    }
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+  }
+}

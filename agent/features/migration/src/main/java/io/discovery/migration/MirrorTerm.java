@@ -1,0 +1,188 @@
+package io.discovery.migration;
+
+import io.discovery.backend.CatalogAccess;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.Registry;
+import io.discovery.catalog.mirror.ConsulNode;
+import io.discovery.catalog.mirror.Mirror;
+import io.discovery.document.LogText;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The mirror during one term of this server as the leader. One thread runs its rounds. */
+final class MirrorTerm {
+  private static final System.Logger LOG = System.getLogger("io.discovery.mirror");
+
+  /**
+   * How long Consul may fail before the markers say so, ms. That takes a write for each instance,
+   * which an election in Consul should not cause.
+   */
+  private static final long OUTDATED_MILLIS = Duration.ofSeconds(10).toMillis();
+
+  /** Most commands in flight: enough for a group commit, and clients' writes get their turn. */
+  private static final int MAX_AT_ONCE = 64;
+
+  /** A new node takes one step and its services another; further steps follow conflicts. */
+  private static final int MAX_STEPS = 4;
+
+  /** Most names of skipped services in the log. */
+  private static final int NAMES_SHOWN = 5;
+
+  private final CatalogAccess catalog;
+  private final String datacenter;
+  private final BooleanSupplier leads;
+  private final Mirror mirror = new Mirror();
+  private @Nullable MirrorSettings settings;
+  private @Nullable ConsulAgents agents;
+  private String logged = "";
+
+  /** What was last found to need no command, so that a quiet cluster is not compared each time. */
+  private @Nullable Registry settledOurs;
+
+  private @Nullable Map<String, ConsulNode> settledTheirs;
+
+  /** When the catalog last agreed with Consul's, ms since the epoch. */
+  private volatile long updatedAt;
+
+  /**
+   * @param leads whether the term still lasts
+   */
+  MirrorTerm(CatalogAccess catalog, String datacenter, BooleanSupplier leads) {
+    this.catalog = catalog;
+    this.datacenter = datacenter;
+    this.leads = leads;
+    // Without a time in the markers, the previous leader followed Consul to the end of its term.
+    updatedAt = Mirror.summary(registry()).outdatedSince().orElse(System.currentTimeMillis());
+  }
+
+  /** Any thread. */
+  long updatedAt() {
+    return updatedAt;
+  }
+
+  /**
+   * Reads Consul once, and writes the differences.
+   *
+   * @param configured null if this server has no {@code consul_mirror}
+   */
+  void round(@Nullable MirrorSettings configured) {
+    if (!Objects.equals(configured, settings)) {
+      settings = configured;
+      agents = configured == null ? null : new ConsulAgents(configured, datacenter);
+    }
+    if (configured == null || agents == null) {
+      // The key may be missing on this server only, and an election must not empty DNS.
+      failed(
+          "the leader has no consul_mirror; add it on all servers, with \"enabled\": false to"
+              + " remove the mirrored entries");
+    } else if (configured.enabled()) {
+      follow(agents, configured.handover());
+    } else if (settle(Mirror::remove)) {
+      log(Level.INFO, "mirror of Consul is off, and its entries are removed");
+    }
+  }
+
+  @SuppressWarnings("ReferenceEquality") // what is unchanged is the same object
+  private void follow(ConsulAgents from, Duration handover) {
+    long begun = System.currentTimeMillis();
+    Map<String, ConsulNode> theirs;
+    try {
+      theirs = from.read();
+    } catch (ConsulFailure e) {
+      failed(String.valueOf(e.getMessage()));
+      return;
+    }
+    boolean quiet = theirs == settledTheirs && registry() == settledOurs && !mirror.isWaiting();
+    settledTheirs = null;
+    if (quiet || settle(ours -> mirror.follow(System.nanoTime(), ours, theirs, handover))) {
+      settledTheirs = theirs;
+      updatedAt = begun;
+      logFollowing(from.address(), from.skipped());
+    }
+  }
+
+  private void logFollowing(String address, List<String> skipped) {
+    if (skipped.isEmpty()) {
+      log(Level.INFO, "mirror follows Consul address=" + address);
+      return;
+    }
+    String names = String.join(", ", skipped.subList(0, Math.min(skipped.size(), NAMES_SHOWN)));
+    log(
+        Level.WARNING,
+        ("mirror follows Consul address=%s skipped=%d services=%s: Consul's API cannot be asked for"
+                + " these names; rename or deregister the services in Consul")
+            .formatted(address, skipped.size(), LogText.value(names)));
+  }
+
+  private void failed(String why) {
+    log(Level.WARNING, "mirror of Consul is not updated, its entries stay: " + why);
+    if (System.currentTimeMillis() - updatedAt >= OUTDATED_MILLIS) {
+      settledTheirs = null;
+      boolean _ = settle(ours -> Mirror.outdate(ours, updatedAt));
+    }
+  }
+
+  /** Writes what the plan returns until it returns nothing. Returns whether that was reached. */
+  private boolean settle(Function<Registry, List<Command>> plan) {
+    for (int step = 0; step < MAX_STEPS; step++) {
+      Registry ours = registry();
+      List<Command> commands = plan.apply(ours);
+      if (commands.isEmpty()) {
+        settledOurs = ours;
+        return true;
+      }
+      String failure = "";
+      for (int from = 0; from < commands.size() && leads.getAsBoolean(); from += MAX_AT_ONCE) {
+        // A refused entry must not hold up the health of the others.
+        String why = write(commands.subList(from, Math.min(from + MAX_AT_ONCE, commands.size())));
+        failure = failure.isEmpty() ? why : failure;
+      }
+      if (!leads.getAsBoolean()) {
+        return false;
+      }
+      if (!failure.isEmpty()) {
+        log(Level.WARNING, "mirror of Consul is incomplete, and is repeated: " + failure);
+        return false;
+      }
+    }
+    return false;
+  }
+
+  /** Returns why a command has failed, or nothing. A conflict is no failure. */
+  private String write(List<Command> commands) {
+    List<CompletableFuture<CatalogAccess.Applied>> written = new ArrayList<>();
+    commands.forEach(each -> written.add(catalog.submit(each).toCompletableFuture()));
+    String failure = "";
+    for (CompletableFuture<CatalogAccess.Applied> each : written) {
+      try {
+        if (each.join().result() instanceof Command.Result.Refused refused) {
+          failure = refused.why();
+        }
+      } catch (CompletionException e) {
+        failure = String.valueOf((e.getCause() == null ? e : e.getCause()).getMessage());
+      }
+    }
+    return failure;
+  }
+
+  /** A lasting state is logged once. */
+  private void log(Level level, String line) {
+    if (!line.equals(logged)) {
+      logged = line;
+      LOG.log(level, line);
+    }
+  }
+
+  private Registry registry() {
+    return catalog.published().snapshot().registry();
+  }
+}

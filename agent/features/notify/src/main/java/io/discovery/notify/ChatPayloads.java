@@ -1,0 +1,139 @@
+package io.discovery.notify;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.discovery.catalog.AlertMessage;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/** The JSON for Slack and Teams. No output of a check can mention, link or format anything. */
+final class ChatPayloads {
+  /** Slack may split a longer text into several messages, of which only the first is code. */
+  static final int MAX_SLACK_BYTES = 4000;
+
+  /** Teams refuses a message above 28 KB, which includes what it adds to the request. */
+  static final int MAX_TEAMS_BYTES = 20_000;
+
+  /** A last paragraph up to this many characters, such as the commands, outlasts a cut. */
+  private static final int MAX_KEPT_END = 300;
+
+  private static final Pattern SLACK_ERROR = Pattern.compile("^\\s*\\{\\s*\"ok\"\\s*:\\s*false");
+  private static final String TEAMS_ERROR = "endpoint returned HTTP error";
+
+  private ChatPayloads() {}
+
+  /** Whether an answer with a successful status reports an error, as both services' may. */
+  static boolean isError(NotifySettings.Format format, String body) {
+    return switch (format) {
+      case SLACK -> SLACK_ERROR.matcher(body).find();
+      case TEAMS -> body.contains(TEAMS_ERROR);
+      case JSON, ALERTMANAGER, PAGERDUTY -> false;
+    };
+  }
+
+  /** A code block, which the text cannot end. */
+  static String slack(AlertMessage message) {
+    String block =
+        fit(message.text(), MAX_SLACK_BYTES, text -> codeBlock(message.subject() + "\n\n" + text));
+    return Payloads.json(
+        out -> {
+          out.writeStartObject();
+          out.writeStringField("text", block);
+          out.writeEndObject();
+        });
+  }
+
+  private static String codeBlock(String text) {
+    return "```\n"
+        + text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace('`', '\'')
+        + "```";
+  }
+
+  /** A message with an Adaptive Card, which both workflows and connectors accept. */
+  static String teams(AlertMessage message) {
+    return fit(
+        message.text(), MAX_TEAMS_BYTES, text -> Payloads.json(out -> card(out, message, text)));
+  }
+
+  private static void card(JsonGenerator out, AlertMessage message, String text)
+      throws IOException {
+    out.writeStartObject();
+    out.writeStringField("type", "message");
+    out.writeArrayFieldStart("attachments");
+    out.writeStartObject();
+    out.writeStringField("contentType", "application/vnd.microsoft.card.adaptive");
+    out.writeNullField("contentUrl");
+    out.writeObjectFieldStart("content");
+    out.writeStringField("$schema", "http://adaptivecards.io/schemas/adaptive-card.json");
+    out.writeStringField("type", "AdaptiveCard");
+    out.writeStringField("version", "1.2");
+    out.writeObjectFieldStart("msteams");
+    out.writeStringField("width", "Full");
+    out.writeEndObject();
+    out.writeArrayFieldStart("body");
+    textRun(out, message.subject(), "weight", "bolder", false);
+    List<String> lines = text.lines().toList();
+    for (int i = 0; i < lines.size(); i++) {
+      if (!lines.get(i).isBlank()) {
+        boolean continues = i > 0 && !lines.get(i - 1).isBlank();
+        textRun(out, lines.get(i), "fontType", "monospace", continues);
+      }
+    }
+    out.writeEndArray();
+    out.writeEndObject();
+    out.writeEndObject();
+    out.writeEndArray();
+    out.writeEndObject();
+  }
+
+  /** One line. Unlike a TextBlock, a TextRun has no Markdown. */
+  private static void textRun(
+      JsonGenerator out, String line, String style, String value, boolean continues)
+      throws IOException {
+    out.writeStartObject();
+    out.writeStringField("type", "RichTextBlock");
+    if (continues) {
+      out.writeStringField("spacing", "none");
+    }
+    out.writeArrayFieldStart("inlines");
+    out.writeStartObject();
+    out.writeStringField("type", "TextRun");
+    out.writeStringField("text", line);
+    out.writeStringField(style, value);
+    out.writeEndObject();
+    out.writeEndArray();
+    out.writeEndObject();
+  }
+
+  /** Encodes as much of the text as fits into a size that is measured after the encoding. */
+  private static String fit(String text, int maxBytes, UnaryOperator<String> encode) {
+    String whole = encode.apply(text);
+    if (bytes(whole) <= maxBytes) {
+      return whole;
+    }
+    int paragraph = text.lastIndexOf("\n\n");
+    boolean keepsEnd = paragraph >= 0 && text.length() - paragraph <= MAX_KEPT_END;
+    String end = "…" + (keepsEnd ? text.substring(paragraph) : "\n");
+    int fitting = 0;
+    int tooLong = text.codePointCount(0, keepsEnd ? paragraph : text.length());
+    while (tooLong - fitting > 1) {
+      int middle = (fitting + tooLong) >>> 1;
+      if (bytes(encode.apply(head(text, middle) + end)) <= maxBytes) {
+        fitting = middle;
+      } else {
+        tooLong = middle;
+      }
+    }
+    return encode.apply(head(text, fitting) + end);
+  }
+
+  private static String head(String text, int codePoints) {
+    return text.substring(0, text.offsetByCodePoints(0, codePoints));
+  }
+
+  private static int bytes(String text) {
+    return text.getBytes(StandardCharsets.UTF_8).length;
+  }
+}

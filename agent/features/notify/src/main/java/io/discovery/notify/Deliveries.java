@@ -1,0 +1,201 @@
+package io.discovery.notify;
+
+import io.discovery.catalog.AlertCommands;
+import io.discovery.catalog.AlertMessage;
+import io.discovery.catalog.AlertState;
+import io.discovery.document.LogText;
+import io.discovery.notify.core.Outbox;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the deliveries of an {@link Outbox}, each on a thread of its own. Belongs to one thread. */
+final class Deliveries {
+  /** In a result, in place of a message's id: it is that of a repetition or a test. */
+  static final String NO_MESSAGE = "";
+
+  private static final System.Logger LOG = System.getLogger("io.discovery.notify");
+
+  /**
+   * @param delivery null for a repetition
+   */
+  private record Ended(
+      String contact, Outbox.@Nullable Delivery delivery, @Nullable DeliveryFailure failure) {}
+
+  private interface Attempt {
+    void run() throws DeliveryFailure, InterruptedException;
+  }
+
+  final LongAdder delivered = new LongAdder();
+  final LongAdder failed = new LongAdder();
+  final LongAdder lost = new LongAdder();
+  private final Outbox outbox = new Outbox();
+  private final Queue<Ended> ended = new ConcurrentLinkedQueue<>();
+  private final Channels channels;
+  private final Runnable wake;
+
+  /** The last failure that was logged for each contact with waiting messages. */
+  private final Map<String, String> logged = new HashMap<>();
+
+  /** The channels whose last repetition has failed. */
+  private final Set<String> unrepeated = new HashSet<>();
+
+  /**
+   * @param wake called on any thread when an attempt has ended
+   */
+  Deliveries(Channels channels, Runnable wake) {
+    this.channels = channels;
+    this.wake = wake;
+  }
+
+  /** Starts the deliveries that are due. */
+  void start(long now, NotifySettings settings, List<AlertMessage> waiting) {
+    if (waiting.isEmpty()) {
+      logged.clear();
+    }
+    for (Outbox.Delivery each : outbox.start(now, waiting)) {
+      String contact = each.contact();
+      launch(contact, each, () -> channels.deliver(settings, each.message(), contact, false));
+    }
+  }
+
+  /**
+   * Sends the latest messages of incidents again to the channels that expect that and are idle.
+   * After a failure it asks even without a message, so that the failure is not shown for ever.
+   */
+  void repeat(long now, NotifySettings settings, List<AlertMessage> latest) {
+    unrepeated.retainAll(settings.channels().keySet());
+    settings
+        .channels()
+        .forEach(
+            (name, channel) -> {
+              List<AlertMessage> its =
+                  latest.stream().filter(each -> each.contacts().contains(name)).toList();
+              if (channel.getsRepetitions()
+                  && (!its.isEmpty() || unrepeated.contains(name))
+                  && outbox.startRepetition(now, name)) {
+                launch(name, null, () -> channels.repeat(channel, its));
+              }
+            });
+  }
+
+  /** Ends all pauses, because an operator may have repaired the settings. */
+  void resume() {
+    outbox.resume();
+  }
+
+  private void launch(String contact, Outbox.@Nullable Delivery delivery, Attempt attempt) {
+    Thread.ofVirtual().name("notify-delivery").start(() -> run(contact, delivery, attempt));
+  }
+
+  private void run(String contact, Outbox.@Nullable Delivery delivery, Attempt attempt) {
+    // An Error, such as a lack of memory, must not leave the contact busy for ever.
+    DeliveryFailure failure = new DeliveryFailure("internal error; see the leader's log", false);
+    try {
+      attempt.run();
+      failure = null;
+    } catch (DeliveryFailure e) {
+      failure = e;
+    } catch (InterruptedException | RuntimeException e) {
+      LOG.log(Level.ERROR, "a delivery has failed unexpectedly contact=" + contact, e);
+    } finally {
+      ended.add(new Ended(contact, delivery, failure));
+      wake.run();
+    }
+  }
+
+  /** Logs the attempts that have ended, and returns their results. */
+  List<AlertCommands.Delivery> results(long now) {
+    List<AlertCommands.Delivery> results = new ArrayList<>();
+    for (Ended each = ended.poll(); each != null; each = ended.poll()) {
+      String contact = each.contact();
+      Outbox.Delivery delivery = each.delivery();
+      DeliveryFailure failure = each.failure();
+      boolean finished = false;
+      if (delivery == null) {
+        repetitionEnded(now, contact, failure);
+      } else {
+        finished = deliveryEnded(now, delivery, failure);
+      }
+      if (failure != null) {
+        outbox.retryAfter(now, contact, failure.retryAfterMillis());
+      }
+      results.add(
+          new AlertCommands.Delivery(
+              delivery == null ? NO_MESSAGE : delivery.message().id(),
+              contact,
+              finished,
+              failure == null
+                  ? null
+                  : new AlertState.Failure(contact, String.valueOf(failure.getMessage()), now)));
+    }
+    return results;
+  }
+
+  private void repetitionEnded(long now, String channel, @Nullable DeliveryFailure failure) {
+    outbox.attemptEnded(now, channel, failure != null);
+    if (failure == null) {
+      unrepeated.remove(channel);
+    } else if (unrepeated.add(channel)) {
+      LOG.log(
+          Level.WARNING,
+          "open incidents are not repeated contact=" + channel + ": " + failure.logText());
+    }
+  }
+
+  /** Returns whether no further attempt follows. */
+  private boolean deliveryEnded(
+      long now, Outbox.Delivery delivery, @Nullable DeliveryFailure failure) {
+    AlertMessage message = delivery.message();
+    String contact = delivery.contact();
+    boolean finished =
+        failure == null
+            || failure.isPermanent()
+            || now - message.timeMillis() >= Outbox.GIVE_UP_MILLIS;
+    outbox.ended(now, delivery, finished);
+    (failure == null ? delivered : failed).increment();
+    if (failure == null) {
+      LOG.log(Level.INFO, "notification delivered " + describe(message, contact));
+    } else if (finished) {
+      lose(message, contact, failure.logText());
+    } else if (!String.valueOf(failure.getMessage())
+        .equals(logged.put(contact, String.valueOf(failure.getMessage())))) {
+      LOG.log(
+          Level.WARNING,
+          "notification is not delivered yet and will be repeated %s: %s"
+              .formatted(describe(message, contact), failure.logText()));
+    }
+    return finished;
+  }
+
+  /** Reports a message that a full queue has dropped. */
+  void dropped(AlertMessage message, int limit) {
+    for (String contact : message.contacts()) {
+      if (!outbox.isFinished(message.id(), contact)) {
+        lose(message, contact, "more than " + limit + " messages wait");
+      }
+    }
+  }
+
+  private void lose(AlertMessage message, String contact, String why) {
+    lost.increment();
+    LOG.log(Level.ERROR, "notification is lost " + describe(message, contact) + ": " + why);
+  }
+
+  private static String describe(AlertMessage message, String contact) {
+    return "contact=%s subject=%s".formatted(contact, LogText.value(message.subject()));
+  }
+
+  /** Whether every contact of the message has it, or will never get it. */
+  boolean isFinished(AlertMessage message) {
+    return message.contacts().stream().allMatch(each -> outbox.isFinished(message.id(), each));
+  }
+}

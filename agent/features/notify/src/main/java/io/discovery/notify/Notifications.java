@@ -1,0 +1,217 @@
+package io.discovery.notify;
+
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.CommandFailure;
+import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.backend.sessions.Leadership;
+import io.discovery.catalog.AlertMessage;
+import io.discovery.catalog.AlertState;
+import io.discovery.catalog.Contacts;
+import io.discovery.checks.CheckRunners;
+import io.discovery.telemetry.metrics.Metric;
+import io.discovery.telemetry.metrics.MetricValues;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The notifications of a server. Without the key {@code notify} it has no thread and loads no
+ * channel. Any thread; all methods return at once.
+ */
+public final class Notifications implements MetricValues.Source, AutoCloseable {
+  private static final System.Logger LOG = System.getLogger("io.discovery.notify");
+
+  private static final Executor TEST_THREADS =
+      task -> Thread.ofVirtual().name("notify-test").start(task);
+
+  /**
+   * The server.
+   *
+   * @param node name of its node
+   * @param hasJoined whether it is a member of a cluster
+   * @param speaks whether it is the first of the servers that it can reach
+   */
+  public record Server(
+      String node,
+      String datacenter,
+      CatalogAccess catalog,
+      Leadership leadership,
+      BooleanSupplier hasJoined,
+      BooleanSupplier speaks) {}
+
+  /**
+   * The result of a test message.
+   *
+   * @param failure empty if the contact has received it
+   * @param dialogue the SMTP dialogue of a mail; what a channel that failed has answered
+   */
+  public record TestResult(String contact, String failure, List<String> dialogue) {}
+
+  private record Running(NotifyLoop loop, Channels channels) {}
+
+  private record Parts(Vertx vertx, CheckRunners runners, RequestForwarder api) {}
+
+  private final Server server;
+  private final AtomicBoolean testing = new AtomicBoolean();
+  private @Nullable Parts parts;
+  private volatile @Nullable NotifySettings settings;
+  private volatile @Nullable Running running;
+
+  public Notifications(Server server) {
+    this.server = server;
+  }
+
+  /**
+   * Starts to notify, as soon as there are settings.
+   *
+   * @param api this agent's own API, for the causes of failures
+   */
+  public synchronized void start(Vertx vertx, CheckRunners runners, RequestForwarder api) {
+    parts = new Parts(vertx, runners, api);
+    use(settings);
+  }
+
+  /** Adopts the settings in force; null: there are none. */
+  public synchronized void use(@Nullable NotifySettings changed) {
+    settings = changed;
+    Running before = running;
+    if (changed == null && before != null) {
+      before.loop().stop();
+      running = null;
+    } else if (changed != null && before != null) {
+      before.loop().use(changed);
+    } else if (changed != null && parts != null) {
+      Channels channels =
+          new Channels(parts.vertx(), parts.runners(), server.node(), server.datacenter());
+      NotifyLoop loop =
+          new NotifyLoop(server, channels, new Findings(parts.api(), server.node()), changed);
+      running = new Running(loop, channels);
+      loop.start();
+      LOG.log(
+          System.Logger.Level.INFO,
+          "notifications are on contacts=" + String.join(",", changed.contacts()));
+    }
+  }
+
+  /** Whether this server has the key {@code notify}. */
+  public boolean isConfigured() {
+    return settings != null;
+  }
+
+  /**
+   * Sends a test message from this server; fails with {@link CommandFailure}.
+   *
+   * @param contacts valid contacts; empty: those that get every message
+   */
+  public CompletionStage<List<TestResult>> test(List<String> contacts) {
+    NotifySettings present = settings;
+    Running now = running;
+    List<String> chosen = present != null && contacts.isEmpty() ? present.contacts() : contacts;
+    if (present == null || now == null || chosen.isEmpty()) {
+      return CompletableFuture.failedStage(
+          new CommandFailure(
+              CommandFailure.Kind.REFUSED,
+              "the server "
+                  + server.node()
+                  + " has no contacts; set notify.contacts on all servers"));
+    }
+    if (!testing.compareAndSet(false, true)) {
+      return CompletableFuture.failedStage(
+          new CommandFailure(CommandFailure.Kind.BUSY, "another test message is being sent"));
+    }
+    return CompletableFuture.supplyAsync(() -> test(now.channels(), present, chosen), TEST_THREADS)
+        .thenApply(
+            results -> {
+              results.stream()
+                  .filter(each -> each.failure().isEmpty())
+                  .forEach(each -> now.loop().tested(each.contact()));
+              return results;
+            })
+        .whenComplete((_, _) -> testing.set(false));
+  }
+
+  private List<TestResult> test(Channels channels, NotifySettings present, List<String> contacts) {
+    long now = System.currentTimeMillis();
+    String id = now + ".test";
+    String subject =
+        "[TEST] notifications from %s in %s work".formatted(server.node(), server.datacenter());
+    AlertMessage message =
+        new AlertMessage(
+            id,
+            id,
+            "test",
+            "warning",
+            List.of(),
+            now,
+            now,
+            subject,
+            "An operator has run discovery notify -test. Nothing has failed.\n",
+            contacts);
+    // Channels do not wait for each other or for mails; only one mail at a time can be traced.
+    Map<String, CompletableFuture<TestResult>> started = new HashMap<>();
+    for (String contact : contacts) {
+      if (!Contacts.isAddress(contact)) {
+        started.computeIfAbsent(
+            contact,
+            _ ->
+                CompletableFuture.supplyAsync(
+                    () -> attempt(channels, present, message, contact), TEST_THREADS));
+      }
+    }
+    List<TestResult> results = new ArrayList<>();
+    for (String contact : contacts) {
+      CompletableFuture<TestResult> channel = started.get(contact);
+      results.add(channel == null ? mail(channels, present, message, contact) : channel.join());
+    }
+    return results;
+  }
+
+  private static TestResult mail(
+      Channels channels, NotifySettings present, AlertMessage message, String address) {
+    try (SmtpTrace trace = new SmtpTrace(Mailer.redactor(present.smtp())).begin()) {
+      String failure = attempt(channels, present, message, address).failure();
+      return new TestResult(address, failure, trace.lines());
+    }
+  }
+
+  private static TestResult attempt(
+      Channels channels, NotifySettings present, AlertMessage message, String contact) {
+    try {
+      channels.deliver(present, message, contact, true);
+      return new TestResult(contact, "", List.of());
+    } catch (DeliveryFailure e) {
+      return new TestResult(contact, String.valueOf(e.getMessage()), e.dialogue());
+    } catch (InterruptedException e) {
+      return new TestResult(contact, e.toString(), List.of());
+    }
+  }
+
+  @Override
+  public void collect(MetricValues values) {
+    Running now = running;
+    if (now == null) {
+      return;
+    }
+    AlertState alerts = server.catalog().published().snapshot().alerts();
+    values.add(Metric.NOTIFY_INCIDENTS, alerts.incidents().size());
+    values.add(Metric.NOTIFY_WAITING, alerts.outbox().size());
+    alerts.failures().keySet().forEach(contact -> values.add(Metric.NOTIFY_FAILING, true, contact));
+    values.add(Metric.NOTIFY_ATTEMPTS, now.loop().deliveries().delivered.sum(), "delivered");
+    values.add(Metric.NOTIFY_ATTEMPTS, now.loop().deliveries().failed.sum(), "failed");
+    values.add(Metric.NOTIFY_LOST, now.loop().deliveries().lost.sum());
+  }
+
+  @Override
+  public synchronized void close() {
+    parts = null;
+    use(null);
+  }
+}

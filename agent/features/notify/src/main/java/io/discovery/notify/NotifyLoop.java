@@ -1,0 +1,351 @@
+package io.discovery.notify;
+
+import io.discovery.backend.CommandFailure;
+import io.discovery.backend.PublishedState;
+import io.discovery.catalog.AlertCommands;
+import io.discovery.catalog.AlertMessage;
+import io.discovery.catalog.AlertState;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.Incident;
+import io.discovery.catalog.Snapshot;
+import io.discovery.document.LogText;
+import io.discovery.document.url.HttpUrl;
+import io.discovery.notify.NotifySettings.Channel;
+import io.discovery.notify.core.Decisions;
+import io.discovery.notify.core.LatestMessages;
+import io.discovery.notify.core.LeaderWatch;
+import io.discovery.notify.core.Notification;
+import io.discovery.notify.core.Notifier;
+import io.discovery.notify.core.RemovedContacts;
+import io.discovery.notify.core.Timing;
+import io.discovery.notify.core.UnreportedWatch;
+import java.lang.System.Logger.Level;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The thread that steps the notifier, writes its decisions to the log, and starts deliveries. */
+final class NotifyLoop {
+  private static final System.Logger LOG = System.getLogger("io.discovery.notify");
+
+  /** Longest time between two steps, ms. With a short hold time they follow each other faster. */
+  private static final long STEP_MILLIS = 1000;
+
+  private static final int STEPS_PER_HOLD = 10;
+  private static final long HEARTBEAT_MILLIS = 60_000;
+
+  /** Most messages of {@link #own} that wait for their delivery. */
+  private static final int MAX_OWN = 16;
+
+  /** A wall clock that differs by more from the loop's time, ms, was set, and is followed. */
+  private static final long CLOCK_STEP_MILLIS = 60_000;
+
+  private final Notifications.Server server;
+  private final Channels channels;
+  private final Findings findings;
+  private final Semaphore wake = new Semaphore(0);
+  private final Deliveries deliveries;
+  private final LeaderWatch leaderWatch;
+  private final UnreportedWatch unreportedWatch;
+  private final LatestMessages latest = new LatestMessages();
+
+  /** Messages that this server sends without the log. */
+  private final List<AlertMessage> own = new ArrayList<>();
+
+  /** Results of deliveries that are not in the log yet. */
+  private final Deque<AlertCommands.Delivery> unrecorded = new ArrayDeque<>();
+
+  /** Contacts that a test message has reached since the last step. */
+  private final Set<String> tested = ConcurrentHashMap.newKeySet();
+
+  private Notifier notifier = new Notifier();
+  private volatile NotifySettings settings;
+  private volatile boolean stopped;
+  private long clockOffset = System.currentTimeMillis() - monotonicMillis();
+  private long heartbeatAt;
+  private long repetitionAt;
+  private long sweepAt;
+  private String warning = "";
+
+  NotifyLoop(
+      Notifications.Server server, Channels channels, Findings findings, NotifySettings settings) {
+    this.server = server;
+    this.channels = channels;
+    this.findings = findings;
+    this.settings = settings;
+    deliveries = new Deliveries(channels, wake::release);
+    leaderWatch = new LeaderWatch(server.node());
+    unreportedWatch = new UnreportedWatch(server.node());
+  }
+
+  void start() {
+    Thread.ofPlatform().name("notify").daemon().start(this::run);
+  }
+
+  void use(NotifySettings changed) {
+    settings = changed;
+  }
+
+  Deliveries deliveries() {
+    return deliveries;
+  }
+
+  /** Ends the recorded failure of a contact that a test message has reached. Any thread. */
+  void tested(String contact) {
+    tested.add(contact);
+    wake.release();
+  }
+
+  void stop() {
+    stopped = true;
+    wake.release();
+  }
+
+  private void run() {
+    try {
+      NotifySettings present = settings;
+      while (!stopped) {
+        NotifySettings before = present;
+        present = settings;
+        if (!present.equals(before)) {
+          deliveries.resume();
+        }
+        try {
+          step(now(), present);
+          warning = "";
+        } catch (RuntimeException e) {
+          warn(e instanceof CompletionException && e.getCause() != null ? e.getCause() : e);
+        }
+        long pause = Math.min(STEP_MILLIS, present.timing().hold() / STEPS_PER_HOLD);
+        boolean _ = wake.tryAcquire(pause, TimeUnit.MILLISECONDS);
+        int _ = wake.drainPermits();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Ms since the epoch. If the wall clock was set, all hold times begin again. */
+  private long now() {
+    long offset = System.currentTimeMillis() - monotonicMillis();
+    if (Math.abs(offset - clockOffset) > CLOCK_STEP_MILLIS) {
+      clockOffset = offset;
+      notifier = new Notifier();
+      // After a step back, these would otherwise wait for as long as the step was.
+      heartbeatAt = 0;
+      repetitionAt = 0;
+      sweepAt = 0;
+      deliveries.resume();
+    }
+    return monotonicMillis() + clockOffset;
+  }
+
+  private static long monotonicMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  private void warn(Throwable failure) {
+    String why = String.valueOf(failure.getMessage());
+    if (!why.equals(warning)
+        && !(failure instanceof CommandFailure f && f.kind() == CommandFailure.Kind.NO_LEADER)) {
+      LOG.log(
+          Level.WARNING,
+          "notifications wait for the cluster: " + why,
+          failure instanceof CommandFailure ? null : failure);
+    }
+    warning = why;
+  }
+
+  private void step(long now, NotifySettings present) {
+    PublishedState published = server.catalog().published();
+    boolean leads = server.leadership().leads(published);
+    Decisions decisions =
+        notifier.step(now, published.snapshot(), leads, present.timing(), present.contacts());
+    watchLeader(now, present, published);
+    collectResults(now);
+    boolean repeats =
+        now >= repetitionAt
+            && present.channels().values().stream().anyMatch(Channel::getsRepetitions);
+    boolean confirmed = false;
+    try {
+      if (published.knownLeader()) {
+        record();
+      }
+      confirmed = leads && lead(now, present, published, decisions, repeats);
+    } finally {
+      deliver(now, present, confirmed, repeats);
+    }
+  }
+
+  /**
+   * @param confirmed whether this server is the leader, and so sends the messages of the log
+   */
+  private void deliver(long now, NotifySettings present, boolean confirmed, boolean repeats) {
+    AlertState alerts = server.catalog().published().snapshot().alerts();
+    List<AlertMessage> waiting = new ArrayList<>(own);
+    if (confirmed) {
+      waiting.addAll(alerts.outbox());
+    }
+    deliveries.start(now, present, waiting);
+
+    List<Incident> ownOpen =
+        Stream.of(leaderWatch.open(), unreportedWatch.open()).filter(Objects::nonNull).toList();
+    List<Incident> open = new ArrayList<>(ownOpen);
+    open.addAll(alerts.incidents().values());
+    waiting.forEach(latest::add);
+    latest.retain(now, open);
+    if (repeats) {
+      repetitionAt = now + present.timing().repetition();
+      deliveries.repeat(
+          now, present, latest.of(confirmed ? open : ownOpen, present.text(), server.datacenter()));
+    }
+  }
+
+  private void watchLeader(long now, NotifySettings present, PublishedState published) {
+    Timing timing = present.timing();
+    boolean hasLeader = published.knownLeader() || !server.hasJoined().getAsBoolean();
+    boolean speaks = server.speaks().getAsBoolean();
+    addOwn(present, leaderWatch.step(now, hasLeader, speaks, timing, present.contacts()));
+    if (published.knownLeader()) {
+      long version = published.snapshot().alerts().version();
+      addOwn(
+          present,
+          unreportedWatch.step(now, notifier.unreported(), version, timing, present.contacts()));
+    } else {
+      unreportedWatch.restart(now);
+    }
+  }
+
+  private void addOwn(NotifySettings present, @Nullable Notification found) {
+    if (found == null) {
+      return;
+    }
+    AlertMessage message = present.text().render(found, server.datacenter(), Map.of());
+    logWritten(message);
+    own.add(message);
+    if (own.size() > MAX_OWN) {
+      deliveries.dropped(own.removeFirst(), MAX_OWN);
+    }
+  }
+
+  private void collectResults(long now) {
+    PublishedState published = server.catalog().published();
+    for (AlertCommands.Delivery each : deliveries.results(now)) {
+      AlertState.Failure failure = each.failure();
+      AlertState.Failure known = published.snapshot().alerts().failures().get(each.contact());
+      boolean isNews =
+          failure == null ? known != null : known == null || !known.text().equals(failure.text());
+      boolean isOwn =
+          each.message().equals(Deliveries.NO_MESSAGE)
+              ? !server.leadership().leads(published)
+              : own.stream().anyMatch(message -> message.id().equals(each.message()));
+      if (!isOwn && (each.finished() || isNews)) {
+        unrecorded.add(each);
+      }
+    }
+    own.removeIf(deliveries::isFinished);
+    for (String contact : List.copyOf(tested)) {
+      tested.remove(contact);
+      if (published.snapshot().alerts().failures().containsKey(contact)) {
+        endFailure(contact);
+      }
+    }
+  }
+
+  private void endFailure(String contact) {
+    unrecorded.add(new AlertCommands.Delivery(Deliveries.NO_MESSAGE, contact, false, null));
+  }
+
+  /** Comes before the next deliveries, and also on a server that has ceased to lead. */
+  private void record() {
+    while (!unrecorded.isEmpty()) {
+      var _ = submit(unrecorded.getFirst());
+      unrecorded.removeFirst();
+    }
+  }
+
+  /** Returns whether there may be something to send, and this server is confirmed as leader. */
+  private boolean lead(
+      long now,
+      NotifySettings present,
+      PublishedState published,
+      Decisions decisions,
+      boolean repeats) {
+    int level = published.snapshot().featureLevel();
+    if (level > 0 && level < FeatureLevel.ALERTS) {
+      throw new CommandFailure(
+          CommandFailure.Kind.UNSUPPORTED,
+          "a server has a version without notifications; upgrade all servers");
+    }
+    if (!decisions.isEmpty()) {
+      decide(present, published.snapshot().alerts().version(), decisions);
+    }
+    Snapshot state = server.catalog().published().snapshot();
+    if (now >= sweepAt) {
+      sweepAt = now + present.timing().hold();
+      RemovedContacts.of(state, present.contacts()).forEach(this::endFailure);
+    }
+    if (state.alerts().outbox().isEmpty() && now < heartbeatAt && !repeats) {
+      return false;
+    }
+    // A new leader may not have applied yet what its predecessor has delivered.
+    var _ = server.leadership().confirmed(published).toCompletableFuture().join();
+    if (now >= heartbeatAt) {
+      heartbeatAt = now + HEARTBEAT_MILLIS;
+      present.heartbeatUrl().ifPresent(this::startHeartbeat);
+    }
+    return true;
+  }
+
+  private void decide(NotifySettings present, long version, Decisions decisions) {
+    List<AlertMessage> messages =
+        decisions.notifications().stream()
+            .map(each -> present.text().render(each, server.datacenter(), findings.of(each)))
+            .toList();
+    List<AlertMessage> before = server.catalog().published().snapshot().alerts().outbox();
+    if (submit(new AlertCommands.Decide(version, decisions.open(), decisions.closed(), messages))
+        instanceof Command.Result.Done) {
+      messages.forEach(NotifyLoop::logWritten);
+      long added = messages.stream().filter(each -> !each.contacts().isEmpty()).count();
+      before.stream()
+          .limit(Math.max(0, before.size() + added - AlertState.MAX_OUTBOX))
+          .forEach(each -> deliveries.dropped(each, AlertState.MAX_OUTBOX));
+    }
+  }
+
+  private static void logWritten(AlertMessage message) {
+    LOG.log(
+        Level.INFO,
+        "notification written subject=%s contacts=%s"
+            .formatted(
+                LogText.value(message.subject()),
+                LogText.value(String.join(",", message.contacts()))));
+  }
+
+  private Command.Result submit(Command command) {
+    return server.catalog().submit(command).toCompletableFuture().join().result();
+  }
+
+  private void startHeartbeat(HttpUrl url) {
+    Thread.ofVirtual().name("notify-heartbeat").start(() -> sendHeartbeat(url));
+  }
+
+  private void sendHeartbeat(HttpUrl url) {
+    try {
+      channels.heartbeat(url);
+    } catch (DeliveryFailure | InterruptedException e) {
+      LOG.log(Level.WARNING, "notify.heartbeat_url was not reached: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package io.discovery.notify.core;
+
+import io.discovery.catalog.Check;
+import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.Instance;
+import io.discovery.catalog.InstanceSelection;
+import io.discovery.catalog.NodeEntry;
+import io.discovery.catalog.Registry;
+import io.discovery.catalog.Service;
+import io.discovery.catalog.Versioned;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** What the catalog says about the health of machines and instances. */
+final class Health {
+  private Health() {}
+
+  /**
+   * The critical checks that are no decision of an operator or of the agent.
+   *
+   * @param serviceId empty for the checks of the machine itself
+   */
+  static List<Check> critical(NodeEntry node, String serviceId) {
+    return node.checks().values().stream()
+        .map(Versioned::value)
+        .filter(check -> check.serviceId().equals(serviceId) && isFailure(check))
+        .toList();
+  }
+
+  private static boolean isFailure(Check check) {
+    return check.status() == CheckStatus.CRITICAL
+        && !check.type().equals(Check.MAINTENANCE)
+        && !check.type().equals(Check.ANNOUNCEMENT);
+  }
+
+  static boolean fails(NodeEntry node) {
+    return !critical(node, "").isEmpty() && !isInMaintenance(node);
+  }
+
+  static boolean isUnreachable(NodeEntry node) {
+    Versioned<Check> gossip = node.checks().get(Check.SERF_HEALTH);
+    return gossip != null && gossip.value().status() == CheckStatus.CRITICAL;
+  }
+
+  static boolean isInMaintenance(NodeEntry node) {
+    return node.checks().values().stream()
+        .map(Versioned::value)
+        .anyMatch(
+            c ->
+                c.serviceId().isEmpty()
+                    && c.type().equals(Check.MAINTENANCE)
+                    && c.status() == CheckStatus.CRITICAL);
+  }
+
+  /** The services of the machine with a critical check of their own, unless out of service. */
+  static List<Service> failingServices(NodeEntry node) {
+    SortedSet<String> ids = new TreeSet<>();
+    for (Versioned<Check> each : node.checks().values()) {
+      if (isFailure(each.value())) {
+        ids.add(each.value().serviceId());
+      }
+    }
+    if (!ids.isEmpty()) {
+      ids.removeAll(outOfService(node));
+    }
+    List<Service> failing = new ArrayList<>();
+    for (String id : ids) {
+      Versioned<Service> service = node.services().get(id);
+      if (service != null) {
+        failing.add(service.value());
+      }
+    }
+    return failing;
+  }
+
+  /** The ids of the machine's services that an operator or the agent keeps out of service. */
+  static Set<String> outOfService(NodeEntry node) {
+    Map<String, List<Versioned<Check>>> byService =
+        node.checks().values().stream()
+            .collect(Collectors.groupingBy(each -> each.value().serviceId()));
+    Set<String> ids = new HashSet<>();
+    for (Versioned<Service> service : node.services().values()) {
+      String id = service.value().id();
+      List<Versioned<Check>> checks = new ArrayList<>(byService.getOrDefault("", List.of()));
+      checks.addAll(byService.getOrDefault(id, List.of()));
+      if (InstanceSelection.isOutOfService(new Instance(node.node(), service, checks))) {
+        ids.add(id);
+      }
+    }
+    return ids;
+  }
+
+  /**
+   * The instances of a service by their state; those that are out of service do not count.
+   *
+   * @param down instances with a critical check, also one of their machine
+   */
+  record Count(int down, int answering) {}
+
+  static Count count(Registry registry, String service) {
+    int down = 0;
+    int answering = 0;
+    for (Instance each : registry.instances(service)) {
+      if (!InstanceSelection.isOutOfService(each)) {
+        down += each.status() == CheckStatus.CRITICAL ? 1 : 0;
+        answering += each.status() == CheckStatus.CRITICAL ? 0 : 1;
+      }
+    }
+    return new Count(down, answering);
+  }
+}

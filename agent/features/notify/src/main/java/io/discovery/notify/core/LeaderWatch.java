@@ -1,0 +1,89 @@
+package io.discovery.notify.core;
+
+import io.discovery.catalog.Incident;
+import io.discovery.notify.core.Notification.Event;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports that a server has no leader, which no leader can report. Its incident is only in memory.
+ * Belongs to one thread.
+ */
+public final class LeaderWatch {
+  private final String server;
+  private boolean leaderless;
+  private long since;
+  private @Nullable Incident reported;
+
+  /**
+   * @param server name of this server's node
+   */
+  public LeaderWatch(String server) {
+    this.server = server;
+  }
+
+  /**
+   * Returns the message to send now, or null.
+   *
+   * @param hasLeader also true before the server has joined a cluster
+   * @param speaks whether this server is the one that reports for all that can reach each other
+   */
+  public @Nullable Notification step(
+      long now, boolean hasLeader, boolean speaks, Timing timing, List<String> contacts) {
+    since = leaderless == hasLeader ? now : since;
+    leaderless = !hasLeader;
+    Incident open = reported;
+    if (open == null && leaderless && speaks && now - since >= timing.withoutLeader()) {
+      String id = now + ".leader." + Integer.toHexString(server.hashCode());
+      reported =
+          incident(
+              id,
+              since,
+              server
+                  + " has no leader: the servers have lost their majority, or it is cut off from"
+                  + " them",
+              now,
+              1,
+              contacts);
+      return new Notification(
+          reported,
+          Event.PROBLEM,
+          List.of(),
+          List.of(
+              "Without a leader, DNS answers with the last known health, writes fail, and no other"
+                  + " failure is reported.",
+              "Run discovery members and discovery operator raft list-peers -stale on "
+                  + server
+                  + ", then start or reconnect the missing servers."));
+    }
+    if (open != null && hasLeader && now - since >= timing.hold()) {
+      reported = null;
+      String summary =
+          server + " has a leader again after " + Phrases.duration(since - open.sinceMillis());
+      return new Notification(
+          incident(open.id(), open.sinceMillis(), summary, now, 2, open.contacts()),
+          Event.RECOVERY,
+          List.of(),
+          List.of());
+    }
+    return null;
+  }
+
+  /** The incident that it has reported, until its recovery. */
+  public @Nullable Incident open() {
+    return reported;
+  }
+
+  static Incident incident(
+      String id, long since, String summary, long now, int count, List<String> contacts) {
+    return new Incident(
+        id,
+        Incident.Kind.MACHINES,
+        List.of(),
+        List.of(),
+        contacts,
+        since,
+        new Incident.LastMessage(summary, count == 1, now, count),
+        null);
+  }
+}

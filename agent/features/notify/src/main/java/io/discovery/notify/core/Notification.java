@@ -1,0 +1,33 @@
+package io.discovery.notify.core;
+
+import io.discovery.catalog.Check;
+import io.discovery.catalog.Incident;
+import java.util.List;
+
+/**
+ * A message before it is put into words.
+ *
+ * @param incident the incident as it is after this message
+ * @param items what fails; for a recovery, nothing
+ * @param notes further sentences
+ */
+public record Notification(Incident incident, Event event, List<Item> items, List<String> notes) {
+  /** Why the message is sent. */
+  public enum Event {
+    PROBLEM,
+    /** The incident has become more or less severe. */
+    UPDATE,
+    REMINDER,
+    RECOVERY
+  }
+
+  /**
+   * One failing instance or machine.
+   *
+   * @param service empty for a machine
+   * @param id id of the instance; empty for a machine
+   * @param checks its critical checks
+   */
+  public record Item(
+      String node, String service, String id, long sinceMillis, List<Check> checks) {}
+}

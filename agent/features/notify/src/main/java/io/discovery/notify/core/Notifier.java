@@ -1,0 +1,55 @@
+package io.discovery.notify.core;
+
+import io.discovery.catalog.Snapshot;
+import java.util.List;
+
+/**
+ * Turns the health in the catalog into incidents and messages. Every server steps it about once a
+ * second; only the leader gets decisions. Belongs to one thread.
+ */
+public final class Notifier {
+  private final Signals signals = new Signals();
+  private final MissingServices missing = new MissingServices();
+  private boolean started;
+  private long startedAt;
+  private long leadingSince;
+  private List<String> unreported = List.of();
+
+  /**
+   * Observes the state and decides. Decisions that are not written to the log are made again.
+   *
+   * @param now ms since the epoch, advanced by a monotonic clock
+   * @param leads whether this server is the leader
+   * @param contacts those who get every message
+   */
+  public Decisions step(
+      long now, Snapshot state, boolean leads, Timing timing, List<String> contacts) {
+    if (!started) {
+      started = true;
+      startedAt = now;
+      leadingSince = now;
+    }
+    signals.observe(now, state.registry(), timing);
+    missing.observe(now, state, timing);
+    leadingSince = leads ? leadingSince : now;
+    Decisions out = new Decisions(now, state, timing, contacts);
+    // Before it has observed for the hold time, it cannot tell whether something has recovered.
+    if (now - startedAt >= timing.hold()) {
+      new MachineIncidents(out, signals).decide();
+      new ServiceIncidents(out, signals).decide();
+      missing.decide(out);
+    }
+    unreported =
+        out.notifications().stream()
+            .filter(each -> each.event() == Notification.Event.PROBLEM)
+            .map(each -> each.incident().last().summary())
+            .toList();
+    boolean decides = leads && now - leadingSince >= timing.settle();
+    return decides ? out : new Decisions(now, state, timing, contacts);
+  }
+
+  /** Summaries of failures that lacked a due incident at the last step, on any server. */
+  public List<String> unreported() {
+    return unreported;
+  }
+}

@@ -1,0 +1,139 @@
+package io.discovery.notify.core;
+
+import io.discovery.catalog.AlertMessage;
+import io.discovery.catalog.Contacts;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Decides which message is sent to which contact next. Each contact gets its messages in order, one
+ * at a time, and no channel waits for another contact. Times are in ms. Belongs to one thread.
+ */
+public final class Outbox {
+  /** A message that has failed for this long is given up. */
+  public static final long GIVE_UP_MILLIS = 24 * 3_600_000L;
+
+  static final long FIRST_PAUSE_MILLIS = 2_000;
+  static final long LONGEST_PAUSE_MILLIS = 60_000;
+
+  /** Longest pause that a receiver can ask for, so that a wrong date does not silence it. */
+  static final long MAX_RETRY_AFTER_MILLIS = 3_600_000;
+
+  /** Most mails at the same time: all go to one mail server, which limits a client's sessions. */
+  static final int MAX_MAILS = 8;
+
+  /** One message to one contact. */
+  public record Delivery(AlertMessage message, String contact) {}
+
+  private record Pause(long until, long length) {}
+
+  private final Set<String> running = new HashSet<>();
+  private final Map<String, Pause> pauses = new HashMap<>();
+
+  /** The ids of finished deliveries that the waiting messages still contain, by contact. */
+  private final Map<String, Set<String>> finished = new HashMap<>();
+
+  /** The next delivery of each contact that has one. */
+  private final Map<String, Delivery> next = new LinkedHashMap<>();
+
+  /**
+   * Returns the deliveries to start. Call {@link #ended} for each.
+   *
+   * @param waiting the messages that are not recorded as delivered, the oldest first
+   */
+  public List<Delivery> start(long now, List<AlertMessage> waiting) {
+    next.clear();
+    Set<String> ids = new HashSet<>();
+    for (AlertMessage message : waiting) {
+      ids.add(message.id());
+      for (String contact : message.contacts()) {
+        if (!isFinished(message.id(), contact)) {
+          next.computeIfAbsent(contact, _ -> new Delivery(message, contact));
+        }
+      }
+    }
+    // A pause outlasts the messages: a leader that is not confirmed passes none for a moment.
+    pauses.values().removeIf(pause -> now - pause.until() > LONGEST_PAUSE_MILLIS);
+    finished.values().forEach(each -> each.retainAll(ids));
+    finished.values().removeIf(Set::isEmpty);
+
+    List<Delivery> due = new ArrayList<>();
+    long mails = running.stream().filter(Contacts::isAddress).count();
+    // Addresses that keep failing must not occupy all sessions.
+    Comparator<Delivery> failingLast =
+        Comparator.comparing(each -> pauses.containsKey(each.contact()));
+    for (Delivery each : next.values().stream().sorted(failingLast).toList()) {
+      boolean isMail = Contacts.isAddress(each.contact());
+      if ((!isMail || mails < MAX_MAILS) && isReady(now, each.contact())) {
+        running.add(each.contact());
+        mails += isMail ? 1 : 0;
+        due.add(each);
+      }
+    }
+    return due;
+  }
+
+  /**
+   * Starts a request that only repeats earlier messages, if the channel has nothing else to do. So
+   * a repetition cannot overtake a message. If true, call {@link #attemptEnded} at its end.
+   */
+  public boolean startRepetition(long now, String channel) {
+    return !next.containsKey(channel) && isReady(now, channel) && running.add(channel);
+  }
+
+  private boolean isReady(long now, String contact) {
+    Pause pause = pauses.get(contact);
+    return !running.contains(contact) && (pause == null || now >= pause.until());
+  }
+
+  /** Whether this server has finished the delivery, although that may not be recorded yet. */
+  public boolean isFinished(String message, String contact) {
+    return finished.getOrDefault(contact, Set.of()).contains(message);
+  }
+
+  /**
+   * Notes the end of an attempt to deliver a message.
+   *
+   * @param finishes whether it succeeded or is given up; otherwise it is repeated after a pause
+   */
+  public void ended(long now, Delivery delivery, boolean finishes) {
+    String contact = delivery.contact();
+    if (finishes) {
+      finished.computeIfAbsent(contact, _ -> new HashSet<>()).add(delivery.message().id());
+    }
+    attemptEnded(now, contact, !finishes);
+  }
+
+  /**
+   * Frees a contact for its next attempt.
+   *
+   * @param pause whether that waits, twice as long as the one before
+   */
+  public void attemptEnded(long now, String contact, boolean pause) {
+    running.remove(contact);
+    Pause before = pauses.remove(contact);
+    if (pause) {
+      long length =
+          before == null ? FIRST_PAUSE_MILLIS : Math.min(2 * before.length(), LONGEST_PAUSE_MILLIS);
+      pauses.put(contact, new Pause(now + length, length));
+    }
+  }
+
+  /** Lengthens the pause after a failed attempt to the time that the receiver has asked for. */
+  public void retryAfter(long now, String contact, long millis) {
+    long until = now + Math.min(millis, MAX_RETRY_AFTER_MILLIS);
+    pauses.computeIfPresent(
+        contact, (_, pause) -> new Pause(Math.max(pause.until(), until), pause.length()));
+  }
+
+  /** Ends all pauses, because the settings have changed. */
+  public void resume() {
+    pauses.clear();
+  }
+}

@@ -1,0 +1,33 @@
+package io.discovery.notify.core;
+
+import io.discovery.catalog.AlertState;
+import io.discovery.catalog.Contacts;
+import io.discovery.catalog.NodeEntry;
+import io.discovery.catalog.Snapshot;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Finds recorded failures that no message can end, because their contact was removed. */
+public final class RemovedContacts {
+  private RemovedContacts() {}
+
+  /**
+   * The failing contacts that no setting, service, incident or message names any more. It may look
+   * at every service.
+   */
+  public static Set<String> of(Snapshot state, List<String> globalContacts) {
+    AlertState alerts = state.alerts();
+    Set<String> removed = new TreeSet<>(alerts.failures().keySet());
+    globalContacts.forEach(removed::remove);
+    alerts.outbox().forEach(each -> each.contacts().forEach(removed::remove));
+    alerts.incidents().values().forEach(each -> each.contacts().forEach(removed::remove));
+    for (NodeEntry node : state.registry().nodes().values()) {
+      if (removed.isEmpty()) {
+        break;
+      }
+      node.services().values().forEach(each -> Contacts.of(each.value()).forEach(removed::remove));
+    }
+    return removed;
+  }
+}

@@ -1,0 +1,104 @@
+package io.discovery.notify.core;
+
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.NodeEntry;
+import io.discovery.catalog.Registry;
+import io.discovery.catalog.Service;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The signals of the machines and instances that fail or have failed lately. It looks only at nodes
+ * whose entry has changed, so a healthy catalog costs almost nothing.
+ */
+final class Signals {
+  /**
+   * An instance.
+   *
+   * @param node folded name of its node
+   * @param service folded name of its service
+   */
+  record InstanceId(String node, String service, String id) {
+    private static final Comparator<InstanceId> ORDER =
+        Comparator.comparing(InstanceId::node)
+            .thenComparing(InstanceId::service)
+            .thenComparing(InstanceId::id);
+
+    /** As a member of an incident. No name contains a tab. */
+    String member() {
+      return node + "\t" + id;
+    }
+
+    static InstanceId ofMember(String service, String member) {
+      int tab = member.indexOf('\t');
+      return new InstanceId(member.substring(0, tab), service, member.substring(tab + 1));
+    }
+  }
+
+  final NavigableMap<String, Signal> machines = new TreeMap<>();
+  final NavigableMap<InstanceId, Signal> instances = new TreeMap<>(InstanceId.ORDER);
+  private final Map<String, NodeEntry> seen = new HashMap<>();
+  private @Nullable Registry last;
+
+  @SuppressWarnings("ReferenceEquality") // an unchanged entry is the same object
+  void observe(long now, Registry registry, Timing timing) {
+    if (registry != last) {
+      last = registry;
+      registry
+          .nodes()
+          .forEach(
+              (name, node) -> {
+                if (seen.put(name, node) != node) {
+                  update(now, name, node, timing);
+                }
+              });
+      if (seen.size() > registry.nodes().size()) {
+        Set<String> removed = new HashSet<>(seen.keySet());
+        removed.removeIf(registry.nodes()::containsKey);
+        removed.forEach(name -> update(now, name, null, timing));
+        seen.keySet().removeAll(removed);
+      }
+    }
+    machines.values().removeIf(signal -> signal.isExpired(now, timing));
+    instances.values().removeIf(signal -> signal.isExpired(now, timing));
+  }
+
+  private void update(long now, String name, @Nullable NodeEntry node, Timing timing) {
+    boolean fails = node != null && Health.fails(node);
+    if (fails || machines.containsKey(name)) {
+      machines.computeIfAbsent(name, _ -> new Signal()).set(now, fails, timing);
+    }
+    Set<InstanceId> failing = new HashSet<>();
+    if (node != null) {
+      for (Service each : Health.failingServices(node)) {
+        InstanceId key = new InstanceId(name, FoldedNames.fold(each.name()), each.id());
+        failing.add(key);
+        instances.putIfAbsent(key, new Signal());
+      }
+    }
+    on(name).forEach((key, signal) -> signal.set(now, failing.contains(key), timing));
+  }
+
+  /** The signals of the instances on a machine. */
+  Map<InstanceId, Signal> on(String node) {
+    return instances.subMap(new InstanceId(node, "", ""), new InstanceId(node + '\0', "", ""));
+  }
+
+  /**
+   * Whether the machine explains that the instance is not healthy: the machine fails, or has just
+   * returned and the instance has not been healthy since.
+   */
+  boolean isExplainedByMachine(long now, InstanceId key, Signal instance, Timing timing) {
+    Signal machine = machines.get(key.node());
+    return machine != null
+        && (machine.isBad(now, timing)
+            || (now - machine.changedAt() < timing.grace()
+                && instance.changedAt() <= machine.changedAt() + timing.hold()));
+  }
+}

@@ -1,0 +1,72 @@
+package io.discovery.notify.core;
+
+import io.discovery.catalog.Incident;
+import io.discovery.notify.core.Notification.Event;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports failures for which the leader opens no incident: it lacks the settings, or cannot write
+ * to the log. Its own incident is only in memory. Belongs to one thread.
+ */
+public final class UnreportedWatch {
+  private final String server;
+  private boolean behind;
+  private long version;
+  private long since;
+  private @Nullable Incident reported;
+
+  /**
+   * @param server name of this server's node
+   */
+  public UnreportedWatch(String server) {
+    this.server = server;
+  }
+
+  /**
+   * Returns the message to send now, or null.
+   *
+   * @param unreported see {@link Notifier#unreported}
+   * @param alertsVersion changes when the leader writes an incident
+   */
+  public @Nullable Notification step(
+      long now, List<String> unreported, long alertsVersion, Timing timing, List<String> contacts) {
+    if (behind == unreported.isEmpty() || version != alertsVersion) {
+      since = now;
+    }
+    behind = !unreported.isEmpty();
+    version = alertsVersion;
+    Incident open = reported;
+    if (open == null && behind && now - since >= timing.unreported()) {
+      String id = now + ".unreported." + Integer.toHexString(server.hashCode());
+      String summary = server + " sees failures that the leader does not report";
+      reported = LeaderWatch.incident(id, since, summary, now, 1, contacts);
+      List<String> notes = new ArrayList<>(unreported);
+      notes.add(
+          "No further failure is reported. Run discovery notify on the leader, and read its log:"
+              + " all servers need the same notify settings, and a disk with free space.");
+      return new Notification(reported, Event.PROBLEM, List.of(), notes);
+    }
+    if (open != null && !behind && now - since >= timing.hold()) {
+      reported = null;
+      String summary = server + " sees no unreported failure any more";
+      return new Notification(
+          LeaderWatch.incident(open.id(), open.sinceMillis(), summary, now, 2, open.contacts()),
+          Event.RECOVERY,
+          List.of(),
+          List.of());
+    }
+    return null;
+  }
+
+  /** Called instead of {@link #step} while there is no leader, whose successor needs time, too. */
+  public void restart(long now) {
+    since = now;
+  }
+
+  /** The incident that it has reported, until its recovery. */
+  public @Nullable Incident open() {
+    return reported;
+  }
+}

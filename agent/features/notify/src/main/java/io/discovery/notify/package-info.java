@@ -1,0 +1,8 @@
+/**
+ * Runs the core of {@code io.discovery.notify.core} on a server, and delivers its messages by mail,
+ * webhook and program. Begin with {@link io.discovery.notify.Notifications}.
+ */
+@NullMarked
+package io.discovery.notify;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,107 @@
+package io.discovery.notify;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.catalog.AlertMessage;
+import io.discovery.document.DocumentException;
+import io.discovery.document.Fields;
+import io.discovery.document.JsonDocument;
+import io.discovery.document.Problems;
+import io.vertx.ext.mail.SMTPException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The limits and replies of the receivers. */
+class ReceiverRulesTest {
+  private static final long NOW = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
+
+  private static AlertMessage update(String subject, String text) {
+    return new AlertMessage(
+        "1-2", "1", "update", "urgent", List.of(), NOW, NOW, subject, text, List.of());
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "120 | 120000",
+        "Thu, 01 Jan 2026 00:01:30 GMT | 90000",
+        "Wed, 31 Dec 2025 23:00:00 GMT | 0",
+        "999999999999999999 | 9223372036854775807",
+        "-1 | 0",
+        "soon | 0",
+        "'' | 0",
+      })
+  void retryAfterIsSecondsOrADate(String value, long millis) {
+    assertEquals(millis, RetryAfter.millis(value, NOW));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "recipient address not accepted | 550 5.1.1 User unknown in relay recipient table | true",
+        "recipient address not accepted | 550-5.2.1 The account is disabled | true",
+        "recipient address not accepted | 556 5.1.10 Null MX | true",
+        "recipient address not accepted | 550 Unrouteable address | true",
+        "recipient address not accepted | 450 4.1.1 Unverified address | false",
+        "recipient address not accepted | 550 Sender verify failed | false",
+        "recipient address not accepted | 552 5.2.2 Mailbox full | false",
+        "recipient address not accepted | 504 5.5.2 Need fully-qualified address | false",
+        "sending data failed | 552 5.3.4 Message too big | true",
+        "sending data failed | 451 4.3.0 Queue file write error | false",
+        "sending data failed | 530 5.7.0 Authentication required | false",
+        "AUTH LOGIN failed | 550 5.1.1 Anything | false",
+      })
+  void onlyARefusalOfTheRecipientOrTheMessageIsFinal(String stage, String reply, boolean isFinal) {
+    int code = Integer.parseInt(reply.substring(0, 3));
+    assertEquals(
+        isFinal, SmtpReplies.isFinal(new SMTPException(stage, code, List.of(reply), true)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"&", "\uD83D\uDE00", "\"", "x\n", "\n\nx"})
+  void aChatMessageFitsAfterItIsEncoded(String part) throws DocumentException {
+    AlertMessage message = update("&".repeat(200), part.repeat(16_000 / part.length()));
+    String text =
+        Fields.of(
+                JsonDocument.readObject("slack", bytes(ChatPayloads.slack(message))),
+                new Problems(""))
+            .text("text", "");
+    assertTrue(bytes(text).length <= ChatPayloads.MAX_SLACK_BYTES, text);
+    assertTrue(text.contains("…") && text.endsWith("```"), text);
+    assertFalse(text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE));
+    assertTrue(bytes(ChatPayloads.teams(message)).length <= ChatPayloads.MAX_TEAMS_BYTES);
+  }
+
+  @Test
+  void alertmanagerGetsTheEndOfTheOtherSeverityForFiveMinutes() {
+    List<AlertMessage> one = List.of(update("s", "t"));
+    assertTrue(
+        AlertmanagerPayload.repetition(one, "dc", NOW + 299_000).toString().contains("warn"));
+    String later = AlertmanagerPayload.repetition(one, "dc", NOW + 300_000).toString();
+    assertFalse(later.contains("warn"), later);
+    assertTrue(later.contains("\"endsAt\":\"2026-01-02T00:05:00Z\""), later);
+  }
+
+  @Test
+  void manyAlertsAreRepeatedInSeveralRequests() {
+    List<String> bodies =
+        AlertmanagerPayload.repetition(Collections.nCopies(33, update("s", "t")), "dc", NOW);
+    assertEquals(
+        List.of(16, 16, 1),
+        bodies.stream().map(each -> each.split("urgent", -1).length - 1).toList());
+  }
+}

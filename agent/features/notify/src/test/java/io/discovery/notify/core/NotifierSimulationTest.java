@@ -1,0 +1,198 @@
+package io.discovery.notify.core;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.catalog.AlertCommands;
+import io.discovery.catalog.AlertMessage;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.Incident;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.SnapshotCodec;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Three servers with random failures of services, machines, the mail server and the leader, for two
+ * hours each run. {@code -Dnotify.runs=1000} makes more runs.
+ */
+class NotifierSimulationTest {
+  private static final int RUNS = Integer.getInteger("notify.runs", 20);
+
+  @Test
+  void everyLastingFailureIsReportedOnceAndEveryIncidentEnds() {
+    int messages = 0;
+    int repeated = 0;
+    for (int seed = 0; seed < RUNS; seed++) {
+      Run run = new Run(seed);
+      run.run();
+      messages += run.received.size();
+      repeated += run.mayRepeat.size();
+    }
+    assertTrue(
+        messages > 10 * RUNS && repeated > 0, messages + " messages, " + repeated + " repeated");
+  }
+
+  private static final class Server {
+    final Notifier notifier = new Notifier();
+    final Outbox outbox = new Outbox();
+  }
+
+  private static final class Run {
+    private static final int NODES = 4;
+    private static final int FAULT_SECONDS = 5400;
+    private static final int SECONDS = 7200;
+
+    /** Grace of a returned machine, twice the hold time, and some changes of the leader, ms. */
+    private static final long LATEST_REPORT = 600_000;
+
+    final Map<String, AlertMessage> received = new HashMap<>();
+
+    /** Messages whose leader died between their delivery and its record. */
+    final Set<String> mayRepeat = new HashSet<>();
+
+    private final String seed;
+    private final Random random;
+    private final Site site = new Site();
+    private final List<Server> servers =
+        new ArrayList<>(List.of(new Server(), new Server(), new Server()));
+    private final Set<String> ended = new HashSet<>();
+
+    /** Since when the check of web, or the machine, fails. */
+    private final Map<String, Long> failing = new HashMap<>();
+
+    private int leader;
+    private boolean faults = true;
+
+    Run(int seed) {
+      this.seed = "seed " + seed;
+      random = new Random(seed);
+    }
+
+    void run() {
+      heal();
+      for (int second = 0; second < SECONDS; second++) {
+        if (second == FAULT_SECONDS) {
+          faults = false;
+          heal();
+        }
+        if (happens(60)) {
+          toggle("n" + random.nextInt(NODES), random.nextInt(4) == 0);
+        }
+        step();
+        checkReported();
+        site.now += 1000;
+      }
+      assertEquals(Map.of(), site.state.alerts().incidents(), seed);
+      assertEquals(List.of(), site.state.alerts().outbox(), seed);
+      received.values().forEach(each -> assertTrue(ended.contains(each.incident()), seed));
+    }
+
+    private boolean happens(int oneIn) {
+      return faults && random.nextInt(oneIn) == 0;
+    }
+
+    private void heal() {
+      for (int i = 0; i < NODES; i++) {
+        site.machine("n" + i, true);
+        site.service("n" + i, "web", true);
+      }
+      failing.clear();
+    }
+
+    private void toggle(String node, boolean machine) {
+      String key = machine ? node : node + "\tweb";
+      boolean passing = failing.remove(key) != null;
+      if (!passing) {
+        failing.put(key, site.now);
+      }
+      if (machine) {
+        site.machine(node, passing);
+        failing.computeIfPresent(node + "\tweb", (_, _) -> site.now);
+      } else {
+        site.service(node, "web", passing);
+      }
+    }
+
+    private void killLeader() {
+      servers.set(leader, new Server());
+      leader = (leader + 1 + random.nextInt(2)) % servers.size();
+      SnapshotCodec.Reader reader = new SnapshotCodec.Reader();
+      SnapshotCodec.records(site.state).forEachRemaining(reader::accept);
+      assertEquals(site.state.alerts(), reader.finish().alerts(), seed);
+    }
+
+    private void step() {
+      Snapshot basis = site.state;
+      AlertCommands.Decide decided = null;
+      for (int i = 0; i < servers.size(); i++) {
+        Decisions decisions =
+            servers.get(i).notifier.step(site.now, basis, i == leader, Site.TIMING, Site.CONTACTS);
+        decided = decisions.isEmpty() ? decided : Site.decision(basis, decisions);
+      }
+      if (decided != null && happens(8)) {
+        killLeader();
+      } else if (decided != null) {
+        site.apply(decided);
+        // A deposed leader's copy of the decision has no effect.
+        assertFalse(site.apply(decided) instanceof Command.Result.Done, seed);
+      }
+      if (happens(decided == null ? 300 : 8)) {
+        killLeader();
+      }
+      deliver(servers.get(leader).outbox);
+    }
+
+    private void deliver(Outbox outbox) {
+      for (Outbox.Delivery each : outbox.start(site.now, site.state.alerts().outbox())) {
+        AlertMessage message = each.message();
+        boolean accepted = !happens(3);
+        outbox.ended(site.now, each, accepted);
+        if (!accepted) {
+          continue;
+        }
+        if (received.put(message.id(), message) != null) {
+          assertTrue(mayRepeat.contains(message.id()), seed);
+        } else {
+          assertTrue(received.containsKey(message.incident()), seed + ": a reply came first");
+          assertFalse(ended.contains(message.incident()), seed + ": a message after the recovery");
+        }
+        if (message.event().equals("recovery")) {
+          ended.add(message.incident());
+        }
+        if (happens(8)) {
+          mayRepeat.add(message.id());
+          killLeader();
+        } else {
+          site.apply(new AlertCommands.Delivery(message.id(), each.contact(), true, null));
+        }
+      }
+    }
+
+    private void checkReported() {
+      List<String> members =
+          site.state.alerts().incidents().values().stream()
+              .map(Incident::members)
+              .flatMap(List::stream)
+              .toList();
+      assertEquals(
+          members.size(), Set.copyOf(members).size(), seed + ": two incidents for one failure");
+      failing.forEach(
+          (key, since) -> {
+            String node = key.substring(0, 2);
+            boolean explained =
+                members.contains(key)
+                    || members.contains(node)
+                    || (!key.equals(node) && failing.containsKey(node));
+            assertTrue(explained || site.now - since < LATEST_REPORT, seed + ": unreported " + key);
+          });
+    }
+  }
+}

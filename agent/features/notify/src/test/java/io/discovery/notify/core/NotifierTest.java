@@ -1,0 +1,234 @@
+package io.discovery.notify.core;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.catalog.AlertCommands;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.Incident;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What the contacts receive. The machines a, b and c run puppetmaster. */
+class NotifierTest {
+  private static final List<String> MASTERS = List.of("a", "b", "c");
+  private static final List<String> NOTHING = List.of();
+  private static final int HOUR = 3600;
+  private static final int DAY = 24 * HOUR;
+
+  private final Site site = new Site();
+
+  @BeforeEach
+  void healthy() {
+    for (String node : MASTERS) {
+      site.machine(node, true);
+      site.service(node, "puppetmaster", true);
+    }
+    assertEquals(NOTHING, site.pass(60));
+  }
+
+  @Test
+  void aFailureIsHeldThenWorsensAndRecoversInOneThread() {
+    site.service("a", "puppetmaster", false);
+    assertEquals(NOTHING, site.pass(30));
+    assertEquals(
+        List.of("[WARNING] puppetmaster: 1 of 3 down (a), 2 still answer"), site.pass(570));
+    site.service("b", "puppetmaster", false);
+    assertEquals(NOTHING, site.pass(600));
+    site.service("c", "puppetmaster", false);
+    assertEquals(
+        List.of("[URGENT] puppetmaster: nobody answers, 3 of 3 down (a, b, c)"), site.pass(600));
+    site.service("a", "puppetmaster", true);
+    assertEquals(
+        List.of("[WARNING] puppetmaster: 2 of 3 down (b, c), 1 still answers"), site.pass(600));
+    site.service("b", "puppetmaster", true);
+    site.service("c", "puppetmaster", true);
+    assertEquals(
+        List.of("[OK] puppetmaster has recovered after 40m 0s: 3 of 3 answer"), site.pass(HOUR));
+    assertEquals(
+        List.of(site.messages.getFirst().id()),
+        site.messages.stream().map(each -> each.incident()).distinct().toList());
+    assertEquals(4, site.messages.stream().map(each -> each.id()).distinct().count());
+    assertTrue(site.state.alerts().incidents().isEmpty());
+  }
+
+  @Test
+  void instancesThatFailAndReturnWithinSecondsOfEachOtherAreOneMessageEach() {
+    for (String node : MASTERS) {
+      site.service(node, "puppetmaster", false);
+      assertEquals(NOTHING, site.pass(9));
+    }
+    assertEquals(
+        List.of("[URGENT] puppetmaster: nobody answers, 3 of 3 down (a, b, c)"), site.pass(60));
+    for (String node : MASTERS) {
+      site.service(node, "puppetmaster", true);
+      assertEquals(NOTHING, site.pass(9));
+    }
+    assertEquals(1, site.pass(HOUR).size());
+  }
+
+  @Test
+  void aDeadMachineIsOneMessageAndItsServicesHaveTimeToStart() {
+    IntStream.range(0, 20).forEach(i -> site.service("a", "s" + i, true));
+    site.machine("a", false);
+    assertEquals(
+        List.of("[URGENT] a is unreachable; nobody answers for s0, s1, s10 and 17 more"),
+        site.pass(600));
+    assertTrue(site.messages.getFirst().text().contains("puppetmaster (2 still answer)"));
+    site.machine("a", true);
+    assertEquals(NOTHING, site.pass(2));
+    IntStream.range(0, 20).forEach(i -> site.service("a", "s" + i, false));
+    assertEquals(NOTHING, site.pass(120));
+    IntStream.range(0, 20).forEach(i -> site.service("a", "s" + i, true));
+    assertEquals(List.of("[OK] a is back after 10m 0s"), site.pass(HOUR));
+  }
+
+  @Test
+  void aServiceThatDoesNotReturnWithItsMachineGetsItsOwnIncident() {
+    site.machine("a", false);
+    assertEquals(
+        List.of("[WARNING] a is unreachable; puppetmaster (2 still answer)"), site.pass(60));
+    site.machine("a", true);
+    site.service("a", "puppetmaster", false);
+    assertEquals(
+        List.of(
+            "[OK] a is back after 1m 0s",
+            "[WARNING] puppetmaster: 1 of 3 down (a), 2 still answer"),
+        site.pass(HOUR));
+  }
+
+  @Test
+  void manyMachinesAreOneMessageAndAStragglerDoesNotHideTheOthersReturn() {
+    IntStream.range(0, 17).forEach(i -> site.machine("n" + i, true));
+    for (int i = 0; i < 17; i++) {
+      site.machine("n" + i, false);
+      assertEquals(NOTHING, site.pass(1));
+    }
+    assertEquals(
+        List.of("[WARNING] 17 of 20 machines are unreachable: probably the network"),
+        site.pass(600));
+    IntStream.range(1, 17).forEach(i -> site.machine("n" + i, true));
+    assertEquals(
+        List.of("[WARNING] 16 of 17 machines are back; n0 is unreachable"), site.pass(HOUR));
+    site.apply(new Command.DeregisterNode("n0"));
+    assertTrue(site.pass(HOUR).getFirst().startsWith("[OK] n0 was removed after"));
+  }
+
+  @Test
+  void aRollingRestartSendsNothing() {
+    for (int i = 0; i < 1010; i++) {
+      if (i < 1000) {
+        site.machine("n" + i, false);
+        site.service("n" + i, "web", false);
+      }
+      if (i >= 10) {
+        site.machine("n" + (i - 10), true);
+        site.service("n" + (i - 10), "web", true);
+      }
+      assertEquals(NOTHING, site.pass(2));
+    }
+    assertEquals(NOTHING, site.pass(HOUR));
+  }
+
+  @Test
+  void flappingIsSaidOnce() {
+    for (int i = 0; i < 100; i++) {
+      site.service("a", "puppetmaster", i % 2 == 1);
+      site.pass(10);
+    }
+    assertEquals(
+        List.of("[WARNING] puppetmaster is flapping on a"),
+        site.messages.stream().map(each -> each.subject()).toList());
+    assertTrue(site.pass(HOUR).getFirst().startsWith("[OK] puppetmaster has recovered"));
+  }
+
+  @Test
+  void slowFlappingEndsItsMessagesAfterTheFourthFailure() {
+    for (int i = 0; i < 100; i++) {
+      site.service("a", "puppetmaster", i % 2 == 1);
+      site.pass(60);
+    }
+    assertEquals(7, site.messages.size());
+  }
+
+  @Test
+  void oneReminderADayUntilTheAcknowledgement() {
+    Command ack =
+        new AlertCommands.Acknowledge(
+            "PuppetMaster", new Incident.Acknowledgement("ops", "new disk", 1));
+    assertInstanceOf(Command.Result.Conflict.class, site.apply(ack));
+    site.service("a", "puppetmaster", false);
+    assertEquals(1, site.pass(DAY).size());
+    assertEquals(
+        List.of("[WARNING] reminder: puppetmaster: 1 of 3 down (a), 2 still answer"),
+        site.pass(HOUR));
+    assertInstanceOf(Command.Result.Done.class, site.apply(ack));
+    MASTERS.forEach(node -> site.service(node, "puppetmaster", false));
+    assertEquals(NOTHING, site.pass(2 * DAY));
+    MASTERS.forEach(node -> site.service(node, "puppetmaster", true));
+    assertEquals(1, site.pass(HOUR).size());
+    site.service("a", "puppetmaster", false);
+    assertEquals(1, site.pass(HOUR).size());
+  }
+
+  @Test
+  void maintenanceIsSilentAlsoWhenItBeginsDuringAnIncident() {
+    site.maintenance("a", true);
+    site.service("a", "puppetmaster", false);
+    site.machine("a", false);
+    assertEquals(NOTHING, site.pass(HOUR));
+    site.service("b", "puppetmaster", false);
+    assertEquals(
+        List.of("[WARNING] puppetmaster: 1 of 2 down (b), 1 still answers"), site.pass(HOUR));
+    site.maintenance("b", true);
+    assertEquals(NOTHING, site.pass(2 * DAY));
+    site.service("b", "puppetmaster", true);
+    site.maintenance("b", false);
+    assertEquals(1, site.pass(HOUR).size());
+  }
+
+  @Test
+  void aDeclaredServiceThatNeverRegistersIsReportedAfterTwentyMinutes() {
+    for (String certname : List.of("a.example.lan", "new.example.lan")) {
+      site.apply(
+          new Command.KvPut(
+              MissingServices.PREFIX + certname,
+              "puppetmaster\n".getBytes(StandardCharsets.UTF_8),
+              0,
+              OptionalLong.empty()));
+    }
+    assertEquals(NOTHING, site.pass(1200));
+    assertEquals(
+        List.of(
+            "[WARNING] puppetmaster: declared by Puppet on new.example.lan, but not registered"),
+        site.pass(HOUR));
+    site.service("new", "puppetmaster", true);
+    assertTrue(
+        site.pass(60).getFirst().startsWith("[OK] no service is missing on new.example.lan"));
+  }
+
+  @Test
+  void onlyOneOfTheServersWithoutALeaderSaysSoAfterAMinute() {
+    LeaderWatch first = new LeaderWatch("a");
+    LeaderWatch second = new LeaderWatch("b");
+    for (long now = 0; now < 60_000; now += 1000) {
+      assertNull(first.step(now, false, true, Site.TIMING, Site.CONTACTS));
+      assertNull(second.step(now, false, false, Site.TIMING, Site.CONTACTS));
+    }
+    Notification problem = first.step(60_000, false, true, Site.TIMING, Site.CONTACTS);
+    assertNotNull(problem);
+    assertNull(second.step(60_000, false, false, Site.TIMING, Site.CONTACTS));
+    assertNull(first.step(600_000, false, true, Site.TIMING, Site.CONTACTS));
+    assertNull(first.step(601_000, true, true, Site.TIMING, Site.CONTACTS));
+    Notification recovery = first.step(631_000, true, true, Site.TIMING, Site.CONTACTS);
+    assertNotNull(recovery);
+    assertEquals(problem.incident().id(), recovery.incident().id());
+  }
+}

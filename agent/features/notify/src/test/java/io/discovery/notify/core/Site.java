@@ -1,0 +1,98 @@
+package io.discovery.notify.core;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.discovery.catalog.AlertCommands;
+import io.discovery.catalog.AlertMessage;
+import io.discovery.catalog.Apply;
+import io.discovery.catalog.Check;
+import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.CommandCodec;
+import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.Node;
+import io.discovery.catalog.Service;
+import io.discovery.catalog.Snapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The real state machine on virtual time, with the default times and one leader. */
+final class Site {
+  static final Timing TIMING = new Timing(30_000, 86_400_000, 1_200_000);
+  static final List<String> CONTACTS = List.of("ops@example.lan");
+
+  Snapshot state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.SUPPORTED);
+  long now = 1_700_000_000_000L;
+  final List<AlertMessage> messages = new ArrayList<>();
+  private final Notifier notifier = new Notifier();
+  private int taken;
+
+  Command.Result apply(Command command) {
+    assertEquals(command, CommandCodec.decode(CommandCodec.encode(0, command)).command());
+    var applied = Apply.apply(state, state.index() + 1, now, command);
+    state = applied.next();
+    return applied.result();
+  }
+
+  private void register(
+      String node,
+      List<Service> services,
+      String check,
+      String service,
+      boolean passing,
+      String type) {
+    CheckStatus status = passing ? CheckStatus.PASSING : CheckStatus.CRITICAL;
+    apply(
+        new Command.Register(
+            Node.ofAgent(node, "", "192.0.2.1"),
+            true,
+            services,
+            List.of(
+                new Check(
+                    check, check, status, "", "refused", service, service, List.of(), type, 0))));
+  }
+
+  void service(String node, String name, boolean passing) {
+    register(node, List.of(Service.of(name, name, 80)), "check:" + name, name, passing, "tcp");
+  }
+
+  void machine(String node, boolean alive) {
+    register(node, List.of(), Check.SERF_HEALTH, "", alive, "");
+  }
+
+  void maintenance(String node, boolean on) {
+    if (on) {
+      register(node, List.of(), "_node_maintenance", "", false, Check.MAINTENANCE);
+    } else {
+      apply(new Command.DeregisterCheck(node, "_node_maintenance"));
+    }
+  }
+
+  static AlertCommands.Decide decision(Snapshot basis, Decisions decisions) {
+    return new AlertCommands.Decide(
+        basis.alerts().version(),
+        decisions.open(),
+        decisions.closed(),
+        decisions.notifications().stream()
+            .map(each -> MessageText.DEFAULT.render(each, "home", Map.of()))
+            .toList());
+  }
+
+  /** Lets the time pass, and returns the subjects of the messages since the last call. */
+  List<String> pass(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      Decisions decisions = notifier.step(now, state, true, TIMING, CONTACTS);
+      if (!decisions.isEmpty()) {
+        AlertCommands.Decide decided = decision(state, decisions);
+        apply(decided);
+        messages.addAll(decided.messages());
+      }
+      now += 1000;
+    }
+    List<String> subjects =
+        messages.subList(taken, messages.size()).stream().map(AlertMessage::subject).toList();
+    taken = messages.size();
+    return subjects;
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.notify;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,251 @@
+package io.discovery.snapshots;
+
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.PublishedState;
+import io.discovery.snapshots.archive.ArchiveWriter;
+import io.discovery.telemetry.metrics.Metric;
+import io.discovery.telemetry.metrics.MetricValues;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes and removes snapshots on this server, as {@link SnapshotPolicy} decides. Between two runs
+ * only a timer exists. Any thread; methods that read files block.
+ */
+public final class AutomaticSnapshots implements MetricValues.Source, AutoCloseable {
+  private static final System.Logger LOG = System.getLogger("io.discovery.snapshots");
+
+  /** Delay of the first run, ms: the start of an agent is busy enough without it. */
+  private static final long FIRST_RUN_MILLIS = 60_000;
+
+  /**
+   * Upper bound of the random delay that is added, ms. Otherwise, servers that start together would
+   * always write at the same time.
+   */
+  private static final long SPREAD_MILLIS = 240_000;
+
+  /** Longest time between two runs, ms: other programs may fill the disk. */
+  private static final long MAX_PAUSE_MILLIS = 3_600_000;
+
+  /** Delay after a failure, ms. */
+  private static final long RETRY_MILLIS = 300_000;
+
+  private static final double MILLIS = 1e3;
+
+  private static final long NEVER = Long.MIN_VALUE;
+
+  private static final String NO_LEADER =
+      "no snapshot is taken: this server knows no leader, so its state may be old; start the"
+          + " other servers, or repair the network between them";
+
+  private final Duration every;
+  private final SnapshotPolicy policy;
+  private final SnapshotDirectory directory;
+  private final CatalogAccess catalog;
+  private final Supplier<Cluster> cluster;
+  private final LongSupplier clock;
+  private volatile String problem = "";
+
+  /** The snapshots that the last run found, the newest first. */
+  private volatile List<StoredSnapshot> lastSeen = List.of();
+
+  /** Start of the run in progress, ms since the epoch, or {@link #NEVER}. */
+  private volatile long runningSince = NEVER;
+
+  private @Nullable CompletableFuture<@Nullable Void> timer;
+  private boolean closed;
+
+  /**
+   * The cluster whose state is saved.
+   *
+   * @param id UUID
+   * @param voters {@code ip:port} of each voter
+   */
+  public record Cluster(String id, List<String> voters) {
+    public Cluster {
+      voters = List.copyOf(voters);
+    }
+  }
+
+  /**
+   * The state of automatic snapshots.
+   *
+   * @param stored the stored snapshots, the newest first
+   * @param dueMillis when the next snapshot is due, ms since the epoch; 0: at once
+   * @param overdue whether an operator should act
+   * @param problem why no snapshot was taken when one was due, and the remedy; empty if nothing is
+   *     wrong
+   */
+  public record Status(
+      Path directory,
+      Duration every,
+      List<StoredSnapshot> stored,
+      long dueMillis,
+      boolean overdue,
+      String problem) {
+    public Status {
+      stored = List.copyOf(stored);
+    }
+  }
+
+  /**
+   * Takes no snapshot before {@link #start}.
+   *
+   * @param every time between two snapshots
+   * @param keep number of snapshots to keep
+   * @param clock ms since the epoch
+   */
+  public AutomaticSnapshots(
+      Duration every,
+      int keep,
+      Path directory,
+      CatalogAccess catalog,
+      Supplier<Cluster> cluster,
+      LongSupplier clock) {
+    this.every = every;
+    this.policy = new SnapshotPolicy(every, keep);
+    this.directory = new SnapshotDirectory(directory);
+    this.catalog = catalog;
+    this.cluster = cluster;
+    this.clock = clock;
+  }
+
+  /** Schedules the first run. */
+  public void start() {
+    long first = FIRST_RUN_MILLIS + ThreadLocalRandom.current().nextLong(SPREAD_MILLIS);
+    schedule(Math.min(first, every.toMillis()));
+  }
+
+  private synchronized void schedule(long millis) {
+    if (!closed) {
+      CompletableFuture<@Nullable Void> next = new CompletableFuture<>();
+      timer = next;
+      var _ =
+          next.completeOnTimeout(null, millis, TimeUnit.MILLISECONDS)
+              .thenRunAsync(
+                  () -> schedule(run()),
+                  task -> Thread.ofPlatform().daemon().name("snapshots").start(task));
+    }
+  }
+
+  /** Takes and removes snapshots as needed; returns the delay until the next run, ms. */
+  long run() {
+    String before = problem;
+    long now = clock.getAsLong();
+    runningSince = now;
+    try {
+      long due = policy.dueAt(now, readStored());
+      problem = due <= now ? take(now) : "";
+      if (problem.isEmpty()) {
+        directory.remove(policy.surplus(input(now)));
+        return Math.clamp(policy.dueAt(now, readStored()) - now, 0, MAX_PAUSE_MILLIS);
+      }
+    } catch (IOException e) {
+      problem = directory.problem(e);
+    } catch (RuntimeException bug) {
+      LOG.log(System.Logger.Level.ERROR, "snapshot not taken", bug);
+      problem =
+          "no snapshot was taken: " + bug + "; see the log of this server, and report this bug";
+    } finally {
+      runningSince = NEVER;
+      if (!problem.isEmpty() && !problem.equals(before)) {
+        LOG.log(System.Logger.Level.WARNING, problem);
+      }
+    }
+    return Math.min(RETRY_MILLIS, every.toMillis());
+  }
+
+  private List<StoredSnapshot> readStored() throws IOException {
+    List<StoredSnapshot> now = directory.verified();
+    lastSeen = now;
+    return now;
+  }
+
+  private SnapshotPolicy.Input input(long now) throws IOException {
+    long free = directory.free();
+    return new SnapshotPolicy.Input(now, directory.verified(), free, cluster.get().id());
+  }
+
+  /** Takes a snapshot; returns the reason if none was taken. */
+  private String take(long now) throws IOException {
+    PublishedState published = catalog.published();
+    if (!published.knownLeader()) {
+      return NO_LEADER;
+    }
+    Cluster current = cluster.get();
+    String name =
+        directory.write(
+            now,
+            published.snapshot().index(),
+            policy.maxBytes(input(now)),
+            out ->
+                ArchiveWriter.write(
+                    published.snapshot(), published.term(), current.voters(), current.id(), out));
+    LOG.log(System.Logger.Level.INFO, "snapshot kept " + directory.path().resolve(name));
+    return "";
+  }
+
+  /** The state at this moment. Reads archives that were not read before. */
+  public Status status() {
+    long now = clock.getAsLong();
+    try {
+      List<StoredSnapshot> stored = directory.verified();
+      String why = problem(now);
+      boolean overdue = !why.isEmpty() && policy.isOverdue(now, stored);
+      return new Status(directory.path(), every, stored, policy.dueAt(now, stored), overdue, why);
+    } catch (IOException e) {
+      return new Status(directory.path(), every, List.of(), 0, true, directory.problem(e));
+    }
+  }
+
+  /**
+   * Why a snapshot is overdue, and the remedy; empty if none is. Returns the result of the last
+   * run, so that a caller never waits for the disk.
+   */
+  public String whyOverdue() {
+    long now = clock.getAsLong();
+    return policy.isOverdue(now, lastSeen) ? problem(now) : "";
+  }
+
+  private String problem(long now) {
+    long since = runningSince;
+    return since != NEVER && now - since >= SnapshotPolicy.GRACE_MILLIS
+        ? directory.diskTimeout(Duration.ofMillis(now - since))
+        : problem;
+  }
+
+  /** The file of a snapshot, or null if this server has no snapshot with that name. */
+  public @Nullable Path file(String name) {
+    return directory.file(name);
+  }
+
+  @Override
+  public void collect(MetricValues metrics) {
+    long now = clock.getAsLong();
+    metrics.add(Metric.SNAPSHOT_OVERDUE, !whyOverdue().isEmpty());
+    lastSeen.stream()
+        .filter(StoredSnapshot::verified)
+        .findFirst()
+        .ifPresent(
+            last -> {
+              metrics.add(Metric.SNAPSHOT_AGE, (now - last.timeMillis()) / MILLIS);
+              metrics.add(Metric.SNAPSHOT_BYTES, last.bytes());
+            });
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    if (timer != null) {
+      timer.cancel(false);
+    }
+  }
+}

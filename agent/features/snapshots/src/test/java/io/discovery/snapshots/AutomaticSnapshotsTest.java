@@ -1,0 +1,253 @@
+package io.discovery.snapshots;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.PublishedState;
+import io.discovery.catalog.Apply;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Topic;
+import io.discovery.telemetry.metrics.Metric;
+import io.discovery.telemetry.metrics.MetricValues;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Automatic snapshots over several days, with a clock that the tests advance. */
+class AutomaticSnapshotsTest {
+  private static final long HOUR = Duration.ofHours(1).toMillis();
+  private static final long DAY = 24 * HOUR;
+
+  @TempDir Path parent;
+  private final TestCatalog catalog = new TestCatalog();
+  private final AtomicLong now =
+      new AtomicLong(Instant.parse("2026-12-22T03:15:00Z").toEpochMilli());
+
+  /** A catalog whose leader a test can remove. */
+  private static final class TestCatalog implements CatalogAccess {
+    private Snapshot snapshot = Snapshot.EMPTY;
+    private String leader = "127.0.0.1:8300";
+
+    void write(String key) {
+      Command put = new Command.KvPut(key, new byte[] {1}, 0, OptionalLong.empty());
+      snapshot = Apply.apply(snapshot, snapshot.index() + 1, 1, put).next();
+    }
+
+    @Override
+    public PublishedState published() {
+      return new PublishedState(snapshot, 1, leader);
+    }
+
+    @Override
+    public CompletionStage<Applied> submit(Command command) {
+      throw new AssertionError("a snapshot submits no command");
+    }
+
+    @Override
+    public Watch watch(Topic topic, long index, Runnable wake) {
+      throw new AssertionError("a snapshot watches nothing");
+    }
+  }
+
+  private AutomaticSnapshots server() {
+    return in(parent.resolve("kept"));
+  }
+
+  private AutomaticSnapshots in(Path directory) {
+    return new AutomaticSnapshots(
+        Duration.ofDays(1),
+        3,
+        directory,
+        catalog,
+        () -> new AutomaticSnapshots.Cluster("c1", List.of("127.0.0.1:8300")),
+        now::get);
+  }
+
+  private List<String> files() throws IOException {
+    try (Stream<Path> files = Files.list(parent.resolve("kept"))) {
+      return files.map(each -> String.valueOf(each.getFileName())).sorted().toList();
+    }
+  }
+
+  private static List<String> names(AutomaticSnapshots of) {
+    return of.status().stored().stream().map(StoredSnapshot::name).toList();
+  }
+
+  @Test
+  void aSnapshotIsTakenEachDayAndTheFourthReplacesTheFirst() throws IOException {
+    AutomaticSnapshots server = server();
+    for (int day = 0; day < 4; day++) {
+      catalog.write("k" + day);
+      assertEquals(HOUR, server.run(), "the next run is in an hour");
+      now.addAndGet(DAY);
+    }
+    assertEquals(
+        List.of("20261223T031500Z-2.snap", "20261224T031500Z-3.snap", "20261225T031500Z-4.snap"),
+        files());
+    StoredSnapshot last = server.status().stored().getFirst();
+    assertEquals(4, last.index());
+    assertEquals("c1", last.cluster());
+    assertTrue(last.verified());
+    assertEquals(
+        "rw-------",
+        PosixFilePermissions.toString(
+            Files.getPosixFilePermissions(parent.resolve("kept").resolve(last.name()))));
+  }
+
+  @Test
+  void theScheduleContinuesAfterARestart() {
+    catalog.write("k");
+    server().run();
+    now.addAndGet(DAY - HOUR / 2);
+    AutomaticSnapshots next = server();
+    assertEquals(HOUR / 2, next.run());
+    assertEquals(1, names(next).size());
+    now.addAndGet(HOUR / 2);
+    next.run();
+    assertEquals(2, names(next).size());
+  }
+
+  @Test
+  void withoutALeaderNoSnapshotIsTakenAndTheReasonIsReported() {
+    AutomaticSnapshots server = server();
+    catalog.write("k");
+    server.run();
+    catalog.leader = "";
+    now.addAndGet(DAY);
+    server.run();
+    assertEquals(1, names(server).size());
+    assertFalse(server.status().overdue(), "an election must not raise an alert");
+    now.addAndGet(HOUR);
+    server.run();
+    assertTrue(server.status().overdue());
+    assertTrue(server.status().problem().contains("knows no leader"), server.status().problem());
+    assertEquals(1, overdue(server));
+    catalog.leader = "127.0.0.1:8300";
+    server.run();
+    assertEquals("", server.status().problem());
+    assertEquals(0, overdue(server));
+    assertEquals(2, names(server).size());
+  }
+
+  private static double overdue(AutomaticSnapshots server) {
+    return value(server, Metric.SNAPSHOT_OVERDUE);
+  }
+
+  private static double value(AutomaticSnapshots server, Metric metric) {
+    MetricValues metrics = new MetricValues();
+    server.collect(metrics);
+    return metrics.of(metric).getFirst().value();
+  }
+
+  @Test
+  void ageAndSizeOfTheLastSnapshotAreMetrics() throws IOException {
+    AutomaticSnapshots server = server();
+    catalog.write("k");
+    server.run();
+    now.addAndGet(HOUR);
+    assertEquals(3_600, value(server, Metric.SNAPSHOT_AGE));
+    assertEquals(
+        Files.size(parent.resolve("kept").resolve(files().getFirst())),
+        (long) value(server, Metric.SNAPSHOT_BYTES));
+  }
+
+  @Test
+  void anInvalidDirectoryIsReportedWithCauseAndRemedy() throws IOException {
+    Path file = Files.writeString(parent.resolve("file"), "");
+    AutomaticSnapshots server = in(file.resolve("kept"));
+    catalog.write("k");
+    server.run();
+    String problem = server.status().problem();
+    assertTrue(problem.contains("no snapshot can be kept in " + file.resolve("kept")), problem);
+    assertTrue(problem.contains("set snapshots.directory to another directory"), problem);
+    assertTrue(server.status().overdue());
+    assertEquals(1, overdue(server));
+  }
+
+  @Test
+  void aDiskThatDoesNotRespondIsReportedAndBlocksNoCaller() throws Exception {
+    CountDownLatch answers = new CountDownLatch(1);
+    CountDownLatch asked = new CountDownLatch(1);
+    AutomaticSnapshots server =
+        new AutomaticSnapshots(
+            Duration.ofDays(1),
+            3,
+            parent.resolve("kept"),
+            catalog,
+            () -> {
+              asked.countDown();
+              assertDoesNotThrow(() -> answers.await());
+              return new AutomaticSnapshots.Cluster("c1", List.of());
+            },
+            now::get);
+    catalog.write("k");
+    Thread run = Thread.ofVirtual().start(server::run);
+    asked.await();
+    assertEquals(0, overdue(server));
+    now.addAndGet(HOUR);
+    assertEquals(1, overdue(server));
+    assertTrue(server.whyOverdue().contains("has not answered for 60 minutes"));
+    answers.countDown();
+    run.join();
+    assertEquals(0, overdue(server));
+  }
+
+  @Test
+  void aDamagedSnapshotDoesNotCountAsTheLastOne() throws IOException {
+    AutomaticSnapshots server = server();
+    catalog.write("k");
+    server.run();
+    Path only = parent.resolve("kept").resolve(files().getFirst());
+    byte[] bytes = Files.readAllBytes(only);
+    Files.write(only, Arrays.copyOf(bytes, bytes.length - 5));
+    assertFalse(server.status().stored().getFirst().verified());
+    now.addAndGet(HOUR);
+    server.run();
+    assertEquals(2, files().size());
+    assertTrue(server.status().stored().getFirst().verified());
+  }
+
+  @Test
+  void temporaryFilesAreRemovedAndUnrelatedFilesAreKept() throws IOException {
+    Path kept = Files.createDirectory(parent.resolve("kept"));
+    Files.writeString(kept.resolve("20261222T010000Z-7.snap.unverified"), "half");
+    Files.writeString(kept.resolve("mine.snap"), "of another program");
+    catalog.write("k");
+    server().run();
+    assertEquals(List.of("20261222T031500Z-1.snap", "mine.snap"), files());
+  }
+
+  @Test
+  void aSnapshotThatIsTooLargeLeavesNoFile() throws IOException {
+    Path kept = Files.createDirectory(parent.resolve("kept"));
+    SnapshotDirectory directory = new SnapshotDirectory(kept);
+    SnapshotTooLarge refused =
+        assertThrows(
+            SnapshotTooLarge.class,
+            () -> directory.write(now.get(), 1, 10, out -> out.write(new byte[11], 0, 11)));
+    assertEquals(List.of(), files());
+    String why = directory.problem(refused);
+    assertTrue(why.contains(kept + ": the snapshot is larger than"), why);
+    assertTrue(
+        why.contains(
+            "; free disk space, or set snapshots.directory to a directory on another disk"),
+        why);
+  }
+}

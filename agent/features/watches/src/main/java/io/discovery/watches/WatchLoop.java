@@ -1,0 +1,130 @@
+package io.discovery.watches;
+
+import java.io.IOException;
+import java.util.concurrent.atomic.LongAdder;
+
+/** The loop of one watch, on its own thread; ends when the thread is interrupted. */
+final class WatchLoop implements Runnable {
+  private static final System.Logger LOG = System.getLogger("io.discovery.watches");
+
+  /** How long a query waits for a change if no other agent waits for this one. */
+  private static final String WAIT = "10m";
+
+  /** How long a query waits if a session must be renewed in between: see {@link HandlerLock}. */
+  private static final String SHORT_WAIT = "10s";
+
+  /** Pause between two queries, ms, so that a burst is one change. */
+  private static final long BURST_MILLIS = 50;
+
+  /** Pause after the first failure, ms; it doubles up to the longest one. */
+  private static final long FIRST_PAUSE_MILLIS = 500;
+
+  private static final long MAX_PAUSE_MILLIS = 30_000;
+
+  private final Watch watch;
+  private final LocalApi api;
+  private final WatchHandlers handlers;
+  private long pause = FIRST_PAUSE_MILLIS;
+  final LongAdder done = new LongAdder();
+  final LongAdder failed = new LongAdder();
+
+  WatchLoop(Watch watch, LocalApi api, WatchHandlers handlers) {
+    this.watch = watch;
+    this.api = api;
+    this.handlers = handlers;
+  }
+
+  @Override
+  public void run() {
+    ChangeDetector changes = new ChangeDetector(watch.view().type(), "");
+    try {
+      while (true) {
+        try {
+          switch (watch.scope()) {
+            case AGENT -> follow(changes);
+            case CLUSTER -> followWithLock();
+          }
+        } catch (IOException e) {
+          pauseAfter(e);
+        }
+      }
+    } catch (InterruptedException e) {
+      // The watch was removed, or the agent stops.
+    } catch (RuntimeException e) {
+      LOG.log(System.Logger.Level.ERROR, "watch ended watch=" + watch.title(), e);
+    }
+  }
+
+  /**
+   * Pauses after a failure: no leader, no server, or too many requests. Only the first is logged.
+   */
+  private void pauseAfter(IOException why) throws InterruptedException {
+    LOG.log(
+        pause == FIRST_PAUSE_MILLIS ? System.Logger.Level.INFO : System.Logger.Level.DEBUG,
+        "watch paused watch=" + watch.title() + " why=" + why.getMessage() + "; it is retried");
+    Thread.sleep(pause);
+    pause = Math.min(2 * pause, MAX_PAUSE_MILLIS);
+  }
+
+  private void follow(ChangeDetector changes) throws IOException, InterruptedException {
+    while (true) {
+      poll(changes, WAIT);
+    }
+  }
+
+  private void followWithLock() throws IOException, InterruptedException {
+    HandlerLock lock = new HandlerLock(api, watch);
+    try {
+      String handled = lock.await();
+      ChangeDetector changes = new ChangeDetector(watch.view().type(), handled);
+      while (lock.renew()) {
+        poll(changes, SHORT_WAIT);
+        if (!changes.mark().equals(handled)) {
+          handled = changes.mark();
+          lock.storeHandled(handled);
+        }
+      }
+    } finally {
+      // Otherwise the next agent would wait for the end of the session. The interrupt is cleared,
+      // because an interrupted thread cannot send a request.
+      boolean interrupted = Thread.interrupted();
+      lock.release();
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private void poll(ChangeDetector changes, String wait) throws IOException, InterruptedException {
+    LocalApi.Answer answer = api.ask("GET", watch.view().since(changes.index(), wait), "");
+    pause = FIRST_PAUSE_MILLIS;
+    String data = changes.seen(answer.index(), watch.view().shown(answer.status(), answer.body()));
+    if (data != null) {
+      handle(answer.index(), data);
+      changes.handled();
+    }
+    Thread.sleep(BURST_MILLIS);
+  }
+
+  /**
+   * Runs the handler once. A failed handler may have acted, so it runs again only after a change.
+   */
+  private void handle(long index, String data) throws InterruptedException {
+    try {
+      handlers.run(watch.handler(), index, data);
+      done.increment();
+      LOG.log(System.Logger.Level.DEBUG, () -> "watch handled watch=" + watch.title());
+    } catch (HandlerFailure e) {
+      failed.increment();
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "watch handler failed watch="
+              + watch.title()
+              + " index="
+              + Long.toUnsignedString(index)
+              + ": "
+              + e.getMessage()
+              + (e.output().isEmpty() ? "" : ": " + e.output()));
+    }
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.watches;
+
+import org.jspecify.annotations.NullMarked;

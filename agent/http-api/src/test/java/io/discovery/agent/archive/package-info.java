@@ -1,5 +1,0 @@
-/** Tests of archives: an intact one is read unchanged, any other is refused with the reason. */
-@NullMarked
-package io.discovery.agent.archive;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,146 @@
+package io.discovery.local;
+
+import io.discovery.catalog.CheckStatus;
+import io.discovery.localstate.Output;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The latest results of checks. Written by the thread of the local state, read by any thread. Equal
+ * outputs in a row are stored once.
+ */
+final class History {
+  /** Results that are kept for one check: eight minutes if it runs every ten seconds. */
+  static final int MAX_RESULTS = 50;
+
+  /** How much of an output is kept, characters: its first lines are enough for a list. */
+  static final int MAX_OUTPUT = 512;
+
+  /** A check without a result for this long after a restart no longer exists, ms. */
+  private static final long REMEMBERED_MILLIS = TimeUnit.MINUTES.toMillis(10);
+
+  /** The first bytes of the file: "dhi", and the version of its format. */
+  private static final int MAGIC = 0x64_68_69_02;
+
+  private final Map<String, Deque<LocalAgent.Finding>> byCheck = new ConcurrentHashMap<>();
+
+  /** Results from before the restart of the agent, until the check has a new result. */
+  private volatile Map<String, Deque<LocalAgent.Finding>> before = Map.of();
+
+  private volatile long forgetAt;
+
+  /**
+   * Adds results, and removes those of checks that no longer exist.
+   *
+   * @param checks ids of all existing checks
+   * @param now milliseconds since the epoch
+   */
+  void add(List<Output.Finding> findings, Set<String> checks, long now) {
+    for (Output.Finding each : findings) {
+      String output = head(each.output());
+      add(each.checkId(), new LocalAgent.Finding(now, each.status(), output, each.flapping()));
+    }
+    if (byCheck.size() > checks.size()) {
+      byCheck.keySet().retainAll(checks);
+    }
+    if (!before.isEmpty() && now > forgetAt) {
+      before = Map.of();
+    }
+  }
+
+  private void add(String checkId, LocalAgent.Finding finding) {
+    Deque<LocalAgent.Finding> all =
+        byCheck.computeIfAbsent(
+            checkId, id -> new ArrayDeque<>(before.getOrDefault(id, new ArrayDeque<>())));
+    synchronized (all) {
+      LocalAgent.Finding last = all.peekLast();
+      boolean same = last != null && last.output().equals(finding.output());
+      all.add(
+          same
+              ? new LocalAgent.Finding(
+                  finding.at(), finding.status(), last.output(), finding.flapping())
+              : finding);
+      if (all.size() > MAX_RESULTS) {
+        all.remove();
+      }
+    }
+  }
+
+  private static String head(String output) {
+    int end = Math.min(output.length(), MAX_OUTPUT);
+    boolean split = end < output.length() && Character.isLowSurrogate(output.charAt(end));
+    return output.substring(0, split ? end - 1 : end);
+  }
+
+  /** The results of a check, the newest first. */
+  List<LocalAgent.Finding> of(String checkId) {
+    Deque<LocalAgent.Finding> all = byCheck.getOrDefault(checkId, before.get(checkId));
+    if (all == null) {
+      return List.of();
+    }
+    List<LocalAgent.Finding> found;
+    synchronized (all) {
+      found = new ArrayList<>(all);
+    }
+    Collections.reverse(found);
+    return found;
+  }
+
+  /** Writes all results, for {@link #read}. */
+  void write(DataOutputStream out) throws IOException {
+    out.writeInt(MAGIC);
+    Map<String, Deque<LocalAgent.Finding>> all = new HashMap<>(before);
+    all.putAll(byCheck);
+    out.writeInt(all.size());
+    for (String checkId : all.keySet()) {
+      List<LocalAgent.Finding> found = of(checkId);
+      out.writeUTF(checkId);
+      out.writeInt(found.size());
+      for (LocalAgent.Finding each : found) {
+        out.writeLong(each.at());
+        out.writeUTF(each.status().wireName());
+        out.writeUTF(each.output());
+        out.writeBoolean(each.flapping());
+      }
+    }
+  }
+
+  private static CheckStatus status(String name) throws IOException {
+    return CheckStatus.ofWireName(name).orElseThrow(() -> new IOException("status " + name));
+  }
+
+  /**
+   * Reads results that {@link #write} has written.
+   *
+   * @param now milliseconds since the epoch
+   * @throws IOException if the content is not a history of this version
+   */
+  void read(DataInputStream in, long now) throws IOException {
+    if (in.readInt() != MAGIC) {
+      throw new IOException("not a history of this version");
+    }
+    Map<String, Deque<LocalAgent.Finding>> all = new HashMap<>();
+    for (int checks = in.readInt(); checks > 0; checks--) {
+      Deque<LocalAgent.Finding> found = new ArrayDeque<>();
+      all.put(in.readUTF(), found);
+      for (int findings = in.readInt(); findings > 0; findings--) {
+        long at = in.readLong();
+        CheckStatus status = status(in.readUTF());
+        found.addFirst(new LocalAgent.Finding(at, status, in.readUTF(), in.readBoolean()));
+      }
+    }
+    forgetAt = now + REMEMBERED_MILLIS;
+    before = all;
+  }
+}

@@ -1,0 +1,64 @@
+package io.discovery.local;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+
+/**
+ * Stores the history of checks while the agent restarts. It is written only at an orderly end: a
+ * killed agent may lose it, and not every result is worth a write to the disk. Blocks; used by one
+ * thread at a time.
+ */
+final class HistoryFile {
+  private static final System.Logger LOG = System.getLogger("io.discovery.local");
+
+  /** The output of a check may be secret. */
+  private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =
+      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+
+  private final Path file;
+  private final History history;
+
+  HistoryFile(Path dataDirectory, History history) {
+    this.file = dataDirectory.resolve("check-history");
+    this.history = history;
+  }
+
+  /** Reads the history if the file exists and is intact, and deletes the file. */
+  void read() {
+    if (!Files.exists(file)) {
+      return;
+    }
+    try (DataInputStream in =
+        new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
+      history.read(in, System.currentTimeMillis());
+      Files.delete(file);
+    } catch (IOException e) {
+      LOG.log(System.Logger.Level.INFO, "history of checks not read, it starts empty: " + e);
+    }
+  }
+
+  void write() {
+    Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
+    try {
+      Files.deleteIfExists(unfinished);
+      Files.createFile(unfinished, OWNER_ONLY);
+      try (DataOutputStream out =
+          new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(unfinished)))) {
+        history.write(out);
+      }
+      Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      LOG.log(System.Logger.Level.INFO, "history of checks not stored: " + e);
+    }
+  }
+}

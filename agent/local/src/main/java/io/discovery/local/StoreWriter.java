@@ -1,0 +1,148 @@
+package io.discovery.local;
+
+import io.discovery.localstate.Output;
+import io.discovery.os.FileFailure;
+import io.discovery.raft.log.StorageFull;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Queue;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the store outside the event loop. One thread makes changes durable in their order, all
+ * waiting changes at a time. The thread exists only while there is work.
+ */
+final class StoreWriter {
+  /** How long an idle thread is kept, s. */
+  private static final long IDLE = 5;
+
+  /**
+   * Changes that may wait. Callers wait for theirs, so more than this means that the disk hangs.
+   */
+  private static final int WAITING = 4096;
+
+  /** Changes that are kept while the disk refuses writes; then the oldest are discarded. */
+  private static final int MAX_PENDING = 10_000;
+
+  /** Longest wait for unfinished writes at the end, ms. */
+  private static final long MAX_CLOSE = 500;
+
+  private final RegistrationStore store;
+  private final HistoryFile history;
+  private final ThreadPoolExecutor thread;
+  private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
+
+  /** Changes that are not durable yet, the latest for each subject. Used on the thread only. */
+  private final SequencedMap<String, Output.Storing> pending = new LinkedHashMap<>();
+
+  /** Changes of one caller. */
+  private record Waiting(List<Output.Storing> changes, CompletableFuture<@Nullable Void> stored) {}
+
+  StoreWriter(RegistrationStore store, History history) {
+    this.store = store;
+    this.history = new HistoryFile(store.dataDirectory(), history);
+    this.thread =
+        new ThreadPoolExecutor(
+            1,
+            1,
+            IDLE,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(WAITING),
+            task -> Thread.ofPlatform().daemon().name("registrations").unstarted(task));
+    this.thread.allowCoreThreadTimeOut(true);
+  }
+
+  CompletableFuture<RegistrationStore.Stored> read() {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          history.read();
+          return store.read();
+        },
+        thread);
+  }
+
+  /** Completes when the changes are durable; otherwise it fails with a message for users. */
+  CompletableFuture<@Nullable Void> apply(List<Output.Storing> changes) {
+    if (changes.isEmpty()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    Waiting one = new Waiting(changes, new CompletableFuture<>());
+    waiting.add(one);
+    try {
+      thread.execute(this::write);
+    } catch (RejectedExecutionException e) {
+      waiting.remove(one);
+      one.stored.completeExceptionally(
+          new LocalAgent.NotPersisted(
+              "in force, but not stored, so a restart loses it: the disk does not respond;"
+                  + " repair it and repeat the request",
+              new IOException(e)));
+    }
+    return one.stored;
+  }
+
+  /** Also writes the changes of later calls, which then find nothing left. */
+  private void write() {
+    List<Waiting> all = new ArrayList<>();
+    for (Waiting next = waiting.poll(); next != null; next = waiting.poll()) {
+      all.add(next);
+    }
+    all.stream().flatMap(each -> each.changes.stream()).forEach(this::addPending);
+    try {
+      store.apply(List.copyOf(pending.values()));
+      pending.clear();
+      all.forEach(each -> each.stored.complete(null));
+    } catch (IOException | RuntimeException e) {
+      while (pending.size() > MAX_PENDING) {
+        pending.pollFirstEntry();
+      }
+      String remedy = e instanceof StorageFull ? "" : "; repair " + store.dataDirectory();
+      String message =
+          "in force, but not stored yet, so a restart would lose it: "
+              + FileFailure.why(e)
+              + remedy
+              + ", then the next registration stores this one, too";
+      all.forEach(
+          each -> each.stored.completeExceptionally(new LocalAgent.NotPersisted(message, e)));
+    }
+  }
+
+  private void addPending(Output.Storing change) {
+    String subject = RegistrationStore.subject(change);
+    pending.remove(subject);
+    pending.put(subject, change);
+  }
+
+  private void end() {
+    if (!pending.isEmpty()) {
+      write();
+    }
+    history.write();
+  }
+
+  /** Completes when all changes are durable, or soon in any case. */
+  CompletableFuture<@Nullable Void> close() {
+    if (!thread.isShutdown()) {
+      thread.execute(this::end);
+      thread.shutdown();
+    }
+    return CompletableFuture.runAsync(this::awaitEnd, task -> Thread.ofVirtual().start(task));
+  }
+
+  private void awaitEnd() {
+    try {
+      boolean _ = thread.awaitTermination(MAX_CLOSE, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * Reads ACL policies. Unlike Consul, the readers refuse unknown keys, because a misspelled {@code
- * deny} rule would otherwise be ignored.
- */
-@NullMarked
-package io.discovery.local.policy;
-
-import org.jspecify.annotations.NullMarked;

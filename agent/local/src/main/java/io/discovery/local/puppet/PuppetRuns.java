@@ -1,0 +1,145 @@
+package io.discovery.local.puppet;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects whether a run of the Puppet agent is in progress on this machine. {@link #live} may be
+ * called from any thread; the other methods from one.
+ */
+public final class PuppetRuns {
+  private static final Logger LOG = System.getLogger("io.discovery.puppet");
+
+  /** Name of Puppet's lock file, in Puppet's own state directory and in the copy. */
+  private static final String LOCK = "agent_catalog_run.lock";
+
+  /** How much of a lock is read, bytes; a process id has at most seven digits. */
+  private static final int MAX_LOCK = 32;
+
+  /** How much of a command line is read, bytes; the name of the program is at its beginning. */
+  private static final int MAX_COMMAND = 4096;
+
+  /**
+   * Interval between two checks, ms; a check reads two small files, and the delay is not noticed.
+   */
+  private static final long INTERVAL = 500;
+
+  private final Path lock;
+  private final Path processes;
+  private final AtomicBoolean unreadable = new AtomicBoolean();
+
+  /** Ends the current watch; null if there is none. */
+  private @Nullable CountDownLatch end;
+
+  /**
+   * Reads nothing yet.
+   *
+   * @param stateDirectory contains the lock during a run; it need not exist
+   */
+  public PuppetRuns(Path stateDirectory) {
+    this(stateDirectory, Path.of("/proc"));
+  }
+
+  /**
+   * With another list of processes.
+   *
+   * @param processes a directory like {@code /proc}, proc(5)
+   */
+  public PuppetRuns(Path stateDirectory, Path processes) {
+    this.lock = stateDirectory.resolve(LOCK);
+    this.processes = processes;
+  }
+
+  /** Whether a run is in progress now. Reads two small files. */
+  public boolean live() {
+    long pid = lockingProcess();
+    if (pid <= 0) {
+      return false;
+    }
+    Path process = processes.resolve(Long.toString(pid));
+    if (Files.notExists(process)) {
+      // If processes of other users are hidden, process 1 is hidden, too. Then the lock must
+      // suffice.
+      return Files.notExists(processes.resolve("1"));
+    }
+    try {
+      // Another process may have the same pid by now. The command line of Puppet contains its name,
+      // with any interpreter and title; that of a zombie is empty.
+      return read(process.resolve("cmdline"), MAX_COMMAND).contains("puppet");
+    } catch (NoSuchFileException e) {
+      return false;
+    } catch (IOException e) {
+      return true;
+    }
+  }
+
+  /** The process that holds the lock; 0 if there is no lock, or none that can be read. */
+  private long lockingProcess() {
+    try {
+      String text = read(lock, MAX_LOCK).strip();
+      return text.chars().allMatch(c -> c >= '0' && c <= '9') ? Long.parseLong(text) : 0;
+    } catch (NoSuchFileException | NumberFormatException e) {
+      return 0;
+    } catch (IOException e) {
+      if (unreadable.compareAndSet(false, true)) {
+        LOG.log(
+            Level.WARNING,
+            "puppet run lock not read reason=\""
+                + e
+                + "\"; let the agent's user read it, or services are announced during runs");
+      }
+      return 0;
+    }
+  }
+
+  private static String read(Path file, int longest) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(longest), StandardCharsets.ISO_8859_1);
+    }
+  }
+
+  /**
+   * Reports whether a run is in progress, at once and then twice a second, until {@link #pause}.
+   * Has no effect if it already does so. The thread exists only in the meantime.
+   *
+   * @param listener called on that thread; must not block; may be called once more after {@link
+   *     #pause}
+   */
+  public void watch(Consumer<Boolean> listener) {
+    if (end != null) {
+      return;
+    }
+    CountDownLatch stopped = new CountDownLatch(1);
+    end = stopped;
+    Thread.ofPlatform().name("puppet-runs").daemon().start(() -> report(listener, stopped));
+  }
+
+  private void report(Consumer<Boolean> listener, CountDownLatch stopped) {
+    try {
+      do {
+        listener.accept(live());
+      } while (!stopped.await(INTERVAL, TimeUnit.MILLISECONDS));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Stops the reports. */
+  public void pause() {
+    if (end != null) {
+      end.countDown();
+      end = null;
+    }
+  }
+}

@@ -1,5 +1,0 @@
-/** Reads prepared queries, which have the same keys in requests and in files. */
-@NullMarked
-package io.discovery.local.query;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-package io.discovery.local.state;
-
-/** A definition with its owner. */
-record Owned<T>(T value, Owner owner) {}

@@ -1,0 +1,269 @@
+package io.discovery.local.why;
+
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.Datacenters;
+import io.discovery.backend.PublishedState;
+import io.discovery.catalog.Check;
+import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Instance;
+import io.discovery.catalog.NodeEntry;
+import io.discovery.catalog.ServiceEntry;
+import io.discovery.catalog.Topic;
+import io.discovery.config.AgentConfig;
+import io.discovery.document.Problem;
+import io.discovery.federation.Reachability;
+import io.discovery.local.LocalAgent;
+import io.discovery.localstate.definition.CheckKind;
+import io.discovery.localstate.explanation.Explainer;
+import io.discovery.localstate.explanation.Explanation;
+import io.discovery.localstate.explanation.ExplanationInput;
+import io.discovery.localstate.explanation.ExplanationRequest;
+import io.discovery.localstate.explanation.ExplanationStep;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Explains why DNS and HTTP return a service or omit it, as far as this agent knows. Instances on
+ * its own node are followed from the definition file on, all others from the catalog. Any thread.
+ */
+public final class ServiceExplainer {
+  /** Longest wait for servers, s. They may be the cause of the problem that is being explained. */
+  private static final long TIMEOUT_SECONDS = 3;
+
+  private final ExplanationInput.LocalNode here;
+  private final List<String> domains;
+  private final CatalogAccess catalog;
+  private final LocalAgent local;
+  private final Supplier<SortedMap<String, List<Problem>>> refused;
+  private final ServerProblem servers;
+
+  /**
+   * A problem of the servers, which is added to the explanation of their own service.
+   *
+   * @param service name of the servers' service
+   * @param problem describes the problem; empty if there is none; may read files
+   */
+  public record ServerProblem(String service, Supplier<String> problem) {}
+
+  /**
+   * Reads nothing yet.
+   *
+   * @param domains DNS domains in which names may end
+   * @param refused definition files that are refused, in part or as a whole, with their problems
+   * @param servers a problem of the servers that only this agent knows
+   */
+  public ServiceExplainer(
+      ExplanationInput.LocalNode here,
+      List<String> domains,
+      CatalogAccess catalog,
+      LocalAgent local,
+      Supplier<SortedMap<String, List<Problem>>> refused,
+      ServerProblem servers) {
+    this.here = here;
+    this.domains = List.copyOf(domains);
+    this.catalog = catalog;
+    this.local = local;
+    this.refused = refused;
+    this.servers = servers;
+  }
+
+  /**
+   * For an agent with this configuration.
+   *
+   * @param serverProblem see {@link ServerProblem}
+   */
+  public static ServiceExplainer of(
+      AgentConfig config,
+      CatalogAccess catalog,
+      LocalAgent local,
+      Supplier<SortedMap<String, List<Problem>>> refused,
+      Supplier<String> serverProblem) {
+    AgentConfig.Dns dns = config.dns();
+    ExplanationInput.LocalNode here =
+        new ExplanationInput.LocalNode(
+            config.nodeName(), config.advertiseAddress(), config.datacenter(), dns.onlyPassing());
+    List<String> domains =
+        dns.altDomain().isEmpty() ? List.of(dns.domain()) : List.of(dns.domain(), dns.altDomain());
+    ServerProblem servers = new ServerProblem(config.serverService(), serverProblem);
+    return new ServiceExplainer(here, domains, catalog, local, refused, servers);
+  }
+
+  /** Parses a request for a service, by its name or by a complete DNS name. */
+  public ExplanationRequest question(String name, String node) {
+    return ExplanationRequest.of(name, node, domains);
+  }
+
+  /**
+   * Explains the service. If something cannot be determined, the explanation says so.
+   *
+   * @param showsSecrets whether the reader may read the definition files
+   */
+  public CompletableFuture<Explanation> explain(ExplanationRequest request, boolean showsSecrets) {
+    CompletableFuture<ExplanationInput.Catalog> known = readCatalog(request);
+    return local
+        .serviceReport(request.service())
+        .thenApplyAsync(
+            report -> {
+              List<ExplanationInput.File> files =
+                  DefinitionFiles.relevantTo(request.service(), report, refused.get());
+              return withResolverProblem(
+                  withServerProblem(
+                      Explainer.explain(
+                          request,
+                          new ExplanationInput(
+                              here,
+                              known.join(),
+                              report,
+                              files,
+                              System.currentTimeMillis(),
+                              showsSecrets))));
+            },
+            task -> Thread.ofVirtual().start(task))
+        .toCompletableFuture();
+  }
+
+  /** Explains a service of another datacenter; null if the request names none that is known. */
+  public @Nullable CompletableFuture<Explanation> explainRemote(
+      ExplanationRequest request, Datacenters others) {
+    String name = FoldedNames.fold(request.datacenter());
+    Reachability reach = others.reach(name);
+    CatalogAccess copy = others.catalog(name);
+    return reach == null || copy == null
+        ? null
+        : RemoteExplainer.explain(request, reach, copy, here.onlyPassing());
+  }
+
+  /** Whether this is the name of the service that consists of the servers. */
+  public boolean isServerService(String name) {
+    return name.equalsIgnoreCase(servers.service());
+  }
+
+  private Explanation withServerProblem(Explanation found) {
+    String problem = isServerService(found.question().service()) ? servers.problem().get() : "";
+    if (problem.isEmpty()) {
+      return found;
+    }
+    List<ExplanationStep> steps = new ArrayList<>(found.steps());
+    steps.add(
+        new ExplanationStep(
+            ExplanationStep.Link.CLUSTER,
+            ExplanationStep.Finding.NOTE,
+            problem,
+            "discovery operator snapshots shows it for each server"));
+    return new Explanation(found.question(), steps, found.chains());
+  }
+
+  /** A service that the agent answers is still unknown to programs if the resolver fails. */
+  private Explanation withResolverProblem(Explanation found) {
+    List<ExplanationStep> steps = new ArrayList<>(found.steps());
+    for (Check check : local.views().now().checks().values()) {
+      // A check without output has not run yet.
+      if (check.type().equals(CheckKind.Resolver.TYPE)
+          && check.status() == CheckStatus.CRITICAL
+          && !check.output().isEmpty()) {
+        steps.add(
+            new ExplanationStep(
+                ExplanationStep.Link.RESOLVER,
+                ExplanationStep.Finding.NOTE,
+                "programs on " + here.node() + " cannot resolve the names of any service",
+                check.output()));
+      }
+    }
+    return new Explanation(found.question(), steps, found.chains());
+  }
+
+  private CompletableFuture<ExplanationInput.Catalog> readCatalog(ExplanationRequest request) {
+    CatalogReading reading = new CatalogReading();
+    return read(new Topic.OfService(request.service()), reading)
+        .thenCompose(
+            _ -> {
+              if (reading.published == null) {
+                return CompletableFuture.completedFuture(reading);
+              }
+              reading.instances =
+                  reading.published.snapshot().registry().instances(request.service());
+              boolean there =
+                  reading.instances.stream().anyMatch(each -> isOn(each, request.node()));
+              if (there) {
+                return CompletableFuture.completedFuture(reading);
+              }
+              return read(
+                  request.node().isEmpty() ? new Topic.Services() : new Topic.Nodes(), reading);
+            })
+        .thenApply(CatalogReading::result);
+  }
+
+  private static boolean isOn(Instance instance, String node) {
+    return node.isEmpty() || instance.node().value().name().equalsIgnoreCase(node);
+  }
+
+  /** What has been read of the catalog so far. */
+  private static final class CatalogReading {
+    @Nullable PublishedState published;
+    List<Instance> instances = List.of();
+    String problem = "";
+
+    ExplanationInput.Catalog result() {
+      SortedSet<String> services = new TreeSet<>();
+      SortedMap<String, String> nodes = new TreeMap<>();
+      if (published != null) {
+        for (ServiceEntry entry : published.snapshot().registry().services().values()) {
+          services.add(entry.name());
+        }
+        for (NodeEntry entry : published.snapshot().registry().nodes().values()) {
+          nodes.put(entry.node().value().name(), entry.node().value().address());
+        }
+      }
+      boolean leader = published != null && published.knownLeader();
+      return new ExplanationInput.Catalog(problem, leader, instances, services, nodes);
+    }
+  }
+
+  /** Reads a topic, from servers if it is not available here. A failure is recorded. */
+  private CompletableFuture<CatalogReading> read(Topic topic, CatalogReading into) {
+    List<Topic> topics = List.of(topic);
+    CompletableFuture<?> there =
+        catalog.published(topics) == null
+            ? catalog
+                .fetch(topics)
+                .toCompletableFuture()
+                .copy()
+                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+            : CompletableFuture.completedFuture(null);
+    return there.handle(
+        (_, failure) -> {
+          if (failure != null) {
+            into.problem = reason(failure);
+          }
+          PublishedState published = catalog.published(topics);
+          if (published != null) {
+            into.published = published;
+            if (catalog.ageMillis().isPresent() && !published.knownLeader()) {
+              into.problem = "no server is reachable that knows a leader";
+            }
+          }
+          return into;
+        });
+  }
+
+  static String reason(Throwable failure) {
+    Throwable cause =
+        failure instanceof CompletionException && failure.getCause() != null
+            ? failure.getCause()
+            : failure;
+    return cause instanceof TimeoutException
+        ? "no answer for " + TIMEOUT_SECONDS + "s"
+        : String.valueOf(cause.getMessage());
+  }
+}

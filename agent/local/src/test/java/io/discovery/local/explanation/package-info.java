@@ -1,4 +1,0 @@
-@NullMarked
-package io.discovery.local.explanation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.discovery.local.plugin;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.discovery.local.secret;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Tests of the local state, including random histories after which the catalog must match the local
- * state.
- */
-@NullMarked
-package io.discovery.local.state;
-
-import org.jspecify.annotations.NullMarked;

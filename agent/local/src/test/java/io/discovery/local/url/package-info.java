@@ -1,4 +1,0 @@
-@NullMarked
-package io.discovery.local.url;
-
-import org.jspecify.annotations.NullMarked;

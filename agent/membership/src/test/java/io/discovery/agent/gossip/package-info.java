@@ -1,4 +1,0 @@
-@NullMarked
-package io.discovery.agent.gossip;
-
-import org.jspecify.annotations.NullMarked;

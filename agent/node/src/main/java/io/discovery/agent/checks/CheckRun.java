@@ -1,7 +1,0 @@
-package io.discovery.agent.checks;
-
-/** A running check. */
-public interface CheckRun {
-  /** Ends the run and everything it has started. A result that still arrives is to be ignored. */
-  void cancel();
-}

@@ -1,5 +1,0 @@
-/** Tests of checks with real processes, and with real sockets on the loopback interface. */
-@NullMarked
-package io.discovery.agent.checks;
-
-import org.jspecify.annotations.NullMarked;

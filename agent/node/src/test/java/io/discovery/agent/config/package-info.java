@@ -1,5 +1,0 @@
-/** Tests of how the configuration is read, and of what is refused. */
-@NullMarked
-package io.discovery.agent.config;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.discovery.agent.declarations;
-
-import org.jspecify.annotations.NullMarked;

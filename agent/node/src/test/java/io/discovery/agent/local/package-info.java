@@ -1,5 +1,0 @@
-/** Tests of the local loop with real checks, real files and a catalog in memory. */
-@NullMarked
-package io.discovery.agent.local;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.discovery.agent.notifications;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.discovery.agent.watches;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.discovery.agent.log;
-
-import org.jspecify.annotations.NullMarked;

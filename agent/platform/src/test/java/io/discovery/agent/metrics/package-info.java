@@ -1,4 +1,0 @@
-@NullMarked
-package io.discovery.agent.metrics;
-
-import org.jspecify.annotations.NullMarked;

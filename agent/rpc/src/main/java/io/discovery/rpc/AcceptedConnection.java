@@ -1,0 +1,347 @@
+package io.discovery.rpc;
+
+import io.discovery.acl.Caller;
+import io.discovery.os.RefusalLog;
+import io.discovery.raft.Message;
+import io.discovery.rpc.wire.Frame;
+import io.discovery.rpc.wire.Refusal;
+import io.discovery.rpc.wire.Request;
+import io.discovery.rpc.wire.TlsOffer;
+import io.netty.channel.Channel;
+import io.vertx.core.Context;
+import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetSocket;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A connection that another agent has opened. Used by the event loop. */
+final class AcceptedConnection {
+  /** Maximum size of a frame before the hello, bytes. A hello has some hundred bytes. */
+  private static final int MAX_HELLO_BYTES = 4 << 10;
+
+  /** Maximum number of calls in progress on one connection. More would only wait longer. */
+  private static final int MAX_CALLS = 8192;
+
+  /**
+   * Maximum number of reverse calls in progress, from this server to the agent. Only operators
+   * cause them, and rarely.
+   */
+  private static final int MAX_REVERSE_CALLS = 64;
+
+  private final NetSocket socket;
+  private final ConnectionOrigin origin;
+  private final Supplier<PeerIdentity> self;
+  private final RpcHandler handler;
+  private final RefusalLog refusals;
+  private final ConnectionRegistry registry;
+  private final Context loop;
+  private final FrameReader reader;
+  private final FrameWriter writer;
+  private final long helloTimer;
+  private @Nullable PeerIdentity identified;
+  private ConnectionPurpose purpose = ConnectionPurpose.CALLS;
+
+  /** Calls in progress, by id. */
+  private final Map<Long, CompletableFuture<Reply>> calls = new HashMap<>();
+
+  /** Reverse calls in progress, by id. */
+  private final Map<Long, CompletableFuture<Reply>> reverseCalls = new HashMap<>();
+
+  private long lastReverseCall;
+
+  /** Name of the node whose agent answers reverse calls; empty if it answers none. */
+  private String reverseCallNode = "";
+
+  private boolean closed;
+
+  /** Whether one of the two sides has closed the connection intentionally. */
+  private boolean closedIntentionally;
+
+  AcceptedConnection(
+      NetSocket socket,
+      ConnectionOrigin origin,
+      Context loop,
+      Supplier<PeerIdentity> self,
+      RpcHandler handler,
+      RefusalLog refusals,
+      ConnectionRegistry registry,
+      Duration handshake) {
+    this.socket = socket;
+    this.origin = origin;
+    this.refusals = refusals;
+    this.registry = registry;
+    this.self = self;
+    this.handler = handler;
+    this.loop = loop;
+    reader = new FrameReader(MAX_HELLO_BYTES, this::frame, this::refuse);
+    writer = new FrameWriter(socket, loop);
+    socket.handler(
+        bytes -> {
+          reader.handle(bytes);
+          registry.receiving(this, reader.held(), reader.complete());
+        });
+    helloTimer =
+        loop.owner()
+            .setTimer(
+                handshake.toMillis(),
+                _ -> {
+                  if (identified == null) {
+                    refuse("no hello was received within %d ms".formatted(handshake.toMillis()));
+                  }
+                });
+  }
+
+  /**
+   * Returns the client to which the connection is counted. All unknown addresses count as one
+   * client, because one host may have many of them.
+   */
+  String client() {
+    return origin.known() ? address() : "";
+  }
+
+  String address() {
+    return socket.remoteAddress().hostAddress();
+  }
+
+  /**
+   * Returns whether the agent of that node has opened this connection and answers reverse calls.
+   */
+  boolean reverseCallNode(String node) {
+    return identified != null
+        && reverseCallNode.equalsIgnoreCase(node)
+        && handler.mayAnswerFor(identified, node);
+  }
+
+  /** Calls the agent that has opened this connection; see {@link #reverseCallNode}. */
+  void call(Call call, CompletableFuture<Reply> answer) {
+    long id = ++lastReverseCall;
+    boolean sent =
+        reverseCalls.size() < MAX_REVERSE_CALLS
+            && writer.write(call.frame(id, self.get().datacenter()));
+    if (!sent) {
+      answer.completeExceptionally(new CallFailure(true, "too many calls to it are in progress"));
+      return;
+    }
+    reverseCalls.put(id, answer);
+    var _ = answer.whenComplete((_, _) -> loop.runOnContext(_ -> reverseCalls.remove(id)));
+  }
+
+  /** Gives up a connection before its hello, because it is one of another datacenter. */
+  void handedOver() {
+    loop.owner().cancelTimer(helloTimer);
+  }
+
+  /** Called when the connection is closed. */
+  void closed() {
+    closed = true;
+    reader.end();
+    loop.owner().cancelTimer(helloTimer);
+    List.copyOf(calls.values()).forEach(call -> call.cancel(false));
+    CallFailure gone = new CallFailure(true, "its connection has ended");
+    List.copyOf(reverseCalls.values()).forEach(call -> call.completeExceptionally(gone));
+    if (identified != null && !closedIntentionally) {
+      handler.disconnected(identified);
+    }
+  }
+
+  /** Closes the connection in favor of a new one, because it has not sent its hello yet. */
+  void evict() {
+    refusals.add(address(), "it sent no hello, and too many other connections were opened");
+    closeNow();
+  }
+
+  /**
+   * Closes the connection at once. A peer that does not read would delay an orderly close, and
+   * would keep its place in the limits.
+   */
+  void closeNow() {
+    closedIntentionally = true;
+    Channel channel = ((NetSocketInternal) socket).channelHandlerContext().channel();
+    channel.unsafe().close(channel.voidPromise());
+  }
+
+  private void frame(Frame frame) {
+    PeerIdentity from = identified;
+    if (from == null) {
+      hello(frame);
+      return;
+    }
+    switch (frame.getContentCase()) {
+      case RAFT -> consensusMessage(from, frame);
+      case REQUEST -> request(from, frame.getRequest());
+      case CANCEL -> {
+        CompletableFuture<Reply> call = calls.get(frame.getCancel());
+        if (call != null) {
+          call.cancel(false);
+        }
+      }
+      case RESPONSE -> {
+        CompletableFuture<Reply> call = reverseCalls.get(frame.getResponse().getId());
+        if (call != null) {
+          call.complete(Reply.of(frame.getResponse()));
+        }
+      }
+      case REFUSAL -> closedIntentionally = true;
+      case HELLO, CONTENT_NOT_SET ->
+          throw new IllegalArgumentException("unexpected frame of kind " + frame.getContentCase());
+    }
+  }
+
+  private void hello(Frame frame) {
+    if (!frame.hasHello()) {
+      throw new IllegalArgumentException("the first frame is not a hello");
+    }
+    ConnectionPurpose wanted = ConnectionPurpose.of(frame.getHello().getPurpose());
+    PeerIdentity peer = PeerIdentity.of(frame.getHello()).withCaller(origin.caller().get());
+    if (needsTls(frame.getHello().getTlsOffer(), peer)) {
+      end(
+          Refusal.newBuilder()
+              .setWhy("this server requires a valid certificate of its authority")
+              .setUseTls(true));
+      return;
+    }
+    String roleObjection =
+        peer.client() ? clientRejectionReason(wanted) : serverRejectionReason(peer);
+    String rejectionReason =
+        roleObjection == null ? self.get().rejectionReason(peer, wanted) : roleObjection;
+    if (rejectionReason != null) {
+      refuse(rejectionReason);
+      return;
+    }
+    if (self.get().lacksCluster(peer, wanted)) {
+      closeNow();
+      return;
+    }
+    String full = registry.identified(this, peer.client());
+    if (full != null) {
+      refuse(full);
+      return;
+    }
+    loop.owner().cancelTimer(helloTimer);
+    identified = peer;
+    reverseCallNode = frame.getHello().getAnswersFor();
+    purpose = wanted;
+    reader.allow(wanted.maxFrameBytes);
+    writer.write(Frame.newBuilder().setHello(self.get().hello(wanted)).build());
+  }
+
+  /** Returns whether the peer has to connect again with TLS; see {@link TlsNegotiation}. */
+  private boolean needsTls(TlsOffer offer, PeerIdentity peer) {
+    return origin.mutualTls()
+        && switch (offer) {
+          case TLS_OFFER_AVAILABLE -> true;
+          case TLS_OFFER_FAILED -> handler.rejectionReason(peer) != null;
+          case TLS_OFFER_NONE, UNRECOGNIZED -> false;
+        };
+  }
+
+  /** Returns why the peer is not accepted as a server, or null. */
+  private @Nullable String serverRejectionReason(PeerIdentity peer) {
+    if (!(peer.caller() instanceof Caller.Certificate certificate)) {
+      return origin.known()
+          ? handler.rejectionReason(peer)
+          : "it sent no certificate, and its address is neither in retry_join nor that of a member";
+    }
+    return origin.server().getAsBoolean()
+        ? null
+        : "the certificate of %s is not that of a server; add it to server_certnames if it is one"
+            .formatted(certificate.certname());
+  }
+
+  private static @Nullable String clientRejectionReason(ConnectionPurpose purpose) {
+    return purpose == ConnectionPurpose.CALLS
+        ? null
+        : "a client agent cannot take part in the consensus";
+  }
+
+  /** Sends the reason to the peer and closes the connection. */
+  void refuse(String why) {
+    if (closed) {
+      return;
+    }
+    refusals.add(address(), why);
+    end(Refusal.newBuilder().setWhy(why));
+  }
+
+  private void end(Refusal.Builder why) {
+    reader.end();
+    Frame refusal = Frame.newBuilder().setRefusal(why).build();
+    socket.end(FrameReader.buffer(refusal)).onComplete(_ -> closeNow());
+  }
+
+  private void consensusMessage(PeerIdentity from, Frame frame) {
+    if (purpose == ConnectionPurpose.CALLS) {
+      throw new IllegalArgumentException("a consensus message on a connection for calls");
+    }
+    Message message = MessageCodec.decode(frame.getRaft());
+    if (!message.from().equals(from.server())) {
+      throw new IllegalArgumentException("a consensus message with the sender " + message.from());
+    }
+    handler.received(message);
+  }
+
+  private void request(PeerIdentity from, Request request) {
+    if (purpose != ConnectionPurpose.CALLS) {
+      throw new IllegalArgumentException("a call on a connection for consensus messages");
+    }
+    if (calls.containsKey(request.getId())) {
+      throw new IllegalArgumentException("a call with the id of a call in progress");
+    }
+    if (calls.size() >= MAX_CALLS) {
+      answer(
+          request.getId(),
+          Reply.of(Reply.Status.BUSY, "too many calls are in progress; try again"));
+      return;
+    }
+    Call call;
+    try {
+      call = Call.of(request);
+    } catch (IllegalArgumentException e) {
+      // A newer agent may use a method that this version does not support. The connection stays
+      // open.
+      answer(request.getId(), Reply.of(Reply.Status.REFUSED, String.valueOf(e.getMessage())));
+      return;
+    }
+    if (!registry.hasCapacityFor(call.body().length)) {
+      answer(
+          request.getId(),
+          Reply.of(Reply.Status.BUSY, "the calls in progress use too much memory; try again"));
+      return;
+    }
+    // Client agents poll the state, so one that the members have forgotten is admitted again.
+    if (call.method() == Call.Method.INTRODUCE || call.method() == Call.Method.SERVER_STATE) {
+      handler.introduced(from, call, InetAddress.ofLiteral(address()));
+    }
+    CompletableFuture<Reply> answer = handler.called(from, call).toCompletableFuture();
+    registry.called(call);
+    calls.put(request.getId(), answer);
+    var _ =
+        answer.whenComplete(
+            (reply, _) ->
+                loop.runOnContext(
+                    _ -> {
+                      calls.remove(request.getId());
+                      registry.answered(call);
+                      if (reply != null) {
+                        answer(request.getId(), reply);
+                      }
+                    }));
+  }
+
+  private void answer(long id, Reply reply) {
+    if (closed) {
+      return;
+    }
+    if (!writer.write(id, reply)) {
+      // A peer that does not read its replies gets none any more. Its calls end with an unknown
+      // outcome.
+      closeNow();
+    }
+  }
+}

@@ -1,0 +1,21 @@
+package io.discovery.rpc;
+
+/** A call without a reply. */
+public final class CallFailure extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final boolean sent;
+
+  CallFailure(boolean sent, String message) {
+    super(message);
+    this.sent = sent;
+  }
+
+  /**
+   * Returns whether a part of the call may have reached the other side, so that its outcome is
+   * unknown.
+   */
+  public boolean sent() {
+    return sent;
+  }
+}

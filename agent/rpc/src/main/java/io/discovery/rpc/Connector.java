@@ -1,0 +1,129 @@
+package io.discovery.rpc;
+
+import io.discovery.os.HostPort;
+import io.discovery.os.Resolver;
+import io.discovery.tls.Tls;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects to servers: resolves the host, opens the connection, and adds TLS if configured. It uses
+ * no resources until the first connection.
+ */
+final class Connector {
+  private static final int CONNECT_MILLIS = 2_000;
+
+  private final Supplier<Vertx> vertx;
+  private final NetClientOptions options =
+      new NetClientOptions()
+          .setTcpNoDelay(true)
+          .setTcpKeepAlive(true)
+          .setConnectTimeout(CONNECT_MILLIS);
+  private final @Nullable Tls tls;
+  private final Resolver names = new Resolver("server-names");
+  private @Nullable Client client;
+  private volatile boolean closed;
+
+  /** Receives a connection, or the reason why there is none. */
+  interface Callback {
+    void accept(@Nullable NetSocket socket, String why);
+  }
+
+  private record Client(Context loop, NetClient sockets) {}
+
+  /**
+   * @param vertx called at most once
+   * @param bindAddress local IP address of the connections; if empty or a wildcard, the system
+   *     chooses it
+   * @param tls null if connections are not encrypted
+   */
+  Connector(Supplier<Vertx> vertx, String bindAddress, @Nullable Tls tls) {
+    this.vertx = vertx;
+    this.tls = tls;
+    if (!bindAddress.isEmpty() && !InetAddress.ofLiteral(bindAddress).isAnyLocalAddress()) {
+      options.setLocalAddress(bindAddress);
+    }
+  }
+
+  private synchronized Client client() {
+    Client known = client;
+    if (known == null) {
+      Vertx owner = vertx.get();
+      known = new Client(owner.getOrCreateContext(), owner.createNetClient(options));
+      client = known;
+    }
+    return known;
+  }
+
+  /** Whether connections begin without TLS and offer it. */
+  boolean negotiates() {
+    return tls != null && tls.settings().negotiate() && !tls.settings().outgoing();
+  }
+
+  synchronized boolean isUsed() {
+    return client != null;
+  }
+
+  /** Returns the event loop on which all connections run. */
+  Context loop() {
+    return client().loop;
+  }
+
+  /**
+   * Connects to a server. Called on the event loop, which it does not block; the result arrives
+   * there too.
+   */
+  void connect(String address, boolean negotiatedTls, Callback callback) {
+    if (closed) {
+      callback.accept(null, "this agent is stopping");
+      return;
+    }
+    HostPort server = HostPort.of(address);
+    Client current = client();
+    // The Vert.x client would resolve the host on this loop and delay the heartbeats to all other
+    // servers.
+    names
+        .resolve(current.loop, server.host())
+        .compose(all -> current.sockets.connect(at(all.getFirst(), server.port())))
+        .onComplete(
+            done -> {
+              if (done.failed()) {
+                callback.accept(null, String.valueOf(done.cause().getMessage()));
+              } else if (tls == null || !(negotiatedTls || tls.settings().outgoing())) {
+                callback.accept(done.result(), "");
+              } else {
+                secure(tls, done.result(), callback);
+              }
+            });
+  }
+
+  private static SocketAddress at(InetAddress address, int port) {
+    return SocketAddress.inetSocketAddress(new InetSocketAddress(address, port));
+  }
+
+  private static void secure(Tls tls, NetSocket socket, Callback callback) {
+    // The result of the handshake is reported below.
+    socket.exceptionHandler(_ -> {});
+    var _ =
+        tls.secureOutgoing(((NetSocketInternal) socket).channelHandlerContext().channel())
+            .thenAccept(why -> callback.accept(why.isEmpty() ? socket : null, why));
+  }
+
+  /** Also ends connections that are being opened. Any thread. */
+  synchronized void close() {
+    closed = true;
+    names.close();
+    if (client != null) {
+      var _ = client.sockets.close();
+    }
+  }
+}

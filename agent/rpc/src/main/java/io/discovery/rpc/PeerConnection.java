@@ -1,0 +1,346 @@
+package io.discovery.rpc;
+
+import io.discovery.rpc.wire.Frame;
+import io.discovery.rpc.wire.Refusal;
+import io.discovery.rpc.wire.Request;
+import io.discovery.rpc.wire.Response;
+import io.discovery.rpc.wire.TlsOffer;
+import io.vertx.core.Context;
+import io.vertx.core.net.NetSocket;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connection to one address for one purpose. It is opened when there is something to send, and
+ * opened again after a failure. Used by the event loop.
+ */
+final class PeerConnection {
+  /**
+   * Maximum number of frames that wait for the connection. Beyond it, consensus messages are
+   * dropped and calls refused.
+   */
+  private static final int MAX_WAITING = 4096;
+
+  /** Maximum number of calls in progress. */
+  private static final int MAX_CALLS = 8192;
+
+  /** A peer that sends nothing for this time although it receives messages may have failed, ms. */
+  static final long SILENCE_MILLIS = 3_000;
+
+  /** A call in progress. */
+  private static final class Pending {
+    final CompletableFuture<Reply> answer;
+
+    /** Whether a part of it may have reached the peer. */
+    boolean sent;
+
+    Pending(CompletableFuture<Reply> answer) {
+      this.answer = answer;
+    }
+
+    void fail(String why) {
+      answer.completeExceptionally(new CallFailure(sent, why));
+    }
+  }
+
+  private final String address;
+  private final ConnectionPurpose purpose;
+  private final PeerConnections connections;
+  private final Context loop;
+  private final ReconnectingDialer dialer;
+  private final TlsNegotiation negotiation;
+  private final Deque<Frame> waiting = new ArrayDeque<>();
+  private final Map<Long, Pending> calls = new HashMap<>();
+  private long lastCall;
+  private @Nullable OutgoingConnection connection;
+
+  /** Why the last connection failed. */
+  private String lastFailure = "not connected yet";
+
+  /** Time of the last message from the peer, ms of the loop's clock. */
+  private long receivedAt;
+
+  PeerConnection(
+      String address, ConnectionPurpose purpose, PeerConnections connections, Connector connector) {
+    this.address = address;
+    this.purpose = purpose;
+    this.connections = connections;
+    this.loop = connector.loop();
+    negotiation = new TlsNegotiation(connector.negotiates());
+    dialer =
+        new ReconnectingDialer(
+            address, purpose.maxPauseMillis, connector, negotiation, this::connected);
+  }
+
+  /** Sends a frame that may be lost. */
+  void send(Frame frame) {
+    OutgoingConnection to = ready();
+    if (to != null && isSilentFor(SILENCE_MILLIS)) {
+      // Followers send each other nothing until an election, so this connection may be broken
+      // without an error.
+      renew("nothing was received for " + SILENCE_MILLIS / 1_000 + " s");
+      to = null;
+    }
+    if (to != null) {
+      // If too much data is waiting, the frame is dropped: the consensus repeats it.
+      var _ = to.writer.write(frame);
+      return;
+    }
+    if (waiting.size() == MAX_WAITING) {
+      waiting.removeFirst();
+    }
+    waiting.add(frame);
+    connect();
+  }
+
+  /** Makes a call. The reply arrives on the event loop. */
+  void call(Call call, String datacenter, CompletableFuture<Reply> answer) {
+    OutgoingConnection to = ready();
+    if (calls.size() >= MAX_CALLS) {
+      answer.completeExceptionally(new CallFailure(false, "too many calls are in progress"));
+      return;
+    }
+    long id = ++lastCall;
+    Frame frame = call.frame(id, datacenter);
+    long timer = loop.owner().setTimer(Math.max(1, call.timeoutMillis()), _ -> timedOut(id));
+    var _ =
+        answer.whenComplete(
+            (_, _) -> {
+              loop.owner().cancelTimer(timer);
+              if (answer.isCancelled()) {
+                loop.runOnContext(_ -> withdraw(id));
+              }
+            });
+    Pending pending = new Pending(answer);
+    if (to == null) {
+      calls.put(id, pending);
+      waiting.add(frame);
+      dialer.retrySoon();
+      connect();
+    } else if (to.writer.write(frame)) {
+      pending.sent = true;
+      calls.put(id, pending);
+    } else {
+      pending.fail(address + " does not read the data sent to it");
+    }
+  }
+
+  /**
+   * Returns the connection if both sides have sent their hello and this agent's identity has not
+   * changed since, else null.
+   */
+  private @Nullable OutgoingConnection ready() {
+    OutgoingConnection now = connection;
+    if (now == null || !now.isHelloReceived()) {
+      return null;
+    }
+    if (now.isOutdated(connections.self())) {
+      renew("this server has joined a cluster in the meantime");
+      return null;
+    }
+    return now;
+  }
+
+  /** Replaces the connection at once. */
+  private void renew(String why) {
+    lost(why);
+    dialer.retryAtOnce();
+  }
+
+  private void connect() {
+    if (connection == null) {
+      dialer.dial();
+    }
+  }
+
+  private void connected(@Nullable NetSocket socket, String why) {
+    if (socket == null) {
+      broken(why);
+      return;
+    }
+    OutgoingConnection opened =
+        new OutgoingConnection(
+            socket, purpose, connections.self(), loop, this::frame, this::broken);
+    connection = opened;
+    opened.start(negotiation.offer());
+  }
+
+  private void broken(String why) {
+    if (negotiation.failed(why)) {
+      redial();
+    } else {
+      lost(why);
+    }
+  }
+
+  private void refused(Refusal refusal) {
+    if (refusal.getUseTls() && ready() == null && negotiation.requested()) {
+      redial();
+      return;
+    }
+    String why = refusal.getWhy() + negotiation.end();
+    connections.refused(address, why);
+    lost("it refused: " + why);
+  }
+
+  /** Takes the next step of the negotiation. Waiting frames are kept, because none was sent. */
+  private void redial() {
+    if (connection != null) {
+      connection.end();
+      connection = null;
+    }
+    dialer.retryAtOnce();
+    connect();
+  }
+
+  private void frame(OutgoingConnection from, Frame frame) {
+    receivedAt = PeerConnections.millis();
+    switch (frame.getContentCase()) {
+      case HELLO -> hello(from, PeerIdentity.of(frame.getHello()));
+      case REFUSAL -> refused(frame.getRefusal());
+      case RESPONSE -> response(frame.getResponse());
+      case REQUEST -> reverseCall(from, frame.getRequest());
+      case RAFT, CANCEL, CONTENT_NOT_SET ->
+          throw new IllegalArgumentException("unexpected frame of kind " + frame.getContentCase());
+    }
+  }
+
+  private void hello(OutgoingConnection from, PeerIdentity peer) {
+    String rejectionReason = connections.self().rejectionReason(peer, purpose);
+    if (rejectionReason != null) {
+      connections.refused(address, rejectionReason);
+      lost("it does not belong to this cluster: " + rejectionReason);
+      return;
+    }
+    boolean plain = negotiation.offer() != TlsOffer.TLS_OFFER_NONE;
+    String remark = negotiation.end();
+    if (plain && !connections.acceptsPlainServer(address, from.address())) {
+      lost("it has sent no certificate" + remark);
+      return;
+    }
+    from.helloReceived();
+    dialer.reached();
+    connections.reached(peer.server(), address, this);
+    for (Frame next = waiting.poll(); next != null; next = waiting.poll()) {
+      Pending call = next.hasRequest() ? calls.get(next.getRequest().getId()) : null;
+      if (from.writer.write(next) && call != null) {
+        call.sent = true;
+      }
+    }
+  }
+
+  private void response(Response response) {
+    Pending call = calls.get(response.getId());
+    if (call != null && call.sent) {
+      // The reply is decoded first: if it is invalid, the call fails together with the connection.
+      Reply reply = Reply.of(response);
+      calls.remove(response.getId());
+      call.answer.complete(reply);
+    }
+  }
+
+  /** Answers a reverse call of the server. */
+  private void reverseCall(OutgoingConnection from, Request request) {
+    if (!from.isHelloReceived()) {
+      throw new IllegalArgumentException("a call before the hello");
+    }
+
+    // If too much data is waiting, the reply is dropped and the server's call times out.
+    var _ =
+        connections
+            .answer(request)
+            .thenAccept(reply -> loop.runOnContext(_ -> from.writer.write(request.getId(), reply)));
+  }
+
+  /** Removes a call whose reply is no longer needed. Returns the call, or null if it has ended. */
+  private @Nullable Pending withdraw(long id) {
+    Pending call = calls.remove(id);
+    if (call == null) {
+      return null;
+    }
+    OutgoingConnection to = connection;
+    if (!call.sent) {
+      waiting.removeIf(frame -> frame.hasRequest() && frame.getRequest().getId() == id);
+    } else if (to != null) {
+      // If too much data is waiting, the peer completes the call unnecessarily.
+      var _ = to.writer.write(Frame.newBuilder().setCancel(id).build());
+    }
+    return call;
+  }
+
+  private void timedOut(long id) {
+    Pending call = withdraw(id);
+    if (call == null) {
+      return;
+    }
+    if (!call.sent) {
+      call.fail(address + " cannot be reached: " + lastFailure);
+      return;
+    }
+    call.fail(address + " does not answer in time");
+    if (isSilentFor(SILENCE_MILLIS)) {
+      lost("it does not answer");
+    }
+  }
+
+  /** Returns whether no call and no frame is waiting. */
+  boolean isIdle() {
+    return calls.isEmpty() && waiting.isEmpty();
+  }
+
+  /** Records a message that the server sent on any connection. */
+  void received() {
+    receivedAt = PeerConnections.millis();
+  }
+
+  private boolean isSilentFor(long millis) {
+    return PeerConnections.millis() - receivedAt > millis;
+  }
+
+  /**
+   * Called when another server has become leader. If this one sent nothing before that, its calls
+   * fail, because it will not answer them.
+   */
+  void leaderReplaced(long silenceMillis) {
+    if (isSilentFor(silenceMillis) && calls.values().stream().anyMatch(call -> call.sent)) {
+      lost("it sends nothing, and another server leads");
+    }
+  }
+
+  private void lost(String why) {
+    OutgoingConnection last = connection;
+    connection = null;
+    if (last != null) {
+      last.end();
+    }
+    failed(why);
+  }
+
+  /**
+   * Fails all calls after the connection was lost. Calls that were sent may have been received; the
+   * others are not sent any more.
+   */
+  private void failed(String why) {
+    lastFailure = why + negotiation.end();
+    dialer.failed();
+    waiting.clear();
+    List<Pending> all = List.copyOf(calls.values());
+    calls.clear();
+    all.forEach(call -> call.fail(address + ": " + why));
+  }
+
+  /** Closes the connection because the peer is no longer a member, or this agent stops. */
+  void close() {
+    dialer.close();
+    OutgoingConnection last = connection;
+    if (last != null) {
+      last.announceClose();
+    }
+    lost("it is no longer a member");
+  }
+}

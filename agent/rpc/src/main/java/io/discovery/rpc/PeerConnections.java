@@ -1,0 +1,321 @@
+package io.discovery.rpc;
+
+import io.discovery.os.Failures;
+import io.discovery.raft.Member;
+import io.discovery.raft.Message;
+import io.discovery.rpc.wire.Frame;
+import io.discovery.rpc.wire.Request;
+import io.discovery.telemetry.metrics.Metric;
+import io.discovery.telemetry.metrics.MetricValues;
+import io.discovery.tls.Tls;
+import io.vertx.core.Vertx;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connections to all other servers. Public methods may be called from any thread and return at
+ * once.
+ */
+public final class PeerConnections implements MetricValues.Source {
+  private static final System.Logger LOG = System.getLogger("io.discovery.rpc");
+
+  private static final CompletionStage<Reply> NOT_READY =
+      CompletableFuture.completedStage(
+          Reply.of(Reply.Status.BUSY, "this agent does not answer calls yet"));
+
+  /**
+   * Maximum number of batches of consensus messages that wait for the event loop. Beyond it,
+   * messages are dropped.
+   */
+  private static final int MAX_BATCHES = 4096;
+
+  private final Connector connector;
+  private final TaskBatch tasks;
+  private final Supplier<PeerIdentity> self;
+  private final Map<String, Map<ConnectionPurpose, PeerConnection>> byAddress = new HashMap<>();
+  private final Map<UUID, Set<PeerConnection>> byServer = new HashMap<>();
+  private final Map<String, String> refusals = new HashMap<>();
+  private final Map<String, UUID> serverIds = new ConcurrentHashMap<>();
+  private final Map<UUID, Long> receivedAt = new ConcurrentHashMap<>();
+  private final AtomicInteger batches = new AtomicInteger();
+  private final RpcCounters calls = new RpcCounters(Metric.RPC_CALLS);
+  private final RpcCounters failures = new RpcCounters(Metric.RPC_FAILURES);
+
+  /** The last known leader. Used on the loop only. */
+  private @Nullable UUID leader;
+
+  /** Addresses of the members, as the consensus knows them. */
+  private volatile Map<UUID, String> addresses = Map.of();
+
+  /** Answers the reverse calls of servers. */
+  private volatile Function<Call, CompletionStage<Reply>> handler = _ -> NOT_READY;
+
+  private volatile BiPredicate<String, InetAddress> plainServers = (_, _) -> false;
+
+  /**
+   * Creates an instance that uses no resources until something is sent.
+   *
+   * @param vertx returns a Vert.x instance with one event loop that does nothing else; called at
+   *     most once
+   * @param bindAddress local IP address of the connections; if empty or a wildcard, the system
+   *     chooses it
+   * @param self returns the current identity of this agent
+   * @param tls null if connections are not encrypted
+   */
+  public PeerConnections(
+      Supplier<Vertx> vertx, String bindAddress, Supplier<PeerIdentity> self, @Nullable Tls tls) {
+    this.connector = new Connector(vertx, bindAddress, tls);
+    this.self = self;
+    tasks = new TaskBatch(all -> connector.loop().runOnContext(_ -> all.run()));
+  }
+
+  /**
+   * Sets what answers the reverse calls of servers, which arrive on connections that this agent has
+   * opened.
+   *
+   * @param answering called on the event loop; must not block
+   */
+  public void answerBy(Function<Call, CompletionStage<Reply>> answering) {
+    handler = answering;
+  }
+
+  /**
+   * Sets which servers are used although they do not answer an offer of TLS. Until then none is.
+   *
+   * @param accepted gets the dialed and the resolved address, on the event loop
+   */
+  public void acceptPlainServers(BiPredicate<String, InetAddress> accepted) {
+    plainServers = accepted;
+  }
+
+  boolean acceptsPlainServer(String dialed, InetAddress resolved) {
+    return plainServers.test(dialed, resolved);
+  }
+
+  /** Answers a reverse call of a server. */
+  CompletionStage<Reply> answer(Request request) {
+    try {
+      return handler
+          .apply(Call.of(request))
+          .exceptionally(failure -> Reply.of(Reply.Status.UNKNOWN, Failures.reason(failure)));
+    } catch (IllegalArgumentException e) {
+      return CompletableFuture.completedStage(
+          Reply.of(Reply.Status.REFUSED, String.valueOf(e.getMessage())));
+    }
+  }
+
+  private void run(Runnable what) {
+    tasks.add(what);
+  }
+
+  /** Sets the members of the cluster and their addresses. */
+  public void members(List<Member> members) {
+    Map<UUID, String> now = new HashMap<>();
+    for (Member each : members) {
+      if (!each.address().isEmpty()) {
+        now.put(each.id(), each.address());
+      }
+    }
+    Map<UUID, String> before = addresses;
+    if (before.equals(now)) {
+      return;
+    }
+    addresses = Map.copyOf(now);
+    Set<String> gone = new HashSet<>(before.values());
+    gone.removeAll(now.values());
+    receivedAt.keySet().retainAll(now.keySet());
+    if (!gone.isEmpty()) {
+      run(() -> gone.forEach(this::close));
+    }
+  }
+
+  /**
+   * Sets the known leader. Calls to the previous leader fail if that one sends nothing any more: no
+   * other server can report their outcome.
+   *
+   * @param silenceMillis longer than a working leader sends nothing, and shorter than an election
+   *     timeout
+   */
+  public void leads(UUID server, long silenceMillis) {
+    run(
+        () -> {
+          UUID before = leader;
+          leader = server;
+          if (before != null && !before.equals(server)) {
+            PeerConnection connection =
+                byAddress.getOrDefault(address(before), Map.of()).get(ConnectionPurpose.CALLS);
+            if (connection != null) {
+              connection.leaderReplaced(silenceMillis);
+            }
+          }
+        });
+  }
+
+  /** Returns the address of a member, or an empty string. */
+  public String address(UUID server) {
+    return addresses.getOrDefault(server, "");
+  }
+
+  /** Returns the addresses of all members. */
+  public Set<String> addresses() {
+    return Set.copyOf(addresses.values());
+  }
+
+  /** Sends consensus messages, in this order for each receiver. Any message may be lost. */
+  public void send(List<Message> messages) {
+    if (batches.incrementAndGet() > MAX_BATCHES) {
+      batches.decrementAndGet();
+      return;
+    }
+    run(
+        () -> {
+          batches.decrementAndGet();
+          messages.forEach(this::send);
+        });
+  }
+
+  private void send(Message message) {
+    String address = address(message.to());
+    if (!address.isEmpty()) {
+      connection(address, ConnectionPurpose.of(message))
+          .send(Frame.newBuilder().setRaft(MessageCodec.encode(message)).build());
+    }
+  }
+
+  /**
+   * Calls the server at an address. Completes on the servers' event loop; fails with {@link
+   * CallFailure}. The caller cancels the result if it no longer waits for it.
+   */
+  public CompletionStage<Reply> call(String address, Call call) {
+    CompletableFuture<Reply> answer = new CompletableFuture<>();
+    calls.add(call.method());
+    var _ =
+        answer.whenComplete(
+            (_, failure) -> {
+              if (failure instanceof CallFailure) {
+                failures.add(call.method());
+              }
+            });
+    run(
+        () ->
+            connection(address, ConnectionPurpose.CALLS)
+                .call(call, self.get().datacenter(), answer));
+    return answer;
+  }
+
+  @Override
+  public void collect(MetricValues values) {
+    calls.collectMetrics(values);
+    failures.collectMetrics(values);
+  }
+
+  /**
+   * Closes the connections to all addresses but one. A server that still owes a reply is called
+   * once more, and its connection closes if it does not answer that call either.
+   *
+   * @param probe a call that every server answers at once
+   */
+  public void closeAllExcept(String used, Call probe) {
+    run(
+        () -> {
+          for (Map.Entry<String, Map<ConnectionPurpose, PeerConnection>> each :
+              List.copyOf(byAddress.entrySet())) {
+            if (each.getKey().equals(used)) {
+              continue;
+            }
+            if (each.getValue().values().stream().allMatch(PeerConnection::isIdle)) {
+              close(each.getKey());
+            } else {
+              connection(each.getKey(), ConnectionPurpose.CALLS)
+                  .call(probe, self.get().datacenter(), new CompletableFuture<>());
+            }
+          }
+        });
+  }
+
+  /**
+   * Records a message that a server sent on a connection that it has opened. Called on the event
+   * loop.
+   */
+  public void received(UUID server) {
+    receivedAt.put(server, millis());
+    byServer.getOrDefault(server, Set.of()).forEach(PeerConnection::received);
+  }
+
+  /** Returns the server that last answered at an address, or null. */
+  public @Nullable UUID serverAt(String address) {
+    return serverIds.get(address);
+  }
+
+  /** Returns the time since the last message of a member, ms; -1 if there was none. */
+  public long lastContactMillis(UUID server) {
+    Long at = receivedAt.get(server);
+    return at == null ? -1 : millis() - at;
+  }
+
+  private PeerConnection connection(String address, ConnectionPurpose purpose) {
+    return byAddress
+        .computeIfAbsent(address, _ -> new EnumMap<>(ConnectionPurpose.class))
+        .computeIfAbsent(purpose, _ -> new PeerConnection(address, purpose, this, connector));
+  }
+
+  private void close(String address) {
+    Map<ConnectionPurpose, PeerConnection> connections = byAddress.remove(address);
+    if (connections != null) {
+      connections.values().forEach(PeerConnection::close);
+      byServer.values().forEach(all -> all.removeAll(connections.values()));
+      byServer.values().removeIf(Set::isEmpty);
+      refusals.remove(address);
+      serverIds.remove(address);
+    }
+  }
+
+  PeerIdentity self() {
+    return self.get();
+  }
+
+  /** Returns milliseconds of a monotonic clock. */
+  static long millis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  /** Records which server a connection has reached. */
+  void reached(UUID server, String address, PeerConnection connection) {
+    serverIds.put(address, server);
+    byServer.values().forEach(all -> all.remove(connection));
+    byServer.computeIfAbsent(server, _ -> new HashSet<>()).add(connection);
+    byServer.values().removeIf(Set::isEmpty);
+  }
+
+  /** Logs why a server is not used, once for each reason. */
+  void refused(String address, String why) {
+    @Nullable String before = refusals.put(address, why);
+    if (!why.equals(before)) {
+      LOG.log(System.Logger.Level.WARNING, "server not used address=" + address + ": " + why);
+    }
+  }
+
+  /** Closes all connections. */
+  public void close() {
+    if (connector.isUsed()) {
+      run(() -> new ArrayList<>(byAddress.keySet()).forEach(this::close));
+    }
+    connector.close();
+  }
+}

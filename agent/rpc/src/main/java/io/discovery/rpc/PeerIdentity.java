@@ -1,0 +1,122 @@
+package io.discovery.rpc;
+
+import com.google.protobuf.ByteString;
+import io.discovery.acl.Caller;
+import io.discovery.rpc.wire.Hello;
+import io.discovery.rpc.wire.Role;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The identity of an agent at one end of a connection: a server or a client agent.
+ *
+ * @param server id of the agent
+ * @param cluster id of its cluster, or null if it has none yet
+ * @param principal the name in its certificate, or without a certificate the name that it sent
+ * @param client whether it is a client agent
+ * @param caller what an accepted connection proves about it
+ */
+public record PeerIdentity(
+    UUID server,
+    @Nullable UUID cluster,
+    String datacenter,
+    String principal,
+    boolean client,
+    Caller caller) {
+  /** Versions of the protocol that this program supports. */
+  private static final int OLDEST_PROTOCOL = 1;
+
+  private static final int NEWEST_PROTOCOL = 1;
+
+  /** Creates an identity that nothing proves. */
+  public PeerIdentity(
+      UUID server, @Nullable UUID cluster, String datacenter, String principal, boolean client) {
+    this(server, cluster, datacenter, principal, client, new Caller.Host("unknown", false));
+  }
+
+  /** Creates the identity of a server. */
+  public PeerIdentity(UUID server, @Nullable UUID cluster, String datacenter, String principal) {
+    this(server, cluster, datacenter, principal, false);
+  }
+
+  Hello hello(ConnectionPurpose purpose) {
+    UUID belongsTo = cluster;
+    return Hello.newBuilder()
+        .setOldestProtocol(OLDEST_PROTOCOL)
+        .setNewestProtocol(NEWEST_PROTOCOL)
+        .setPurpose(purpose.code)
+        .setCluster(belongsTo == null ? ByteString.EMPTY : Ids.encode(belongsTo))
+        .setServer(Ids.encode(server))
+        .setDatacenter(datacenter)
+        .setRole(client ? Role.ROLE_CLIENT : Role.ROLE_SERVER)
+        .setPrincipal(principal)
+        .setAnswersFor(client ? principal : "")
+        .build();
+  }
+
+  /**
+   * Returns the identity in a hello.
+   *
+   * @throws IllegalArgumentException with the reason if the hello is invalid
+   */
+  static PeerIdentity of(Hello hello) {
+    if (hello.getOldestProtocol() > NEWEST_PROTOCOL
+        || hello.getNewestProtocol() < OLDEST_PROTOCOL) {
+      throw new IllegalArgumentException(
+          "it supports the protocol versions %d to %d, this server %d to %d; upgrade the older one"
+              .formatted(
+                  hello.getOldestProtocol(),
+                  hello.getNewestProtocol(),
+                  OLDEST_PROTOCOL,
+                  NEWEST_PROTOCOL));
+    }
+    return new PeerIdentity(
+        Ids.decode(hello.getServer()),
+        hello.getCluster().isEmpty() ? null : Ids.decode(hello.getCluster()),
+        hello.getDatacenter(),
+        hello.getPrincipal(),
+        hello.getRole() == Role.ROLE_CLIENT);
+  }
+
+  /**
+   * Returns the same identity with its proof. The name in a certificate replaces the one that it
+   * sent.
+   */
+  public PeerIdentity withCaller(Caller proven) {
+    String name =
+        proven instanceof Caller.Certificate certificate ? certificate.certname() : principal;
+    return new PeerIdentity(server, cluster, datacenter, name, client, proven);
+  }
+
+  /**
+   * Returns why the two agents cannot communicate, or null.
+   *
+   * @param other the agent that has sent a hello
+   */
+  @Nullable String rejectionReason(PeerIdentity other, ConnectionPurpose purpose) {
+    if (!datacenter.equals(other.datacenter)) {
+      return "this server is in datacenter \"%s\", the other in \"%s\"; configure the same datacenter"
+          .formatted(datacenter, other.datacenter);
+    }
+    // Agents of two clusters may call each other, because one cluster may have replaced the other.
+    return purpose == ConnectionPurpose.CALLS ? null : clusterRejectionReason(other);
+  }
+
+  /**
+   * Returns why the other agent does not belong to this cluster, or null. It is null if one of the
+   * two has no cluster yet.
+   */
+  public @Nullable String clusterRejectionReason(PeerIdentity other) {
+    UUID ours = cluster;
+    UUID theirs = other.cluster;
+    return ours == null || theirs == null || ours.equals(theirs)
+        ? null
+        : "this server is in cluster %s, the other in %s; to have server %s join this cluster, empty its data directory"
+            .formatted(ours, theirs, other.server);
+  }
+
+  /** Returns whether one of the two has no cluster yet, so that they can only call each other. */
+  boolean lacksCluster(PeerIdentity other, ConnectionPurpose purpose) {
+    return purpose != ConnectionPurpose.CALLS && (cluster == null || other.cluster == null);
+  }
+}

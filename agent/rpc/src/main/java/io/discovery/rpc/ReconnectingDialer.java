@@ -1,0 +1,113 @@
+package io.discovery.rpc;
+
+import io.vertx.core.Context;
+import io.vertx.core.net.NetSocket;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects to one address, one attempt at a time. The first attempt is made at once; the pause
+ * grows while attempts fail. Used by the event loop.
+ */
+final class ReconnectingDialer {
+  /** Pause between two attempts at first, and while a call is waiting, ms. */
+  private static final long FIRST_PAUSE_MILLIS = 50;
+
+  private static final long NO_TIMER = -1;
+
+  private final String address;
+  private final long maxPauseMillis;
+  private final Connector connector;
+  private final Context loop;
+  private final TlsNegotiation negotiation;
+  private final Connector.Callback connected;
+  private boolean connecting;
+  private long pause = FIRST_PAUSE_MILLIS;
+  private long notBefore;
+
+  /** Timer of the next attempt, if one is scheduled. */
+  private long next = NO_TIMER;
+
+  private boolean closed;
+
+  /**
+   * @param connected called once for each attempt
+   */
+  ReconnectingDialer(
+      String address,
+      long maxPauseMillis,
+      Connector connector,
+      TlsNegotiation negotiation,
+      Connector.Callback connected) {
+    this.negotiation = negotiation;
+    this.address = address;
+    this.maxPauseMillis = maxPauseMillis;
+    this.connector = connector;
+    this.loop = connector.loop();
+    this.connected = connected;
+  }
+
+  /** Starts an attempt to connect. */
+  void dial() {
+    if (connecting || closed) {
+      return;
+    }
+    connecting = true;
+    long wait = notBefore - PeerConnections.millis();
+    if (wait > 0) {
+      next = loop.owner().setTimer(wait, _ -> attempt());
+    } else {
+      attempt();
+    }
+  }
+
+  /**
+   * Shortens the pause before the next attempt. A caller may have another server to call, for
+   * example a new leader, and must not wait as long as the consensus can.
+   */
+  void retrySoon() {
+    long soon = PeerConnections.millis() + FIRST_PAUSE_MILLIS;
+    if (notBefore > soon) {
+      notBefore = soon;
+      if (loop.owner().cancelTimer(next)) {
+        next = loop.owner().setTimer(FIRST_PAUSE_MILLIS, _ -> attempt());
+      }
+    }
+  }
+
+  private void attempt() {
+    next = NO_TIMER;
+    if (!closed) {
+      connector.connect(address, negotiation.usesTls(), this::connected);
+    }
+  }
+
+  private void connected(@Nullable NetSocket socket, String why) {
+    connecting = false;
+    if (closed && socket != null) {
+      var _ = socket.close();
+    } else {
+      connected.accept(socket, why);
+    }
+  }
+
+  /** Resets the pause after a successful connection. */
+  void reached() {
+    pause = FIRST_PAUSE_MILLIS;
+  }
+
+  /** Schedules the pause before the next attempt, after a failed attempt or a lost connection. */
+  void failed() {
+    notBefore = PeerConnections.millis() + pause;
+    pause = Math.min(2 * pause, maxPauseMillis);
+  }
+
+  /** Removes the pause before the next attempt. */
+  void retryAtOnce() {
+    notBefore = PeerConnections.millis();
+  }
+
+  /** Makes no further attempts. */
+  void close() {
+    closed = true;
+  }
+}

@@ -1,0 +1,78 @@
+package io.discovery.rpc;
+
+import io.discovery.rpc.wire.Response;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
+
+/**
+ * The reply to a call.
+ *
+ * @param encoding returns the result, or a message for operators. It may encode them when the reply
+ *     is written: a copy for each of thousands of waiting calls would stay in memory as long as the
+ *     call
+ */
+public record Reply(Status status, Supplier<byte[]> encoding) {
+  /** Creates a reply whose body is encoded already. */
+  public Reply(Status status, byte[] body) {
+    this(status, () -> body);
+  }
+
+  /** Returns the encoded body. */
+  public byte[] body() {
+    return encoding.get();
+  }
+
+  /** The outcome of a call. */
+  public enum Status {
+    /** Successful. */
+    DONE(1),
+    /** Not done: this server is not the leader. The body is a message for operators, or empty. */
+    NOT_LEADER(2),
+    /** Not done: too many requests are in progress. */
+    BUSY(3),
+    /** Not done: the storage is full. */
+    STORAGE_FULL(4),
+    /** Not done, and never will be: the request is too large. */
+    TOO_LARGE(5),
+    /** Not done: not all servers support the request. */
+    UNSUPPORTED(6),
+    /** Not done, and never will be: the request is invalid. */
+    REFUSED(7),
+    /** The request may or may not be done. */
+    UNKNOWN(8);
+
+    final int code;
+
+    Status(int code) {
+      this.code = code;
+    }
+
+    static Status of(int code) {
+      for (Status each : values()) {
+        if (each.code == code) {
+          return each;
+        }
+      }
+      throw new IllegalArgumentException("a reply with the unknown status " + code);
+    }
+  }
+
+  static Reply of(Response response) {
+    return new Reply(Status.of(response.getStatus()), response.getBody().toByteArray());
+  }
+
+  /** Creates a reply with a text as its body. */
+  public static Reply of(Status status, String text) {
+    return new Reply(status, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Whether the other agent's version lacks the method. All versions have these words for it. */
+  public boolean isUnknownMethod() {
+    return status == Status.REFUSED && text().contains("unknown method ");
+  }
+
+  /** Returns the body as text. */
+  public String text() {
+    return new String(body(), StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,53 @@
+package io.discovery.rpc;
+
+import io.discovery.acl.Caller;
+import io.discovery.raft.Message;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Handles what other agents send. Called on the servers' event loop; must not block. */
+public interface RpcHandler {
+  /** Returns whether a server may connect from that address if there are no certificates. */
+  boolean admits(InetAddress address);
+
+  /** Returns what a connection without a certificate proves. */
+  default Caller identify(InetSocketAddress client, InetSocketAddress server) {
+    return new Caller.Host(client.getAddress().getHostAddress(), admits(client.getAddress()));
+  }
+
+  /**
+   * Returns why a peer without a certificate is no server although its address is admitted, or
+   * null.
+   */
+  default @Nullable String rejectionReason(PeerIdentity peer) {
+    return null;
+  }
+
+  /** Called before a call by which the agent at that address may prove its identity for gossip. */
+  default void introduced(PeerIdentity peer, Call call, InetAddress address) {}
+
+  /** Returns whether the peer may answer requests about the agent of that node. */
+  default boolean mayAnswerFor(PeerIdentity peer, String node) {
+    return true;
+  }
+
+  /**
+   * Called when the connection of an agent broke without a closing message, as after a killed
+   * process.
+   */
+  default void disconnected(PeerIdentity other) {}
+
+  /** Called with a consensus message of another server. */
+  void received(Message message);
+
+  /**
+   * Answers a call.
+   *
+   * @param from identity of the caller
+   * @return the reply, completed on any thread. The caller of this method cancels it if the reply
+   *     is no longer needed; only then may it complete exceptionally
+   */
+  CompletionStage<Reply> called(PeerIdentity from, Call call);
+}

@@ -1,0 +1,157 @@
+package io.discovery.rpc;
+
+import io.discovery.acl.Caller;
+import io.discovery.os.AcceptLimit;
+import io.discovery.os.RefusalLog;
+import io.discovery.telemetry.metrics.MetricValues;
+import io.discovery.tls.PeerCertificate;
+import io.discovery.tls.Tls;
+import io.netty.channel.Channel;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.net.NetSocketInternal;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.NetSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Accepts connections of other servers and of client agents. Methods may be called from any thread.
+ */
+public final class RpcServer implements MetricValues.Source {
+  private static final System.Logger LOG = System.getLogger("io.discovery.rpc");
+
+  private final Context loop;
+  private final Supplier<PeerIdentity> self;
+  private final RpcHandler handler;
+  private final @Nullable Tls tls;
+  private final NetServer server;
+  private final Duration handshake;
+  private final ConnectionRegistry registry;
+  private volatile BiConsumer<NetSocket, Supplier<Caller>> datacenters =
+      (socket, _) -> socket.close().onComplete(_ -> {});
+  private final RefusalLog refusals = new RefusalLog(LOG, "server connection refused");
+
+  /**
+   * @param vertx an instance with one event loop that does nothing else
+   * @param self returns the current identity of this server
+   * @param tls null if no certificates are used
+   * @param connectionsPerClient maximum number of connections of one address
+   * @param handshake time within which a new connection must send its hello
+   */
+  public RpcServer(
+      Vertx vertx,
+      Supplier<PeerIdentity> self,
+      RpcHandler handler,
+      @Nullable Tls tls,
+      int connectionsPerClient,
+      Duration handshake) {
+    this.handshake = handshake;
+    registry = new ConnectionRegistry(connectionsPerClient);
+    this.self = self;
+    this.handler = handler;
+    this.tls = tls;
+    loop = vertx.getOrCreateContext();
+    server =
+        vertx.createNetServer(
+            new NetServerOptions().setTcpNoDelay(true).setTcpKeepAlive(true).setReuseAddress(true));
+    server.connectHandler(this::accept);
+  }
+
+  /** Starts to listen; completes with the port. */
+  public Future<Integer> listen(InetSocketAddress at) {
+    return server.listen(at.getPort(), at.getAddress().getHostAddress()).map(NetServer::actualPort);
+  }
+
+  private void accept(NetSocket socket) {
+    Channel channel = ((NetSocketInternal) socket).channelHandlerContext().channel();
+    AcceptLimit.keep(channel, loop);
+    String from = socket.remoteAddress().hostAddress();
+    boolean known = handler.admits(InetAddress.ofLiteral(from));
+    ConnectionOrigin origin =
+        new ConnectionOrigin(
+            known,
+            () -> caller(channel),
+            () -> tls != null && tls.namesServer(channel),
+            tls != null && tls.settings().requestsCertificates());
+    AcceptedConnection connection =
+        new AcceptedConnection(socket, origin, loop, self, handler, refusals, registry, handshake);
+    registry.opened(connection);
+    socket.closeHandler(
+        _ -> {
+          registry.closed(connection);
+          connection.closed();
+        });
+    // The close handler handles the consequences.
+    socket.exceptionHandler(_ -> {});
+    channel
+        .pipeline()
+        .addFirst(
+            new DatacenterMarker(
+                () -> {
+                  registry.closed(connection);
+                  connection.handedOver();
+                  datacenters.accept(
+                      socket,
+                      () ->
+                          handler.identify(
+                              (InetSocketAddress) channel.remoteAddress(),
+                              (InetSocketAddress) channel.localAddress()));
+                },
+                () -> {
+                  if (tls != null) {
+                    tls.answer(channel, why -> refusals.add(from, why));
+                  }
+                }));
+  }
+
+  /** Sets what takes the connections of other datacenters, with what their addresses prove. */
+  public void acceptDatacenters(BiConsumer<NetSocket, Supplier<Caller>> taker) {
+    datacenters = taker;
+  }
+
+  private Caller caller(Channel channel) {
+    PeerCertificate certificate = tls == null ? null : PeerCertificate.of(channel);
+    return certificate == null
+        ? handler.identify(
+            (InetSocketAddress) channel.remoteAddress(), (InetSocketAddress) channel.localAddress())
+        : new Caller.Certificate(
+            certificate.certname(), certificate.role(), certificate.authRole());
+  }
+
+  /**
+   * Calls the agent of a node over the connection that the agent has opened. Completes on any
+   * thread. Fails at once with {@link CallFailure} if there is no such connection.
+   */
+  public CompletableFuture<Reply> call(String node, Call call) {
+    CompletableFuture<Reply> answer = new CompletableFuture<>();
+    loop.runOnContext(
+        _ -> {
+          AcceptedConnection agent = registry.agent(node);
+          if (agent == null) {
+            answer.completeExceptionally(new CallFailure(false, "it is not connected"));
+          } else {
+            agent.call(call, answer);
+          }
+        });
+    return answer.orTimeout(call.timeoutMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public void collect(MetricValues values) {
+    registry.collect(values);
+  }
+
+  /** Stops listening. */
+  public Future<Void> close() {
+    return server.close();
+  }
+}

@@ -1,0 +1,135 @@
+package io.discovery.rpc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.raft.Message;
+import io.discovery.rpc.wire.Frame;
+import io.discovery.rpc.wire.Response;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests the limits of the server port with many connections of client agents. */
+@Timeout(120)
+class ServerPortLimitsTest {
+  private static final PeerIdentity SERVER =
+      new PeerIdentity(new UUID(1, 1), new UUID(0, 1), "dc1", "server");
+
+  /** Maximum number of connections of one address. */
+  private static final int MAX_CONNECTIONS = 64;
+
+  private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+  private final List<Socket> open = new ArrayList<>();
+  private int port;
+
+  private final RpcHandler handler =
+      new RpcHandler() {
+        @Override
+        public boolean admits(InetAddress address) {
+          return true;
+        }
+
+        @Override
+        public void received(Message message) {}
+
+        @Override
+        public CompletionStage<Reply> called(PeerIdentity from, Call call) {
+          return new CompletableFuture<>();
+        }
+      };
+
+  @BeforeEach
+  void listen() throws Exception {
+    port =
+        new RpcServer(vertx, () -> SERVER, handler, null, MAX_CONNECTIONS, Duration.ofSeconds(60))
+            .listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .toCompletionStage()
+            .toCompletableFuture()
+            .get(30, TimeUnit.SECONDS);
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    for (Socket each : open) {
+      each.close();
+    }
+    Object _ = vertx.close().toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+  }
+
+  /** Sends a hello and returns the reply. */
+  private Frame hello(Socket socket) throws IOException {
+    open.add(socket);
+    PeerIdentity agent =
+        new PeerIdentity(UUID.randomUUID(), null, "dc1", "web" + open.size(), true);
+    Frame hello = Frame.newBuilder().setHello(agent.hello(ConnectionPurpose.CALLS)).build();
+    socket.getOutputStream().write(FrameReader.buffer(hello).getBytes());
+    return next(socket);
+  }
+
+  private static Frame next(Socket socket) throws IOException {
+    DataInputStream in = new DataInputStream(socket.getInputStream());
+    return Frame.parseFrom(in.readNBytes(in.readInt()));
+  }
+
+  private Socket connect() throws IOException {
+    return new Socket(InetAddress.getLoopbackAddress(), port);
+  }
+
+  @Test
+  void theConnectionsOfOneAddressAreLimited() throws IOException {
+    for (int i = 0; i < MAX_CONNECTIONS; i++) {
+      assertTrue(hello(connect()).hasHello());
+    }
+    String why = hello(connect()).getRefusal().getWhy();
+    assertTrue(why.contains("at most 64 from one address"), why);
+    assertTrue(why.contains("limits.rpc_max_conns_per_client"), why);
+  }
+
+  @Test
+  void theMemoryOfWaitingCallsIsLimited() throws IOException {
+    Socket socket = connect();
+    assertTrue(hello(socket).hasHello());
+    byte[] body = new byte[ConnectionPurpose.CALLS.maxFrameBytes / 2];
+    long calls = ConnectionRegistry.MAX_BYTES / body.length + 1;
+    for (int id = 1; id <= calls; id++) {
+      Call ask = new Call(Call.Method.FORWARD_HTTP, "", 60_000, body);
+      socket.getOutputStream().write(FrameReader.buffer(ask.frame(id, "dc1")).getBytes());
+    }
+    Response busy = next(socket).getResponse();
+    assertEquals(calls, busy.getId());
+    assertEquals(
+        "the calls in progress use too much memory; try again", busy.getBody().toStringUtf8());
+  }
+
+  @Test
+  void theMemoryOfIncompleteFramesIsLimited() throws IOException {
+    int half = ConnectionPurpose.CALLS.maxFrameBytes - 1;
+    byte[] begin = Buffer.buffer().appendInt(half + 1).appendBytes(new byte[half]).getBytes();
+    for (long bytes = 0; bytes <= ConnectionRegistry.MAX_BYTES; bytes += half) {
+      Socket socket = connect();
+      assertTrue(hello(socket).hasHello());
+      socket.getOutputStream().write(begin);
+    }
+    String why = next(open.getFirst()).getRefusal().getWhy();
+    assertEquals(
+        "incomplete frames use too much memory, and its frame was incomplete for the longest time",
+        why);
+  }
+}

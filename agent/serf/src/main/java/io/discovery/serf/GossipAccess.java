@@ -1,0 +1,28 @@
+package io.discovery.serf;
+
+import io.discovery.os.Enforcement;
+import java.net.InetAddress;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * How this member admits others, and is admitted by them.
+ *
+ * @param introduction proves this agent's identity to the server at an address, before it joins
+ *     there
+ * @param keys who manages the keys if the operator has set none
+ */
+public record GossipAccess(
+    Enforcement enforcement,
+    Function<InetAddress, CompletionStage<?>> introduction,
+    KeyManagement keys) {
+  /** Whether the servers manage the keys. */
+  public enum KeyManagement {
+    /** They do not. */
+    OFF,
+    /** This agent uses their key if there is one. TLS is being enabled or disabled. */
+    OPTIONAL,
+    /** They create a key. */
+    ON
+  }
+}

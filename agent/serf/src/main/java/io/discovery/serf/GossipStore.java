@@ -1,0 +1,212 @@
+package io.discovery.serf;
+
+import io.discovery.catalog.GossipKeys;
+import io.discovery.document.DocumentException;
+import io.discovery.document.Fields;
+import io.discovery.document.JsonDocument;
+import io.discovery.document.Problems;
+import io.discovery.document.Value;
+import io.discovery.gossip.GossipSnapshot;
+import io.discovery.gossip.keys.Key;
+import io.discovery.gossip.keys.Keyring;
+import io.discovery.gossip.message.Endpoint;
+import io.discovery.os.FileFailure;
+import io.discovery.os.PrivateFile;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores what a member needs after a restart: its keys, in the same file and format as Serf and
+ * Consul, and the addresses of other members. Its methods block; one thread at a time may use it.
+ */
+final class GossipStore {
+  private static final String KEYRING = "local.keyring";
+  private static final String MEMBERS = "members.json";
+  private static final String ADDRESSES = "addresses";
+  private static final String MANAGED = "managed.keyring";
+
+  private static final FileAttribute<Set<PosixFilePermission>> DIRECTORY =
+      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+
+  private final Path directory;
+
+  /**
+   * @param data data directory of the agent
+   */
+  GossipStore(Path data) {
+    directory = data.resolve("serf");
+  }
+
+  /**
+   * Returns the stored keys, or null if there is no such file.
+   *
+   * @throws IOException with the file and the remedy if the file cannot be used
+   */
+  @Nullable Keyring keyring() throws IOException {
+    Path file = directory.resolve(KEYRING);
+    if (!Files.exists(file)) {
+      return null;
+    }
+    try {
+      List<Key> keys = new ArrayList<>();
+      if (read(file) instanceof Value.Arr list) {
+        for (Value item : list.items()) {
+          keys.add(new Key(item instanceof Value.Text text ? text.text() : ""));
+        }
+      }
+      if (keys.isEmpty()) {
+        throw new IOException("the file contains no key");
+      }
+      return new Keyring(keys);
+    } catch (IOException | DocumentException | IllegalArgumentException e) {
+      throw new IOException(
+          "the keys in "
+              + file
+              + " cannot be used: "
+              + FileFailure.why(e)
+              + "; correct the file, or remove it to start with the key in encrypt",
+          e);
+    }
+  }
+
+  /**
+   * Returns the stored snapshot, or an empty one if it cannot be read: the other members have the
+   * same data.
+   */
+  GossipSnapshot snapshot() {
+    Path file = directory.resolve(MEMBERS);
+    if (!Files.exists(file)) {
+      return GossipSnapshot.NOTHING;
+    }
+    Problems problems = new Problems(file.toString());
+    try {
+      if (read(file) instanceof Value.Obj stored) {
+        Fields fields = Fields.of(stored, problems);
+        List<Endpoint> others = new ArrayList<>();
+        for (String each : fields.textList("members")) {
+          others.add(endpoint(each));
+        }
+        return new GossipSnapshot(
+            fields.integer("incarnation", 0, 0, Long.MAX_VALUE),
+            fields.integer("time", 0, 0, Long.MAX_VALUE),
+            fields.integer("event_time", 0, 0, Long.MAX_VALUE),
+            fields.integer("query_time", 0, 0, Long.MAX_VALUE),
+            others);
+      }
+    } catch (IOException | DocumentException | IllegalArgumentException e) {
+      System.getLogger("io.discovery.gossip")
+          .log(
+              System.Logger.Level.WARNING,
+              "addresses of members cannot be read file=%s why=%s; set one in retry_join"
+                  .formatted(file, FileFailure.why(e)));
+    }
+    return GossipSnapshot.NOTHING;
+  }
+
+  /** Returns the stored {@link KnownAddresses#snapshot}, as far as it can be read. */
+  Map<InetAddress, Long> addresses() {
+    Path file = directory.resolve(ADDRESSES);
+    Map<InetAddress, Long> found = new HashMap<>();
+    try {
+      for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+        int space = Math.max(0, line.indexOf(' '));
+        found.put(
+            InetAddress.ofLiteral(line.substring(0, space)),
+            Long.parseLong(line.substring(space + 1)));
+      }
+    } catch (IOException | IllegalArgumentException e) {
+      warnUnreadable(file, "former members must be admitted again");
+    }
+    return found;
+  }
+
+  /** Returns the stored keys of the servers; none if they cannot be read. */
+  GossipKeys managedKeys() {
+    Path file = directory.resolve(MANAGED);
+    try {
+      return Files.exists(file) ? GossipKeys.decode(Files.readAllBytes(file)) : GossipKeys.NONE;
+    } catch (IOException | IllegalArgumentException e) {
+      warnUnreadable(file, "the agent fetches the keys from a server");
+      return GossipKeys.NONE;
+    }
+  }
+
+  private static void warnUnreadable(Path file, String consequence) {
+    System.getLogger("io.discovery.gossip")
+        .log(
+            System.Logger.Level.WARNING,
+            "file is damaged or unreadable file=%s; %s".formatted(file, consequence));
+  }
+
+  private static Value read(Path file) throws IOException, DocumentException {
+    return JsonDocument.read(file.toString(), Files.readAllBytes(file));
+  }
+
+  private static Endpoint endpoint(String text) {
+    int colon = text.lastIndexOf(':');
+    String host = text.substring(0, Math.max(0, colon)).replace("[", "").replace("]", "");
+    return new Endpoint(InetAddress.ofLiteral(host), Integer.parseInt(text.substring(colon + 1)));
+  }
+
+  /** Stores the keys. */
+  void store(Keyring keyring) throws IOException {
+    write(KEYRING, list(keyring.keys().stream().map(Key::base64).toList()) + "\n");
+  }
+
+  /** Stores the keys of the servers. */
+  void store(GossipKeys keys) throws IOException {
+    write(MANAGED, new String(keys.encode(), StandardCharsets.US_ASCII));
+  }
+
+  /** Stores the known addresses, one in each line. */
+  void store(Map<InetAddress, Long> addresses) throws IOException {
+    StringBuilder text = new StringBuilder();
+    addresses.forEach(
+        (address, expiry) ->
+            text.append(address.getHostAddress()).append(' ').append(expiry).append('\n'));
+    write(ADDRESSES, text.toString());
+  }
+
+  /** Stores the snapshot. */
+  void store(GossipSnapshot now) throws IOException {
+    write(
+        MEMBERS,
+        ("{\"incarnation\": %d, \"time\": %d, \"event_time\": %d, \"query_time\": %d,"
+                + " \"members\": %s}\n")
+            .formatted(
+                now.incarnation(),
+                now.time(),
+                now.eventTime(),
+                now.queryTime(),
+                list(now.others().stream().map(Endpoint::toString).toList())));
+  }
+
+  /** Neither keys nor addresses contain characters that need escaping. */
+  private static String list(Collection<String> texts) {
+    return texts.stream()
+        .map(each -> "\n  \"" + each + "\"")
+        .collect(Collectors.joining(",", "[", "\n]"));
+  }
+
+  /** Replaces the file atomically; no other user may read it. */
+  private void write(String name, String content) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      Files.createDirectories(directory, DIRECTORY);
+    }
+    PrivateFile.replace(directory.resolve(name), content.getBytes(StandardCharsets.UTF_8));
+  }
+}

@@ -1,0 +1,173 @@
+package io.discovery.serf;
+
+import io.discovery.gossip.Input;
+import io.discovery.gossip.Output;
+import io.discovery.gossip.message.Endpoint;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Resolves addresses and joins the members there. Thread-safe. */
+final class JoinAddresses implements JoinRetry.Members {
+  /** Limit of concurrent joins of clients, because each has a thread for name lookups. */
+  private static final int MAX_JOINS = 8;
+
+  /** Timeout, longer than that of the core, s. */
+  private static final long TIMEOUT_SECONDS = 40;
+
+  /** Minimum time between two look-ups of the configured names for unknown senders, s. */
+  private static final long RESOLVE_SECONDS = 10;
+
+  private final AddressBook addresses;
+  private final Set<String> configured = new HashSet<>();
+  private final GossipAccess access;
+  private final Semaphore resolving = new Semaphore(1);
+  private final GossipEvents events;
+  private final InputSink post;
+  private final Semaphore joins = new Semaphore(MAX_JOINS);
+
+  /** Passes inputs to the core. */
+  interface InputSink {
+    void post(Input input) throws GossipFailure;
+  }
+
+  JoinAddresses(GossipSettings settings, GossipAccess access, GossipEvents events, InputSink post) {
+    addresses = new AddressBook(settings.listen(), settings.advertised());
+    configured.addAll(settings.joins().startJoin());
+    configured.addAll(settings.joins().retryJoin());
+    this.access = access;
+    this.events = events;
+    this.post = post;
+  }
+
+  /**
+   * Joins the member at an address. Completes with the number of members that answered; this agent
+   * itself counts.
+   */
+  CompletionStage<Integer> join(String address) {
+    if (!joins.tryAcquire()) {
+      return CompletableFuture.failedStage(GossipFailure.ofBusy());
+    }
+    CompletableFuture<Integer> joined = new CompletableFuture<>();
+    Thread.ofPlatform()
+        .daemon()
+        .name("gossip-names")
+        .start(
+            () -> {
+              try {
+                joined.complete(joinNow(address));
+              } catch (GossipFailure e) {
+                joined.completeExceptionally(e);
+              } catch (InterruptedException e) {
+                joined.completeExceptionally(new GossipFailure("the agent is stopping"));
+              } finally {
+                joins.release();
+              }
+            });
+    return joined;
+  }
+
+  private int joinNow(String address) throws GossipFailure, InterruptedException {
+    try {
+      List<Endpoint> found = addresses.find(address);
+      List<Endpoint> others = found.stream().filter(each -> !addresses.isSelf(each)).toList();
+      others.forEach(each -> events.known().addNamed(each.address()));
+      return others.isEmpty() ? found.size() : ask(others, new ArrayList<>());
+    } catch (IOException e) {
+      throw new GossipFailure(String.valueOf(e.getMessage()));
+    }
+  }
+
+  @Override
+  public boolean isAlone() {
+    return events.isAlone();
+  }
+
+  @Override
+  public int join(List<String> given) throws GossipFailure, InterruptedException {
+    List<Endpoint> others = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
+    for (String each : given) {
+      try {
+        find(each).stream()
+            .filter(found -> !addresses.isSelf(found) && !others.contains(found))
+            .forEach(others::add);
+      } catch (IOException e) {
+        errors.add(String.valueOf(e.getMessage()));
+      }
+    }
+    if (others.isEmpty()) {
+      throw new GossipFailure(
+          errors.isEmpty()
+              ? "all addresses are those of this agent itself"
+              : String.join("; ", errors));
+    }
+    return ask(others, errors);
+  }
+
+  private List<Endpoint> find(String address) throws IOException {
+    List<Endpoint> found = addresses.find(address);
+    if (configured.contains(address)) {
+      found.forEach(each -> events.known().addConfigured(each.address()));
+    }
+    return found;
+  }
+
+  /** Resolves the configured names in the background, because they may have new addresses. */
+  void resolveAgain() {
+    if (!configured.isEmpty() && resolving.tryAcquire()) {
+      Thread.ofPlatform().daemon().name("gossip-names").start(this::resolveConfigured);
+    }
+  }
+
+  private void resolveConfigured() {
+    for (String each : configured) {
+      try {
+        var _ = find(each);
+      } catch (IOException e) {
+        // A join reports this error.
+      }
+    }
+    CompletableFuture.delayedExecutor(RESOLVE_SECONDS, TimeUnit.SECONDS)
+        .execute(resolving::release);
+  }
+
+  /** A failure is ignored: the other member may be a client agent, or admit this one anyway. */
+  private CompletableFuture<?> introduce(List<Endpoint> others) {
+    return CompletableFuture.allOf(
+            others.stream()
+                .map(each -> access.introduction().apply(each.address()).toCompletableFuture())
+                .toArray(CompletableFuture[]::new))
+        .handle((_, _) -> true);
+  }
+
+  private int ask(List<Endpoint> others, List<String> errors)
+      throws GossipFailure, InterruptedException {
+    long id = events.nextId();
+    CompletableFuture<Output.Event.JoinEnded> ended = events.joined(id);
+    try {
+      introduce(others).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      post.post(new Input.Join(id, others, true));
+      Output.Event.JoinEnded result = ended.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      if (result.contacted() > 0) {
+        return result.contacted();
+      }
+      errors.addAll(result.errors());
+    } catch (TimeoutException e) {
+      errors.add("no answer within " + TIMEOUT_SECONDS + " s");
+    } catch (ExecutionException e) {
+      errors.add(String.valueOf(e.getMessage()));
+    } finally {
+      events.forget(id);
+    }
+    throw new GossipFailure(String.join("; ", errors));
+  }
+}

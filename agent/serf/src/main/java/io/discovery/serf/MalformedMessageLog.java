@@ -1,0 +1,45 @@
+package io.discovery.serf;
+
+import io.discovery.gossip.message.Endpoint;
+import java.net.InetAddress;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Logs messages that cannot be decoded, with their senders. A sender of many such messages cannot
+ * fill the log. Only the gossip thread uses it.
+ */
+final class MalformedMessageLog {
+  private static final System.Logger LOG = System.getLogger("io.discovery.gossip");
+
+  /**
+   * Limit of addresses that are counted. Beyond it nothing is logged about others before {@link
+   * #RESET_NANOS} have passed.
+   */
+  private static final int MAX_ADDRESSES = 64;
+
+  private static final long RESET_NANOS = 3_600_000_000_000L;
+
+  private final Map<InetAddress, Long> times = new HashMap<>();
+  private long since = System.nanoTime();
+
+  /**
+   * Adds a malformed message. The first, the 16th, the 256th and so on of an address are logged.
+   */
+  void add(Endpoint from, String what, String why) {
+    if (times.size() == MAX_ADDRESSES && !times.containsKey(from.address())) {
+      if (System.nanoTime() - since < RESET_NANOS) {
+        return;
+      }
+      times.clear();
+      since = System.nanoTime();
+    }
+    long number = times.merge(from.address(), 1L, Long::sum);
+    if (Long.bitCount(number) == 1 && Long.numberOfTrailingZeros(number) % 4 == 0) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "%s dropped from=%s times=%d why=%s; if the sender is a member, compare its encrypt key, or see in its log why the servers give it no key"
+              .formatted(what, from, number, why));
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package io.discovery.serf;
+
+import io.discovery.gossip.Member;
+import io.discovery.gossip.message.Endpoint;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The tags of a member, with the same names and values as those of Consul agents. Programs that
+ * list members, of Consul or of discovery, recognize servers by them.
+ */
+public final class Tags {
+  /**
+   * Version of Consul's protocol between agents that is used, and the highest that is supported.
+   */
+  private static final String PROTOCOL = "2";
+
+  private static final String PROTOCOL_MAX = "3";
+
+  /** Version of Consul's Raft protocol, by which its tools evaluate servers. */
+  private static final String RAFT = "3";
+
+  /** Role of servers. */
+  private static final String SERVER = "consul";
+
+  private static final String CLIENT = "node";
+
+  /** Marks an agent that restarts. Consul agents have no such tag and ignore it. */
+  private static final String RESTARTS = "restarts";
+
+  /** Marks an agent that fetches the gossip keys from the servers. */
+  private static final String MANAGED_KEYS = "managed_keys";
+
+  private Tags() {}
+
+  /**
+   * Returns the tags of any agent.
+   *
+   * @param id UUID of the node
+   * @param build version, a colon, revision
+   */
+  private static Map<String, String> common(String datacenter, String id, String build) {
+    Map<String, String> tags = new TreeMap<>();
+    tags.put("acls", "0");
+    tags.put("build", build + ":");
+    tags.put("dc", datacenter);
+    tags.put("id", id);
+    tags.put("segment", "");
+    tags.put("vsn", PROTOCOL);
+    tags.put("vsn_max", PROTOCOL_MAX);
+    tags.put("vsn_min", PROTOCOL);
+    return tags;
+  }
+
+  /**
+   * Returns the tags of a server.
+   *
+   * @param port for other servers and for client agents
+   * @param expect number of servers with which the cluster is formed
+   * @param tls whether it requests a certificate from clients
+   */
+  public static Map<String, String> server(
+      String datacenter, String id, String build, int port, int expect, boolean tls) {
+    Map<String, String> tags = common(datacenter, id, build);
+    tags.put("role", SERVER);
+    tags.put("port", Integer.toString(port));
+    tags.put("raft_vsn", RAFT);
+    if (expect == 1) {
+      tags.put("bootstrap", "1");
+    } else {
+      tags.put("expect", Integer.toString(expect));
+    }
+    if (tls) {
+      tags.put("use_tls", "1");
+    }
+    return tags;
+  }
+
+  /** Returns the tags of a client agent. */
+  public static Map<String, String> client(String datacenter, String id, String build) {
+    Map<String, String> tags = common(datacenter, id, build);
+    tags.put("role", CLIENT);
+    return tags;
+  }
+
+  /** Returns the tags of an agent from its stop until it has started again. */
+  static Map<String, String> restarting(Map<String, String> usual) {
+    Map<String, String> tags = new TreeMap<>(usual);
+    tags.put(RESTARTS, "1");
+    return tags;
+  }
+
+  /** Returns the tags of an agent that fetches the gossip keys from the servers. */
+  static Map<String, String> withManagedKeys(Map<String, String> usual) {
+    Map<String, String> tags = new TreeMap<>(usual);
+    tags.put(MANAGED_KEYS, "1");
+    return tags;
+  }
+
+  /** Whether the member fetches the gossip keys from the servers. */
+  public static boolean hasManagedKeys(Member member) {
+    return member.tags().containsKey(MANAGED_KEYS);
+  }
+
+  static boolean isServer(Member member) {
+    return SERVER.equals(member.tags().get("role"));
+  }
+
+  /** Whether the member announced a restart before it stopped. */
+  public static boolean isRestarting(Member member) {
+    return member.tags().containsKey(RESTARTS);
+  }
+
+  /** Whether the member is an agent of that datacenter, and not a plain Serf agent in its pool. */
+  public static boolean isAgent(Member member, String datacenter) {
+    String role = member.tags().get("role");
+    return datacenter.equals(member.tags().get("dc"))
+        && (SERVER.equals(role) || CLIENT.equals(role));
+  }
+
+  /**
+   * Returns the address on which a server of that datacenter listens for other servers, {@code
+   * ip:port}, or an empty text for any other member.
+   */
+  public static String serverAddress(Member member, String datacenter) {
+    String port = member.tags().getOrDefault("port", "");
+    if (!SERVER.equals(member.tags().get("role"))
+        || !datacenter.equals(member.tags().get("dc"))
+        || !port.matches("[0-9]{1,5}")) {
+      return "";
+    }
+    return new Endpoint(member.endpoint().address(), Integer.parseInt(port)).toString();
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.serf;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,105 @@
+package io.discovery.server;
+
+import io.discovery.raft.Configuration;
+import io.discovery.raft.Member;
+import io.discovery.raft.Status;
+import io.discovery.raft.Timing;
+import io.discovery.rpc.PeerConnections;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The servers with which this server communicates, and which may connect to it: the members in its
+ * log. The log of a server that has just joined begins with older configurations, which may lack
+ * the leader. So until the log contains this server itself, the member list that the cluster sent
+ * is used. If a server has moved, the members of the datacenter know its new address before the log
+ * does, because a log entry needs a majority that can communicate.
+ */
+final class ClusterPeers {
+  private static final System.Logger LOG = System.getLogger("io.discovery.cluster");
+
+  private final UUID self;
+  private final Path directory;
+  private final PeerConnections connections;
+  private final ConnectionPolicy policy;
+  private final long silenceMillis;
+  private List<Member> received = List.of();
+  private List<Member> current = List.of();
+  private Map<UUID, String> gossipAddresses = Map.of();
+  private boolean removed;
+  private @Nullable UUID leader;
+
+  ClusterPeers(
+      UUID self,
+      Path directory,
+      PeerConnections connections,
+      ConnectionPolicy policy,
+      Timing timing) {
+    this.self = self;
+    this.directory = directory;
+    this.connections = connections;
+    this.policy = policy;
+    this.silenceMillis = TimeUnit.NANOSECONDS.toMillis(timing.electionNanos() / 2);
+  }
+
+  /** Uses the members in this server's log. */
+  synchronized void statusChanged(Status status) {
+    if (status.configuration().equals(Configuration.NONE)) {
+      return;
+    }
+    if (containsSelf(status.configuration().members())) {
+      received = List.of();
+    }
+    use(containsSelf(received) ? received : status.reachable());
+    boolean belongs = containsSelf(received) || containsSelf(status.reachable());
+    if (!belongs && !removed) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "this server was removed from its cluster, and answers with its last state; to have it"
+              + " join again, stop it, empty "
+              + directory
+              + " and start it");
+    }
+    removed = !belongs;
+    UUID next = status.leader();
+    if (next != null && !next.equals(leader)) {
+      leader = next;
+      connections.leads(next, silenceMillis);
+    }
+  }
+
+  /** Uses the member list that a member of the cluster sent. */
+  synchronized void receivedMembers(Configuration members, @Nullable Status now) {
+    if (now == null || !containsSelf(now.configuration().members())) {
+      received = members.members();
+      use(received);
+    }
+  }
+
+  /** Uses the server addresses that the datacenter's members know. */
+  synchronized void found(Map<UUID, String> addresses) {
+    if (!gossipAddresses.equals(addresses)) {
+      gossipAddresses = Map.copyOf(addresses);
+      use(current);
+    }
+  }
+
+  private boolean containsSelf(List<Member> members) {
+    return members.stream().anyMatch(each -> each.id().equals(self));
+  }
+
+  private void use(List<Member> members) {
+    current = members;
+    connections.members(members.stream().map(this::withCurrentAddress).toList());
+    policy.members(connections.addresses());
+  }
+
+  private Member withCurrentAddress(Member member) {
+    String address = gossipAddresses.getOrDefault(member.id(), member.address());
+    return new Member(member.id(), address, member.suffrage());
+  }
+}

@@ -1,0 +1,18 @@
+package io.discovery.server;
+
+import io.discovery.rpc.Call;
+import io.discovery.rpc.Reply;
+import java.net.InetAddress;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * What a server does for agents that want to take part in gossip. Called on the servers' event
+ * loop; must not block.
+ */
+public interface GossipAdmission {
+  /** An agent at that address has proven its identity. */
+  void invite(InetAddress address);
+
+  /** Answers INTRODUCE or GOSSIP_KEYS of an agent with a verified certificate. */
+  CompletionStage<Reply> keys(Call call);
+}

@@ -1,0 +1,117 @@
+package io.discovery.server;
+
+import io.discovery.os.Failures;
+import io.discovery.raft.Configuration;
+import io.discovery.raft.Status;
+import io.discovery.raft.bootstrap.JoinableCluster;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.PeerConnections;
+import io.discovery.rpc.Reply;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the servers of a cluster to accept this server, or to record its current address. */
+final class JoinRequest {
+  private static final System.Logger LOG = System.getLogger("io.discovery.cluster");
+
+  /** Pause between two attempts, ms. */
+  private static final long PAUSE_MILLIS = 1_000;
+
+  private static final int CALL_MILLIS = 5_000;
+
+  private final UUID self;
+  private final LeaderProxy leader;
+  private final ClusterPeers peers;
+  private final PeerConnections connections;
+  private final ClusterSettings settings;
+  private final Consumer<String> copied;
+  private final AtomicBoolean refused = new AtomicBoolean();
+  private final AtomicBoolean inProgress = new AtomicBoolean();
+  private int attempts;
+
+  /**
+   * @param copied gets the leader's refusal of a {@link CopiedServer}, once; may block
+   */
+  JoinRequest(
+      UUID self,
+      LeaderProxy leader,
+      ClusterPeers peers,
+      PeerConnections connections,
+      ClusterSettings settings,
+      Consumer<String> copied) {
+    this.self = self;
+    this.leader = leader;
+    this.peers = peers;
+    this.connections = connections;
+    this.settings = settings;
+    this.copied = copied;
+  }
+
+  /** Asks a cluster to accept this server, unless a request is in progress. */
+  void join(JoinableCluster joinable, Consumer<UUID> onAccepted) {
+    if (inProgress.compareAndSet(false, true)) {
+      var _ =
+          connections
+              .call(joinable.address(), request())
+              .handle(this::accepted)
+              .thenAccept(
+                  wasAccepted -> {
+                    if (wasAccepted) {
+                      LOG.log(
+                          System.Logger.Level.INFO, "accepted by cluster=" + joinable.cluster());
+                      onAccepted.accept(joinable.cluster());
+                    }
+                    later(() -> inProgress.set(false));
+                  });
+    }
+  }
+
+  /**
+   * Asks the cluster once to record the current address of this server, which is a member already.
+   */
+  CompletionStage<Boolean> ask(Status now) {
+    CompletionStage<Reply> asked = now.leads() ? leader.call(request()) : askNext();
+    return asked.handle(this::accepted);
+  }
+
+  private CompletionStage<Reply> askNext() {
+    List<String> addresses = new ArrayList<>(settings.addresses());
+    addresses.addAll(connections.addresses());
+    addresses.remove(settings.address());
+    return addresses.isEmpty()
+        ? CompletableFuture.completedStage(
+            Reply.of(Reply.Status.NOT_LEADER, "no other server is known yet"))
+        : connections.call(addresses.get(attempts++ % addresses.size()), request());
+  }
+
+  private Call request() {
+    byte[] body = RpcBodies.encode(new RpcBodies.JoinBody(self, settings.address()));
+    return new Call(Call.Method.JOIN, "", CALL_MILLIS, body);
+  }
+
+  /** Returns whether the request was accepted. The reply contains the members of the cluster. */
+  private boolean accepted(@Nullable Reply reply, @Nullable Throwable failure) {
+    if (reply != null && CopiedServer.isRefusal(reply) && refused.compareAndSet(false, true)) {
+      var _ = CompletableFuture.runAsync(() -> copied.accept(reply.text()));
+    }
+    if (reply == null || reply.status() != Reply.Status.DONE) {
+      String why = reply == null ? Failures.reason(failure) : reply.text();
+      LOG.log(System.Logger.Level.DEBUG, "not accepted yet: " + why);
+      return false;
+    }
+    peers.receivedMembers(Configuration.decode(reply.body()), leader.status());
+    return true;
+  }
+
+  private void later(Runnable what) {
+    CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+        .execute(what);
+  }
+}

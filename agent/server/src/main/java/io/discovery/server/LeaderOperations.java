@@ -1,0 +1,243 @@
+package io.discovery.server;
+
+import io.discovery.catalog.Command;
+import io.discovery.raft.Configuration;
+import io.discovery.raft.Member;
+import io.discovery.raft.MemberChange;
+import io.discovery.raft.Outcome;
+import io.discovery.raft.Status;
+import io.discovery.raft.bootstrap.PeerStatus;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.PeerConnections;
+import io.discovery.rpc.Reply;
+import io.discovery.server.consensus.Consensus;
+import io.discovery.server.consensus.ProposalResult;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** Operations that only the leader can perform, except commands. Any thread. */
+final class LeaderOperations {
+  private static final System.Logger LOG = System.getLogger("io.discovery.cluster");
+
+  /** A server counts as alive if its last message is at most this old, ms. */
+  private static final long ALIVE_MILLIS = 2_000;
+
+  /**
+   * Maximum time for which a stopping leader waits for its successor, ns. A transfer takes a few
+   * milliseconds.
+   */
+  private static final long TRANSFER_NANOS = 300_000_000L;
+
+  private static final long POLL_NANOS = 2_000_000L;
+
+  private final Consensus<Command.Result> log;
+  private final PeerConnections connections;
+  private final AutopilotLoop autopilot;
+  private final BootstrapLoop bootstrap;
+  private final AtomicReference<RpcBodies.@Nullable JoinBody> lastCopy = new AtomicReference<>();
+
+  LeaderOperations(
+      Consensus<Command.Result> log,
+      PeerConnections connections,
+      AutopilotLoop autopilot,
+      BootstrapLoop bootstrap) {
+    this.log = log;
+    this.connections = connections;
+    this.autopilot = autopilot;
+    this.bootstrap = bootstrap;
+  }
+
+  /** Returns the status of this server. */
+  Status status() {
+    return log.status();
+  }
+
+  /** Performs the requested operation. */
+  CompletionStage<Reply> called(Call call) {
+    try {
+      return switch (call.method()) {
+        case JOIN -> join(RpcBodies.joining(call.body()));
+        case OPERATE ->
+            switch (RpcBodies.operatorRequest(call.body())) {
+              case RpcBodies.OperatorRequest.Remove r -> remove(r.server());
+              case RpcBodies.OperatorRequest.Leave l -> leave(l.server());
+              case RpcBodies.OperatorRequest.Transfer t -> transfer(t.to());
+              case RpcBodies.OperatorRequest.GetHealth _ -> reportHealth();
+            };
+        case BOOTSTRAP_STATUS,
+            SUBMIT,
+            RENEW,
+            FORWARD_HTTP,
+            NEXT_PART,
+            FOLLOW,
+            SERVER_STATE,
+            AUTHORIZE,
+            INTRODUCE,
+            GOSSIP_KEYS,
+            POLL,
+            ANNOUNCE,
+            CHANGE_DATACENTERS ->
+            throw new IllegalArgumentException("this method is not for the leader only");
+      };
+    } catch (IllegalArgumentException e) {
+      return done(Reply.Status.REFUSED, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Transfers leadership before this server stops. Blocks for a moment. */
+  void handOver() {
+    if (!log.status().leads()) {
+      return;
+    }
+    var _ = transfer(null);
+    long end = System.nanoTime() + TRANSFER_NANOS;
+    while (log.status().leads()
+        && log.status().configuration().voters().size() > 1
+        && System.nanoTime() < end) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+  }
+
+  private CompletionStage<Reply> reportHealth() {
+    List<MemberHealth> found =
+        autopilot.health().stream().map(LeaderOperations::toMemberHealth).toList();
+    return found.isEmpty()
+        ? done(Reply.Status.NOT_LEADER, "No cluster leader")
+        : CompletableFuture.completedStage(new Reply(Reply.Status.DONE, RpcBodies.encode(found)));
+  }
+
+  private static MemberHealth toMemberHealth(Autopilot.Health health) {
+    long silent = health.lastContactNanos();
+    return new MemberHealth(
+        health.member().id(),
+        health.healthy(),
+        silent == Long.MAX_VALUE ? -1 : TimeUnit.NANOSECONDS.toMillis(silent),
+        health.lastIndex(),
+        TimeUnit.NANOSECONDS.toMillis(health.sinceNanos()));
+  }
+
+  private CompletionStage<Reply> join(RpcBodies.JoinBody server) {
+    Member known = log.status().configuration().find(server.server());
+    if (known == null || known.address().isEmpty()) {
+      return record(server, known);
+    }
+    if (known.address().equals(server.address())) {
+      return CompletableFuture.completedStage(members());
+    }
+    return bootstrap
+        .statusAt(known.address())
+        .thenCompose(
+            there ->
+                there.filter(each -> isOriginal(each, server)).isPresent()
+                    ? refuseCopy(known, server)
+                    : record(server, known));
+  }
+
+  /** A server that listens on all interfaces may itself answer at its previous address. */
+  private static boolean isOriginal(PeerStatus there, RpcBodies.JoinBody server) {
+    return there.self().equals(server.server()) && !there.address().equals(server.address());
+  }
+
+  private CompletionStage<Reply> refuseCopy(Member original, RpcBodies.JoinBody copy) {
+    Reply refusal = CopiedServer.refusal(original.id(), original.address(), copy.address());
+    // A copy of an older version does not stop, and asks again each second.
+    if (!copy.equals(lastCopy.getAndSet(copy))) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "server refused: " + refusal.text() + "; empty the data directory of the copy");
+    }
+    return CompletableFuture.completedStage(refusal);
+  }
+
+  private CompletionStage<Reply> record(RpcBodies.JoinBody server, @Nullable Member known) {
+    LOG.log(
+        System.Logger.Level.INFO,
+        known == null
+            ? "server joins server=" + server.server() + " address=" + server.address()
+            : "server has moved server=" + server.server() + " address=" + server.address());
+    MemberChange change =
+        known == null
+            ? new MemberChange.Add(server.server(), server.address(), false)
+            : new MemberChange.Readdress(server.server(), server.address());
+    return log.change(change).thenApply(this::changed);
+  }
+
+  private CompletionStage<Reply> remove(UUID server) {
+    if (log.status().configuration().find(server) == null) {
+      return done(Reply.Status.REFUSED, "server " + server + " is not a member of the cluster");
+    }
+    LOG.log(System.Logger.Level.INFO, "server removed server=" + server);
+    return log.change(new MemberChange.Remove(server)).thenApply(this::changed);
+  }
+
+  /** Removes a server at its own request, unless the other voters would lose their quorum. */
+  private CompletionStage<Reply> leave(UUID server) {
+    Configuration now = log.status().configuration();
+    List<UUID> others = new ArrayList<>(now.voters());
+    if (!others.remove(server)) {
+      return now.find(server) == null ? done(Reply.Status.DONE, "") : remove(server);
+    }
+    long alive = others.stream().filter(this::isAlive).count();
+    if (alive <= others.size() / 2) {
+      return done(
+          Reply.Status.REFUSED,
+          "leaving would stop the cluster: of the %d other voters %d answer, %d are needed; start"
+                  .formatted(others.size(), alive, others.size() / 2 + 1)
+              + " more servers first, or force it");
+    }
+    return remove(server);
+  }
+
+  private boolean isAlive(UUID server) {
+    long silent = connections.lastContactMillis(server);
+    return server.equals(log.identity().server()) || (silent >= 0 && silent <= ALIVE_MILLIS);
+  }
+
+  private CompletionStage<Reply> transfer(@Nullable UUID wanted) {
+    UUID to = wanted == null ? mostRecentVoter() : wanted;
+    if (to == null || !log.status().configuration().voters().contains(to)) {
+      return done(
+          Reply.Status.REFUSED,
+          to == null ? "no other voter answers" : "server " + to + " is not a voter");
+    }
+    log.transfer(to);
+    return done(Reply.Status.DONE, to.toString());
+  }
+
+  /** Returns the other voter with the most recent message, or null. */
+  private @Nullable UUID mostRecentVoter() {
+    return log.status().configuration().voters().stream()
+        .filter(each -> !each.equals(log.identity().server()) && isAlive(each))
+        .min(Comparator.comparingLong(connections::lastContactMillis))
+        .orElse(null);
+  }
+
+  private Reply changed(ProposalResult<Command.Result> answer) {
+    return switch (answer) {
+      case ProposalResult.Applied<Command.Result> _ -> members();
+      case ProposalResult.Failed<Command.Result> failed ->
+          switch (failed.why()) {
+            case Outcome.NotLeader _ -> Reply.of(Reply.Status.NOT_LEADER, "No cluster leader");
+            case Outcome.Rejected r -> Reply.of(Reply.Status.BUSY, r.why());
+            case Outcome.Indeterminate i -> Reply.of(Reply.Status.UNKNOWN, i.why());
+          };
+    };
+  }
+
+  private Reply members() {
+    Configuration now = log.status().configuration();
+    return new Reply(Reply.Status.DONE, now.encode());
+  }
+
+  private static CompletionStage<Reply> done(Reply.Status status, String text) {
+    return CompletableFuture.completedStage(Reply.of(status, text));
+  }
+}

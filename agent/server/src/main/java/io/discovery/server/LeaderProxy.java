@@ -1,0 +1,177 @@
+package io.discovery.server;
+
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.CommandFailure;
+import io.discovery.backend.clientrpc.LeaderCalls;
+import io.discovery.raft.Member;
+import io.discovery.raft.Status;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.PeerConnections;
+import io.discovery.rpc.Reply;
+import io.discovery.server.replica.LeaderConnection;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests to the leader: to another server over the network, or directly if this server is
+ * the leader. Any thread.
+ */
+public final class LeaderProxy implements LeaderConnection {
+  /** Timeout for changes of members and transfers of leadership, ms. */
+  private static final int OPERATION_MILLIS = 10_000;
+
+  /** Longest wait for the successor of a transfer, ns; it needs one round of votes. */
+  private static final long TRANSFER_NANOS = 5_000_000_000L;
+
+  private static final long POLL_MILLIS = 20;
+
+  private final UUID self;
+  private final String ownAddress;
+  private final PeerConnections connections;
+  private volatile @Nullable LeaderOperations operations;
+
+  LeaderProxy(UUID self, String ownAddress, PeerConnections connections) {
+    this.self = self;
+    this.ownAddress = ownAddress;
+    this.connections = connections;
+  }
+
+  /**
+   * Sets the operations that are used while this server is the leader. Called once it has a log.
+   */
+  void operateWith(LeaderOperations opened) {
+    operations = opened;
+  }
+
+  /** Returns the status of this server, or null if it has no cluster yet. */
+  @Nullable Status status() {
+    LeaderOperations opened = operations;
+    return opened == null ? null : opened.status();
+  }
+
+  /** Returns the id of the leader, or null if no leader is known. */
+  @Nullable UUID id() {
+    Status now = status();
+    return now == null ? null : now.leader();
+  }
+
+  /** Returns the {@code ip:port} of the leader in a status, or an empty string. */
+  public String address(Status status) {
+    UUID leader = status.leader();
+    if (leader == null) {
+      return "";
+    }
+    if (leader.equals(self)) {
+      // The address in the log may be outdated, because the machine may have a new one.
+      return ownAddress;
+    }
+    Member member = status.configuration().find(leader);
+    return member == null ? connections.address(leader) : member.address();
+  }
+
+  @Override
+  public CompletionStage<CatalogAccess.Applied> submit(
+      UUID leader, byte[] command, int timeoutMillis) {
+    return call(leader, new Call(Call.Method.SUBMIT, "", timeoutMillis, command))
+        .handle(LeaderCalls::outcome)
+        .thenCompose(outcome -> outcome);
+  }
+
+  /** Calls another server, which this server takes for the leader. */
+  CompletionStage<Reply> call(UUID leader, Call call) {
+    String address = connections.address(leader);
+    return address.isEmpty() ? noLeader() : connections.call(address, call);
+  }
+
+  /** Sends a request to the leader, which may be this server. */
+  CompletionStage<Reply> call(Call call) {
+    LeaderOperations opened = operations;
+    UUID leader = id();
+    if (opened == null || leader == null) {
+      return noLeader();
+    }
+    if (leader.equals(self)) {
+      return opened.called(call);
+    }
+    return call(leader, call)
+        .exceptionally(f -> Reply.of(Reply.Status.UNKNOWN, String.valueOf(f.getMessage())));
+  }
+
+  private static CompletionStage<Reply> noLeader() {
+    return CompletableFuture.completedStage(Reply.of(Reply.Status.NOT_LEADER, "No cluster leader"));
+  }
+
+  private CompletionStage<Reply> operate(RpcBodies.OperatorRequest operating) {
+    return call(new Call(Call.Method.OPERATE, "", OPERATION_MILLIS, RpcBodies.encode(operating)))
+        .thenCompose(LeaderCalls::done);
+  }
+
+  /** Removes a server from the cluster; fails with {@link CommandFailure}. */
+  public CompletionStage<@Nullable Void> remove(UUID member) {
+    return operate(new RpcBodies.OperatorRequest.Remove(member)).thenApply(_ -> null);
+  }
+
+  /**
+   * Transfers leadership to another voter. Completes with its id when this server knows it as the
+   * leader; fails with {@link CommandFailure}.
+   *
+   * @param to the new leader, or null for any other voter
+   */
+  public CompletionStage<String> transfer(@Nullable UUID to) {
+    return operate(new RpcBodies.OperatorRequest.Transfer(to))
+        .thenCompose(reply -> awaitLeader(reply.text(), System.nanoTime() + TRANSFER_NANOS));
+  }
+
+  /** The leader answers when the transfer begins, and abandons it without notice. */
+  private CompletionStage<String> awaitLeader(String wanted, long end) {
+    if (wanted.equals(String.valueOf(id()))) {
+      return CompletableFuture.completedStage(wanted);
+    }
+    if (System.nanoTime() - end > 0) {
+      return CompletableFuture.failedStage(
+          new CommandFailure(
+              CommandFailure.Kind.REFUSED,
+              "server %s has not become the leader; check that it runs and has caught up"
+                  .formatted(wanted)));
+    }
+    return CompletableFuture.runAsync(
+            () -> {}, CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS))
+        .thenCompose(_ -> awaitLeader(wanted, end));
+  }
+
+  /**
+   * Removes this server from the cluster permanently. Completes when the cluster has committed the
+   * removal. Fails with {@link CommandFailure} if the other servers would lose their quorum.
+   *
+   * @param force whether to leave in any case
+   */
+  public CompletionStage<@Nullable Void> leaveCluster(boolean force) {
+    Status now = status();
+    if (now == null || now.configuration().voters().equals(List.of(self))) {
+      return CompletableFuture.completedStage(null);
+    }
+    return operate(
+            force
+                ? new RpcBodies.OperatorRequest.Remove(self)
+                : new RpcBodies.OperatorRequest.Leave(self))
+        .thenApply(_ -> null);
+  }
+
+  /** Returns the health of the members as the leader sees it. Fails with {@link CommandFailure}. */
+  public CompletionStage<List<MemberHealth>> health() {
+    return operate(new RpcBodies.OperatorRequest.GetHealth())
+        .thenApply(reply -> RpcBodies.healths(reply.body()));
+  }
+
+  /** Transfers leadership before this server stops. Blocks for a moment. */
+  public void handOver() {
+    LeaderOperations opened = operations;
+    if (opened != null) {
+      opened.handOver();
+    }
+  }
+}

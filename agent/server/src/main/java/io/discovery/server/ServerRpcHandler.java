@@ -1,0 +1,210 @@
+package io.discovery.server;
+
+import io.discovery.acl.Caller;
+import io.discovery.backend.CommandFailure;
+import io.discovery.backend.access.LocalUsers;
+import io.discovery.backend.clientrpc.ClientAuthorization;
+import io.discovery.backend.clientrpc.ClientRpcHandler;
+import io.discovery.backend.clientrpc.LeaderCalls;
+import io.discovery.catalog.Command;
+import io.discovery.os.SocketOwners;
+import io.discovery.raft.Message;
+import io.discovery.raft.bootstrap.PeerStatus;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.PeerConnections;
+import io.discovery.rpc.PeerIdentity;
+import io.discovery.rpc.Reply;
+import io.discovery.rpc.RpcHandler;
+import io.discovery.server.consensus.Consensus;
+import io.discovery.server.replica.ReplicatedCatalog;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Handles the messages and calls of other agents. On the servers' event loop. */
+final class ServerRpcHandler implements RpcHandler {
+  private static final Set<Call.Method> FOR_CLIENTS =
+      EnumSet.of(
+          Call.Method.SUBMIT,
+          Call.Method.FORWARD_HTTP,
+          Call.Method.NEXT_PART,
+          Call.Method.FOLLOW,
+          Call.Method.POLL,
+          Call.Method.SERVER_STATE,
+          Call.Method.AUTHORIZE,
+          Call.Method.INTRODUCE,
+          Call.Method.GOSSIP_KEYS);
+
+  private final ServerCluster cluster;
+  private final ConnectionPolicy policy;
+  private final PeerConnections connections;
+  private final BootstrapLoop bootstrap;
+  private final ClientRpcHandler clients;
+  private final ClientAuthorization authorization;
+
+  ServerRpcHandler(
+      ServerCluster cluster,
+      ConnectionPolicy policy,
+      PeerConnections connections,
+      BootstrapLoop bootstrap,
+      ClientRpcHandler clients) {
+    this.cluster = cluster;
+    this.policy = policy;
+    this.connections = connections;
+    this.bootstrap = bootstrap;
+    this.clients = clients;
+    authorization = clients.authorization();
+  }
+
+  @Override
+  public boolean admits(InetAddress address) {
+    return policy.admits(address) || authorization.access().isTrusted(address);
+  }
+
+  @Override
+  public Caller identify(InetSocketAddress client, InetSocketAddress server) {
+    return LocalUsers.isLocal(client, server)
+            && !authorization.access().isTrusted(client.getAddress())
+        ? LocalUsers.byId(SocketOwners.ofTcp(client, server))
+        : new Caller.Host(client.getAddress().getHostAddress(), isProof(client.getAddress()));
+  }
+
+  private boolean isProof(InetAddress address) {
+    return cluster.negotiatesTls() ? authorization.access().isTrusted(address) : admits(address);
+  }
+
+  @Override
+  public void introduced(PeerIdentity peer, Call call, InetAddress address) {
+    GossipAdmission admission = cluster.admission();
+    // An address must not prove itself, or a pruned member would stay admitted.
+    PeerIdentity proof =
+        peer.caller() instanceof Caller.Host host
+            ? peer.withCaller(new Caller.Host(host.address(), false))
+            : peer;
+    if (admission != null && authorization.admits(proof, call)) {
+      admission.invite(address);
+    }
+  }
+
+  @Override
+  public @Nullable String rejectionReason(PeerIdentity peer) {
+    return authorization.denial(peer, "");
+  }
+
+  @Override
+  public boolean mayAnswerFor(PeerIdentity peer, String node) {
+    return authorization.mayAnswerFor(withCurrentTrust(peer), node);
+  }
+
+  /** An agent may become a member after it has connected. */
+  private PeerIdentity withCurrentTrust(PeerIdentity peer) {
+    return peer.caller() instanceof Caller.Host(String address, boolean trusted)
+            && !trusted
+            && isProof(InetAddress.ofLiteral(address))
+        ? peer.withCaller(new Caller.Host(address, true))
+        : peer;
+  }
+
+  @Override
+  public void disconnected(PeerIdentity other) {
+    clients.disconnected(other);
+  }
+
+  @Override
+  public void received(Message message) {
+    connections.received(message.from());
+    Consensus<Command.Result> opened = cluster.log();
+    if (opened != null) {
+      opened.received(message);
+    }
+  }
+
+  @Override
+  public CompletionStage<Reply> called(PeerIdentity peer, Call call) {
+    PeerIdentity from = withCurrentTrust(peer);
+    String denial = from.client() ? authorization.denial(from, call.token()) : null;
+    if (denial != null) {
+      return refused(denial);
+    }
+    String rejectionReason = cluster.identity().clusterRejectionReason(from);
+    if (rejectionReason != null && call.method() != Call.Method.BOOTSTRAP_STATUS) {
+      return refused(rejectionReason);
+    }
+    if (from.client() && !FOR_CLIENTS.contains(call.method())) {
+      return refused("only servers may call this method");
+    }
+    return switch (call.method()) {
+      case BOOTSTRAP_STATUS -> exchangeBootstrapStatus(call.body());
+      case SUBMIT -> from.client() ? forClient(from, call) : submitted(from, call.body());
+      case FORWARD_HTTP, NEXT_PART, FOLLOW, SERVER_STATE, AUTHORIZE -> clients.called(from, call);
+      case INTRODUCE, GOSSIP_KEYS -> gossipKeys(from, call);
+      case POLL, ANNOUNCE, CHANGE_DATACENTERS -> cluster.datacenters().called(from, call);
+      case JOIN -> cluster.leader().call(call);
+      case RENEW -> SessionRenewals.renewed(cluster.renewals(), call.body());
+      case OPERATE ->
+          from.cluster() == null
+              ? refused("only members of this cluster may change it")
+              : cluster.leader().call(call);
+    };
+  }
+
+  private CompletionStage<Reply> exchangeBootstrapStatus(byte[] body) {
+    PeerStatus peerStatus;
+    try {
+      peerStatus = PeerStatus.decode(body);
+    } catch (IllegalArgumentException e) {
+      return refused("invalid bootstrap status: " + e.getMessage());
+    }
+    return bootstrap
+        .answer(peerStatus)
+        .handle(
+            (reply, failure) ->
+                failure == null
+                    ? new Reply(Reply.Status.DONE, reply.encode())
+                    : Reply.of(Reply.Status.BUSY, "the server is busy"));
+  }
+
+  private CompletionStage<Reply> submitted(PeerIdentity from, byte[] command) {
+    ReplicatedCatalog catalog = cluster.catalog();
+    return catalog == null || from.cluster() == null
+        ? refused("only members of this cluster may write")
+        : catalog.proposeFor(command).handle(LeaderCalls::reply);
+  }
+
+  /**
+   * Submits the command of a client agent. The agent does not know the leader, so this server
+   * forwards the command.
+   */
+  private CompletionStage<Reply> forClient(PeerIdentity from, Call call) {
+    ReplicatedCatalog catalog = cluster.catalog();
+    if (catalog == null) {
+      return CompletableFuture.completedStage(
+          Reply.of(Reply.Status.NOT_LEADER, "No cluster leader"));
+    }
+    try {
+      return authorization
+          .submit(from, call, ReplicatedCatalog.submitted(call.body()))
+          .handle(LeaderCalls::reply);
+    } catch (CommandFailure e) {
+      return CompletableFuture.completedStage(LeaderCalls.reply(null, e));
+    }
+  }
+
+  private CompletionStage<Reply> gossipKeys(PeerIdentity from, Call call) {
+    GossipAdmission admission = cluster.admission();
+    if (admission != null && from.caller() instanceof Caller.Certificate) {
+      return admission.keys(call);
+    }
+    return call.method() == Call.Method.INTRODUCE
+        ? CompletableFuture.completedStage(Reply.of(Reply.Status.DONE, ""))
+        : refused("only agents with a certificate get the gossip keys");
+  }
+
+  private static CompletionStage<Reply> refused(String why) {
+    return CompletableFuture.completedStage(Reply.of(Reply.Status.REFUSED, why));
+  }
+}

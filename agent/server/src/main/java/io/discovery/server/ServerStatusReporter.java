@@ -1,0 +1,55 @@
+package io.discovery.server;
+
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.PublishedState;
+import io.discovery.backend.forwarding.ServerState;
+import io.discovery.catalog.Instance;
+import io.discovery.catalog.Node;
+import io.discovery.os.HostPort;
+import io.discovery.raft.Member;
+import io.discovery.raft.Status;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Returns the state of this server for client agents. Any thread.
+ *
+ * @param serverService the service that servers register for themselves
+ */
+public record ServerStatusReporter(
+    ServerCluster cluster, CatalogAccess catalog, String serverService)
+    implements Supplier<ServerState> {
+  @Override
+  public ServerState get() {
+    PublishedState published = catalog.published();
+    Status now = cluster.status();
+    List<String> servers =
+        now == null
+            ? List.of()
+            : now.configuration().members().stream()
+                .map(Member::address)
+                .filter(address -> !address.isEmpty())
+                .toList();
+    return new ServerState(
+        cluster.identity().cluster(),
+        published.snapshot().index(),
+        published.leader(),
+        catalog.lastContactMillis(),
+        servers,
+        names(servers, published),
+        cluster.datacenters().reach());
+  }
+
+  /** From the catalog, because gossip does not tell a new member about failed servers. */
+  private List<String> names(List<String> addresses, PublishedState published) {
+    Map<String, String> byAddress = new HashMap<>();
+    for (Instance each : published.snapshot().registry().instances(serverService)) {
+      Node node = each.node().value();
+      byAddress.put(
+          new HostPort(node.address(), each.service().value().port()).toString(), node.name());
+    }
+    return addresses.stream().map(address -> byAddress.getOrDefault(address, "")).toList();
+  }
+}

@@ -1,0 +1,93 @@
+package io.discovery.server;
+
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.CommandFailure;
+import io.discovery.backend.LeaderRetry;
+import io.discovery.backend.clientrpc.LeaderCalls;
+import io.discovery.backend.sessions.Renewals;
+import io.discovery.catalog.Session;
+import io.discovery.catalog.Versioned;
+import io.discovery.raft.ReadConsistency;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.Reply;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renews sessions for the clients of this server. Only the leader counts the time of sessions, so
+ * the renewal goes to the leader: this server or another one.
+ */
+public final class SessionRenewals implements Renewals {
+  private static final String RENEWED = "renewed";
+  private static final String GONE = "gone";
+
+  private final ServerCluster cluster;
+  private final CatalogAccess catalog;
+  private final Renewals local;
+  private final LeaderRetry retry;
+
+  /**
+   * @param local renews sessions while this server is the leader
+   * @param retry retries while there is no leader
+   */
+  public SessionRenewals(
+      ServerCluster cluster, CatalogAccess catalog, Renewals local, LeaderRetry retry) {
+    this.cluster = cluster;
+    this.catalog = catalog;
+    this.local = local;
+    this.retry = retry;
+  }
+
+  @Override
+  public CompletionStage<Optional<Versioned<Session>>> renew(String id) {
+    return retry.run(timeout -> attempt(id, timeout));
+  }
+
+  private CompletionStage<Optional<Versioned<Session>>> attempt(String id, int timeoutMillis) {
+    UUID leader = cluster.leader().id();
+    if (leader == null) {
+      return CompletableFuture.failedStage(
+          new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader"));
+    }
+    if (leader.equals(cluster.self())) {
+      return local.renew(id);
+    }
+    Call call = new Call(Call.Method.RENEW, "", timeoutMillis, id.getBytes(StandardCharsets.UTF_8));
+    return cluster
+        .leader()
+        .call(leader, call)
+        .handle(LeaderCalls::answered)
+        .thenCompose(answer -> answer)
+        .thenCompose(reply -> session(id, reply));
+  }
+
+  /**
+   * Returns the session from this server's catalog once the catalog is as new as the leader's was.
+   */
+  private CompletionStage<Optional<Versioned<Session>>> session(String id, Reply reply) {
+    return reply.text().equals(GONE)
+        ? CompletableFuture.completedStage(Optional.empty())
+        : catalog
+            .current(ReadConsistency.LEASE)
+            .thenApply(_ -> catalog.published().snapshot().sessions().get(id));
+  }
+
+  /** Renews a session for another server, which takes this server for the leader. */
+  static CompletionStage<Reply> renewed(@Nullable Renewals local, byte[] id) {
+    if (local == null) {
+      return CompletableFuture.completedStage(
+          Reply.of(Reply.Status.NOT_LEADER, "No cluster leader"));
+    }
+    return local
+        .renew(new String(id, StandardCharsets.UTF_8))
+        .handle(
+            (session, failure) ->
+                failure == null
+                    ? Reply.of(Reply.Status.DONE, session.isPresent() ? RENEWED : GONE)
+                    : LeaderCalls.reply(null, failure));
+  }
+}

@@ -1,0 +1,352 @@
+package io.discovery.server.consensus;
+
+import io.discovery.os.FileFailure;
+import io.discovery.raft.Input;
+import io.discovery.raft.MemberChange;
+import io.discovery.raft.Message;
+import io.discovery.raft.Outcome;
+import io.discovery.raft.RaftCore;
+import io.discovery.raft.ReadConsistency;
+import io.discovery.raft.RestoredState;
+import io.discovery.raft.Settings;
+import io.discovery.raft.Status;
+import io.discovery.raft.log.DataDirectory;
+import io.discovery.raft.log.LogStore;
+import io.discovery.raft.log.LogWriter;
+import io.discovery.raft.log.ServerIdentity;
+import io.discovery.raft.log.StoredSnapshot;
+import io.discovery.telemetry.metrics.DurationHistogram;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replicated log as the agent uses it. All methods may be called from any thread.
+ *
+ * @param <R> result of applying one entry
+ */
+public final class Consensus<R> implements AutoCloseable {
+  private static final System.Logger LOG = System.getLogger("io.discovery.consensus");
+
+  /** Maximum time for which {@link #close} waits for the disk, for each of the two threads, ms. */
+  private static final long CLOSE_MILLIS = 5_000;
+
+  private final DataDirectory directory;
+  private final ServerIdentity identity;
+  private final RaftInputQueue<R> inputQueue;
+  private final RaftInputQueue.Clock clock;
+  private final LogWriter writer;
+  private final RaftThread<R> raft;
+  private final Thread thread;
+
+  private Consensus(
+      DataDirectory directory,
+      ServerIdentity identity,
+      RaftInputQueue<R> inputQueue,
+      RaftInputQueue.Clock clock,
+      LogWriter writer,
+      RaftThread<R> raft,
+      Consumer<String> fatal) {
+    this.directory = directory;
+    this.identity = identity;
+    this.inputQueue = inputQueue;
+    this.clock = clock;
+    this.writer = writer;
+    this.raft = raft;
+    thread = new Thread(() -> run(raft, fatal), "raft");
+    thread.setDaemon(true);
+  }
+
+  /**
+   * Opens the log of the only server of a cluster and takes the directory itself. Otherwise like
+   * {@link #open(DataDirectory, InitialState, StateMachine, Transport, Consumer)}.
+   */
+  public static <R> Consensus<R> open(
+      Path dataDirectory,
+      ServerIdentity ifNew,
+      StateMachine<R> stateMachine,
+      Consumer<String> fatal)
+      throws IOException {
+    DataDirectory directory = DataDirectory.take(dataDirectory);
+    try {
+      return open(directory, InitialState.sole(ifNew), stateMachine, Transport.NONE, fatal);
+    } catch (IOException | RuntimeException e) {
+      directory.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Opens or creates the log below {@code <dataDirectory>/raft/} and restores the newest snapshot.
+   * A sole voter also applies all later entries before this method returns. It becomes leader some
+   * syncs later; proposals made before that wait. Blocks; not for an event loop.
+   *
+   * @param directory released by {@link #close}, but not if this method throws
+   * @param fatal called at most once, on the thread {@code raft}, when the process must stop, with
+   *     the cause and the remedy. Proposals without a result are indeterminate then
+   * @throws IOException if the directory is not accessible or damaged (the cause is a {@link
+   *     io.discovery.raft.log.LogCorruption} then); the message contains the problem, its meaning
+   *     and the remedy
+   */
+  public static <R> Consensus<R> open(
+      DataDirectory directory,
+      InitialState initialState,
+      StateMachine<R> stateMachine,
+      Transport transport,
+      Consumer<String> fatal)
+      throws IOException {
+    try {
+      return opened(directory, initialState, stateMachine, transport, fatal);
+    } catch (IOException e) {
+      throw new IOException("data directory " + directory.path() + ": " + FileFailure.why(e), e);
+    } catch (RuntimeException e) {
+      throw new IOException(
+          "data directory %s: an entry of its log cannot be applied: %s; start the version that"
+                  .formatted(directory.path(), e)
+              + " wrote it, or a newer one",
+          e);
+    }
+  }
+
+  private static <R> Consensus<R> opened(
+      DataDirectory directory,
+      InitialState initialState,
+      StateMachine<R> stateMachine,
+      Transport transport,
+      Consumer<String> fatal)
+      throws IOException {
+    RaftInputQueue.Clock clock = new RaftInputQueue.Clock();
+    LogStore store = LogStore.open(directory.disk(), initialState.ifNew());
+    for (String notice : store.notices()) {
+      LOG.log(System.Logger.Level.WARNING, notice);
+    }
+    ServerIdentity identity = store.identity();
+    RaftInputQueue<R> inputQueue = new RaftInputQueue<>();
+    LogWriter writer = null;
+    try {
+      restore(store.snapshot(), stateMachine);
+      RestoredState restored = store.takeRestored();
+      int entries = restored.entries().size();
+      RaftCore core = new RaftCore(settings(identity, initialState), restored);
+      PendingWrites pendingWrites = new PendingWrites(transport, inputQueue::post, clock::now);
+      writer =
+          LogWriter.start(
+              store,
+              snapshot -> receive(snapshot, stateMachine),
+              pendingWrites::completed,
+              inputQueue::fail);
+      RaftThread<R> raft =
+          new RaftThread<>(core, writer, pendingWrites, stateMachine, transport, inputQueue, clock);
+      raft.begin();
+      LOG.log(
+          System.Logger.Level.INFO,
+          "log opened server="
+              + identity.server()
+              + " cluster="
+              + identity.cluster()
+              + " entries="
+              + entries
+              + " ms="
+              + clock.now() / 1_000_000);
+      Consensus<R> consensus =
+          new Consensus<>(directory, identity, inputQueue, clock, writer, raft, fatal);
+      consensus.thread.start();
+      return consensus;
+    } catch (IOException | RuntimeException e) {
+      if (writer == null) {
+        store.close();
+      } else {
+        end(writer);
+      }
+      throw e;
+    }
+  }
+
+  private static Settings settings(ServerIdentity identity, InitialState initialState) {
+    return Settings.of(
+        identity.server(),
+        initialState.initial().apply(identity.server()),
+        new SecureRandom().nextLong(Long.MAX_VALUE),
+        initialState.timing(),
+        initialState.features());
+  }
+
+  private static void receive(StoredSnapshot snapshot, StateMachine<?> stateMachine)
+      throws IOException {
+    try (InputStream in = snapshot.open()) {
+      stateMachine.receive(snapshot.index(), snapshot.term(), in);
+    }
+  }
+
+  private static void end(LogWriter writer) {
+    try {
+      if (!writer.close(CLOSE_MILLIS)) {
+        LOG.log(System.Logger.Level.WARNING, "log not closed in time; check the disk");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static void restore(@Nullable StoredSnapshot snapshot, StateMachine<?> stateMachine)
+      throws IOException {
+    if (snapshot != null) {
+      try (InputStream in = snapshot.open()) {
+        stateMachine.restore(snapshot.index(), snapshot.term(), in);
+      }
+    }
+  }
+
+  private static void run(RaftThread<?> raft, Consumer<String> fatal) {
+    String why = raft.run();
+    if (why != null) {
+      fatal.accept(why);
+    }
+  }
+
+  /** Returns the ids of this server and its cluster. */
+  public ServerIdentity identity() {
+    return identity;
+  }
+
+  /** Returns the status of this server. */
+  public Status status() {
+    return raft.status();
+  }
+
+  /** Returns how far the log of this server reaches. */
+  public LogIndexes indexes() {
+    return raft.indexes();
+  }
+
+  /** Returns the durations of writes to the log, including their waiting time. */
+  public DurationHistogram writes() {
+    return raft.writes();
+  }
+
+  /**
+   * Returns the index up to which each member has the log, if this server is the leader. The values
+   * date from the previous call or one step later, so this method is for callers that poll.
+   */
+  public Map<UUID, Long> matched() {
+    return raft.matched();
+  }
+
+  /**
+   * Returns the time since the last message from the leader, or since this server last was the
+   * leader, ns.
+   */
+  public long sinceLeaderContactNanos() {
+    return clock.now() - raft.leaderContactAt();
+  }
+
+  /**
+   * Returns whether the published state is current enough for a read with {@link
+   * ReadConsistency#LEASE}. Read the published state after this call, not before it.
+   */
+  public boolean holdsLease() {
+    return raft.holdsLease();
+  }
+
+  /** Passes a message of another server to the core. It may be dropped. */
+  public void received(Message message) {
+    inputQueue.receive(message);
+  }
+
+  /** Transfers leadership to another voter if this server is the leader. The transfer may fail. */
+  public void transfer(UUID to) {
+    inputQueue.post(new Input.Transfer(to));
+  }
+
+  /**
+   * Proposes an entry and returns at once. The stage completes on the thread {@code raft}, or at
+   * once if the proposal is refused, so dependent stages must not block. It never completes
+   * exceptionally.
+   *
+   * @param payload not empty; must not be changed afterwards
+   */
+  public CompletionStage<ProposalResult<R>> propose(byte[] payload) {
+    if (payload.length == 0) {
+      throw new IllegalArgumentException("the payload of an entry must not be empty");
+    }
+    CompletableFuture<ProposalResult<R>> answer = new CompletableFuture<>();
+    Outcome.Failure refusal = post(new RaftInputQueue.Request.Write<>(payload, answer), "write");
+    if (refusal != null) {
+      answer.complete(new ProposalResult.Failed<>(refusal));
+    }
+    return answer;
+  }
+
+  /** Changes the members of the cluster. Otherwise like {@link #propose}. */
+  public CompletionStage<ProposalResult<R>> change(MemberChange change) {
+    CompletableFuture<ProposalResult<R>> answer = new CompletableFuture<>();
+    Outcome.Failure refusal = post(new RaftInputQueue.Request.Change<>(change, answer), "change");
+    if (refusal != null) {
+      answer.complete(new ProposalResult.Failed<>(refusal));
+    }
+    return answer;
+  }
+
+  /**
+   * Completes with an empty result when the published state is at least as new as this call, else
+   * with the reason why this is not possible. It completes on the thread {@code raft} or at once,
+   * never exceptionally.
+   */
+  public CompletionStage<Optional<Outcome.Failure>> read(ReadConsistency guarantee) {
+    CompletableFuture<Optional<Outcome.Failure>> answer = new CompletableFuture<>();
+    Outcome.Failure refusal = post(new RaftInputQueue.Request.Read<>(guarantee, answer), "read");
+    if (refusal != null) {
+      answer.complete(Optional.of(refusal));
+    }
+    return answer;
+  }
+
+  private Outcome.@Nullable Failure post(RaftInputQueue.Request<R> request, String what) {
+    return switch (inputQueue.post(request)) {
+      case ACCEPTED -> null;
+      case FULL ->
+          new Outcome.Rejected(
+              Outcome.Reason.BUSY,
+              "%s refused: too many %ss are waiting; try again a little later"
+                  .formatted(what, what));
+      case CLOSED -> new Outcome.NotLeader(null);
+    };
+  }
+
+  /**
+   * Completes the earlier proposals and releases the directory. Idempotent. Blocks for a limited
+   * time: if the disk does not respond in time, the directory stays locked until the process ends.
+   */
+  @Override
+  public void close() {
+    inputQueue.close();
+    try {
+      if (awaitRaftThread() && writer.close(CLOSE_MILLIS)) {
+        directory.close();
+        return;
+      }
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "log not closed in time; acknowledged writes are safe; check the disk if this happens"
+              + " again");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (IOException e) {
+      LOG.log(System.Logger.Level.DEBUG, "lock file not closed; the lock ends with the process", e);
+    }
+  }
+
+  private boolean awaitRaftThread() throws InterruptedException {
+    // The callback for fatal failures may call close() on the thread raft itself.
+    return thread == Thread.currentThread() || thread.join(Duration.ofMillis(CLOSE_MILLIS));
+  }
+}

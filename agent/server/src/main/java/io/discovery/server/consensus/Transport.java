@@ -1,0 +1,31 @@
+package io.discovery.server.consensus;
+
+import io.discovery.raft.Message;
+import io.discovery.raft.Status;
+import java.util.List;
+
+/**
+ * Sends messages to the other servers. Called on the threads {@code raft} and {@code raft-log};
+ * must not block.
+ */
+public interface Transport {
+  /** For a cluster of one server. */
+  Transport NONE =
+      new Transport() {
+        @Override
+        public void send(List<Message> messages) {
+          // There is no receiver.
+        }
+
+        @Override
+        public void statusChanged(Status status) {
+          // There is no connection to change.
+        }
+      };
+
+  /** Sends messages, in this order for each receiver. Any message may be lost. */
+  void send(List<Message> messages);
+
+  /** Called when the status of this server or the members of the cluster have changed. */
+  void statusChanged(Status status);
+}

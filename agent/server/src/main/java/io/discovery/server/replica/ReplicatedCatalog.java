@@ -1,0 +1,397 @@
+package io.discovery.server.replica;
+
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.CommandFailure;
+import io.discovery.backend.LeaderRetry;
+import io.discovery.backend.PublishedState;
+import io.discovery.backend.TopicWatches;
+import io.discovery.catalog.ClusterClock;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.CommandCodec;
+import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.RefusedCommand;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.StateSize;
+import io.discovery.catalog.StateSizeLimit;
+import io.discovery.catalog.Topic;
+import io.discovery.raft.Outcome;
+import io.discovery.raft.ReadConsistency;
+import io.discovery.raft.Status;
+import io.discovery.server.consensus.Consensus;
+import io.discovery.server.consensus.ProposalResult;
+import io.discovery.server.consensus.StateMachine;
+import io.discovery.telemetry.metrics.Metric;
+import io.discovery.telemetry.metrics.MetricValues;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The catalog of a server, replicated through the log. It publishes one state per batch and accepts
+ * commands from any client: the leader proposes them itself, a follower sends them to the leader.
+ */
+public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Source, AutoCloseable {
+  /**
+   * Pause between two attempts to catch up, ms. Each attempt itself waits some seconds for a
+   * leader.
+   */
+  private static final long CATCH_UP_PAUSE_MILLIS = 100;
+
+  private final TopicWatches watches = new TopicWatches();
+  private final ApplyWaiters applyWaiters = new ApplyWaiters();
+  private final LongAdder confirmations = new LongAdder();
+  private final LeaderRetry retry = new LeaderRetry();
+  private final CatalogStateMachine stateMachine = new CatalogStateMachine(this::publish);
+  private final Function<Status, String> leaderAddress;
+  private final LeaderConnection leaderConnection;
+  private final StateSizeLimit sizeLimit;
+  private volatile PublishedState published = PublishedState.NOTHING;
+
+  /** Updated when entries are applied; read by threads that propose commands. */
+  private volatile @Nullable ClusterClock clock;
+
+  /** The clock for timestamps until an entry with a timestamp was applied. */
+  private @Nullable ClusterClock initialClock;
+
+  /** Term of the last applied entry. Used by the log's thread only. */
+  private long appliedTerm;
+
+  /**
+   * Whether this server has applied the timestamps of all other leaders: it leads and has applied
+   * an entry of its term, or it has been the sole voter since then or since its start.
+   */
+  private volatile boolean knowsAllStamps = true;
+
+  private volatile @Nullable Consensus<Command.Result> consensus;
+
+  /** Whether a leader has confirmed the published state since the start. */
+  private volatile boolean confirmed;
+
+  /** Creates a catalog without a size limit. */
+  public ReplicatedCatalog(
+      Function<Status, String> leaderAddress, LeaderConnection leaderConnection) {
+    this(leaderAddress, leaderConnection, StateSizeLimit.NONE);
+  }
+
+  /**
+   * @param leaderAddress returns the {@code ip:port} of the leader in a status, or an empty string
+   * @param leaderConnection sends commands to the leader
+   * @param sizeLimit limit for commands that are proposed on this server
+   */
+  public ReplicatedCatalog(
+      Function<Status, String> leaderAddress,
+      LeaderConnection leaderConnection,
+      StateSizeLimit sizeLimit) {
+    this.leaderAddress = leaderAddress;
+    this.leaderConnection = leaderConnection;
+    this.sizeLimit = sizeLimit;
+  }
+
+  /**
+   * Opens the log through {@code open}, which gets the state machine of this catalog. Called once.
+   */
+  public Consensus<Command.Result> start(LogOpener open) throws IOException {
+    Consensus<Command.Result> opened = open.open(stateMachine);
+    consensus = opened;
+    return opened;
+  }
+
+  /** Opens the log: {@link Consensus#open} with all its arguments except the state machine. */
+  public interface LogOpener {
+    /** Opens the log and replays it into the state machine. */
+    Consensus<Command.Result> open(StateMachine<Command.Result> stateMachine) throws IOException;
+  }
+
+  @Override
+  public PublishedState published() {
+    return published;
+  }
+
+  @Override
+  public long lastContactMillis() {
+    Consensus<Command.Result> log = consensus;
+    return log == null || log.status().leads()
+        ? 0
+        : TimeUnit.NANOSECONDS.toMillis(log.sinceLeaderContactNanos());
+  }
+
+  @Override
+  public boolean isCurrent(ReadConsistency guarantee) {
+    Consensus<Command.Result> log = consensus;
+    return log != null
+        && ((guarantee == ReadConsistency.LEASE && log.holdsLease()) || isSoleVoter(log));
+  }
+
+  @Override
+  public boolean hasCaughtUp() {
+    return confirmed || isCurrent(ReadConsistency.LEASE);
+  }
+
+  private static boolean isSoleVoter(Consensus<Command.Result> log) {
+    List<UUID> voters = log.status().configuration().voters();
+    return voters.size() == 1 && voters.getFirst().equals(log.identity().server());
+  }
+
+  @Override
+  public CompletionStage<@Nullable Void> current(ReadConsistency guarantee) {
+    return retry.run(_ -> currentNow(guarantee));
+  }
+
+  /**
+   * Completes once the published state is as new as the cluster's state at some moment after the
+   * start. Before that, this server does not know how much of its log is committed and may publish
+   * an older state.
+   */
+  public CompletionStage<@Nullable Void> caughtUp() {
+    CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
+    catchUp(done);
+    return done;
+  }
+
+  private void catchUp(CompletableFuture<@Nullable Void> done) {
+    var _ =
+        current(ReadConsistency.LEASE)
+            .whenComplete(
+                (_, failure) -> {
+                  if (failure == null) {
+                    done.complete(null);
+                  } else if (!retry.isOver()) {
+                    CompletableFuture.delayedExecutor(
+                            CATCH_UP_PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+                        .execute(() -> catchUp(done));
+                  }
+                });
+  }
+
+  private CompletionStage<@Nullable Void> currentNow(ReadConsistency guarantee) {
+    Consensus<Command.Result> log = consensus;
+    if (log == null) {
+      return CompletableFuture.failedStage(noLeader());
+    }
+    confirmations.increment();
+    return log.read(guarantee)
+        .thenCompose(
+            failure -> {
+              if (failure.isPresent()) {
+                return CompletableFuture.failedStage(failure(failure.get()));
+              }
+              confirmed = true;
+              return CompletableFuture.completedStage(null);
+            });
+  }
+
+  @Override
+  public CompletionStage<Applied> submit(Command command) {
+    CommandFailure failure = unsupported(command);
+    if (failure != null) {
+      return CompletableFuture.failedStage(failure);
+    }
+    byte[] unstamped = CommandCodec.encode(0, command);
+    return retry.run(timeout -> submit(command, unstamped, timeout));
+  }
+
+  private @Nullable CommandFailure unsupported(Command command) {
+    int since = FeatureLevel.since(command);
+    int level = published.snapshot().featureLevel();
+    return since <= level
+        ? null
+        : new CommandFailure(
+            CommandFailure.Kind.UNSUPPORTED,
+            "refused: this needs feature level %d, but the cluster has level %d; upgrade all servers"
+                .formatted(since, level));
+  }
+
+  private CompletionStage<Applied> submit(Command command, byte[] unstamped, int timeoutMillis) {
+    Consensus<Command.Result> log = consensus;
+    if (log == null) {
+      return CompletableFuture.failedStage(noLeader());
+    }
+    UUID leader = log.status().leader();
+    if (isSoleVoter(log) || log.identity().server().equals(leader)) {
+      return propose(log, command, unstamped);
+    }
+    return leader == null
+        ? CompletableFuture.failedStage(noLeader())
+        : leaderConnection
+            .submit(leader, unstamped, timeoutMillis)
+            .thenCompose(done -> applyWaiters.await(done.index()).thenApply(_ -> done));
+  }
+
+  /**
+   * Proposes a command that another server sent because it takes this server for the leader.
+   *
+   * @param unstamped the command as received from the network; invalid commands are not proposed
+   */
+  public CompletionStage<Applied> proposeFor(byte[] unstamped) {
+    Consensus<Command.Result> log = consensus;
+    if (log == null || !log.status().leads()) {
+      return CompletableFuture.failedStage(noLeader());
+    }
+    Command command;
+    try {
+      command = submitted(unstamped);
+    } catch (CommandFailure e) {
+      return CompletableFuture.failedStage(e);
+    }
+    CommandFailure failure = unsupported(command);
+    return failure == null
+        ? propose(log, command, unstamped)
+        : CompletableFuture.failedStage(failure);
+  }
+
+  /**
+   * Decodes a command that was received from the network.
+   *
+   * @throws CommandFailure if it is invalid, or not allowed in the log
+   */
+  public static Command submitted(byte[] unstamped) {
+    try {
+      return CommandCodec.submitted(unstamped);
+    } catch (RefusedCommand e) {
+      throw new CommandFailure(CommandFailure.Kind.REFUSED, String.valueOf(e.getMessage()));
+    } catch (IllegalArgumentException e) {
+      throw new CommandFailure(CommandFailure.Kind.UNSUPPORTED, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /**
+   * Proposes a command with a timestamp, which only the leader assigns. A new leader may have
+   * entries with timestamps that it has not applied yet. So the command waits as a read does, until
+   * an entry of the leader's own term is applied.
+   */
+  private CompletionStage<Applied> propose(
+      Consensus<Command.Result> log, Command command, byte[] unstamped) {
+    String full = sizeLimit.refusal(command, published.snapshot(), stateMachine.size());
+    if (full != null) {
+      return CompletableFuture.failedStage(
+          new CommandFailure(CommandFailure.Kind.STORAGE_FULL, full));
+    }
+    if (knowsAllStamps) {
+      return stampAndPropose(log, unstamped);
+    }
+    return currentNow(ReadConsistency.LEASE)
+        .thenCompose(
+            _ ->
+                knowsAllStamps
+                    ? stampAndPropose(log, unstamped)
+                    : CompletableFuture.failedStage(noLeader()));
+  }
+
+  private CompletionStage<Applied> stampAndPropose(
+      Consensus<Command.Result> log, byte[] unstamped) {
+    ClusterClock now = clock;
+    long stamp = (now == null ? initialClock() : now).stamp(System.nanoTime());
+    return log.propose(CommandCodec.stamp(unstamped, stamp))
+        .thenCompose(ReplicatedCatalog::outcome);
+  }
+
+  /**
+   * Returns the clock for the first timestamps. It reads the wall clock only once, because the wall
+   * clock may be changed between two timestamps that are not applied yet.
+   */
+  private synchronized ClusterClock initialClock() {
+    ClusterClock first = initialClock;
+    if (first == null) {
+      first = new ClusterClock(System.currentTimeMillis(), System.nanoTime());
+      initialClock = first;
+    }
+    return first;
+  }
+
+  private static CompletionStage<Applied> outcome(ProposalResult<Command.Result> answer) {
+    return switch (answer) {
+      case ProposalResult.Applied<Command.Result> a ->
+          CompletableFuture.completedStage(new Applied(a.index(), a.result()));
+      case ProposalResult.Failed<Command.Result> f ->
+          CompletableFuture.failedStage(failure(f.why()));
+    };
+  }
+
+  private static CommandFailure noLeader() {
+    return new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader");
+  }
+
+  private static CommandFailure failure(Outcome.Failure why) {
+    return switch (why) {
+      case Outcome.NotLeader _ -> noLeader();
+      case Outcome.Indeterminate i ->
+          new CommandFailure(CommandFailure.Kind.INDETERMINATE, i.why());
+      case Outcome.Rejected r -> new CommandFailure(kind(r.reason()), r.why());
+    };
+  }
+
+  private static CommandFailure.Kind kind(Outcome.Reason reason) {
+    return switch (reason) {
+      case BUSY -> CommandFailure.Kind.BUSY;
+      case STORAGE_FULL -> CommandFailure.Kind.STORAGE_FULL;
+      case TOO_LARGE -> CommandFailure.Kind.TOO_LARGE;
+      case MEMBERS -> throw new IllegalStateException("a command changes no members");
+    };
+  }
+
+  @Override
+  public void collect(MetricValues values) {
+    Snapshot now = published.snapshot();
+    values.add(Metric.RAFT_APPLIED, now.index());
+    values.add(Metric.RAFT_READ_CONFIRMATIONS, confirmations.sum());
+    values.add(Metric.CATALOG_NODES, now.registry().nodes().size());
+    values.add(Metric.CATALOG_SERVICES, now.registry().services().size());
+    values.add(Metric.CATALOG_KEYS, now.kv().entries().size());
+    values.add(Metric.CATALOG_SESSIONS, now.sessions().all().size());
+    StateSize size = stateMachine.size();
+    values.add(Metric.CATALOG_BYTES, size.keys(), "keys");
+    values.add(Metric.CATALOG_BYTES, size.registry(), "registry");
+    values.add(Metric.CATALOG_BYTES, size.sessions(), "sessions");
+    values.add(Metric.CATALOG_MAX_BYTES, sizeLimit.bytes());
+  }
+
+  @Override
+  public Watch watch(Topic topic, long index, Runnable wake) {
+    return watches.add(topic, index, wake, () -> published.snapshot());
+  }
+
+  /** Publishes a state. Called by the log only, never by two threads at once. */
+  private void publish(
+      Snapshot snapshot, long term, Status status, Set<Topic> changed, boolean replaced) {
+    boolean own = status.leads() && appliedTerm == status.term();
+    updateClock(snapshot.clusterTime(), System.nanoTime(), own);
+    appliedTerm = term;
+    knowsAllStamps =
+        (status.leads() && term == status.term()) || (knowsAllStamps && hasNoOtherLeader(status));
+    published = new PublishedState(snapshot, status.term(), leaderAddress.apply(status));
+    if (replaced) {
+      watches.wakeAll(snapshot);
+    } else {
+      watches.wake(changed, snapshot);
+    }
+    applyWaiters.reached(snapshot.index());
+  }
+
+  private static boolean hasNoOtherLeader(Status status) {
+    return status.configuration().voters().size() == 1
+        && (status.leads() || status.leader() == null);
+  }
+
+  private void updateClock(long applied, long now, boolean own) {
+    ClusterClock before = clock;
+    if (applied > 0) {
+      clock = before == null ? new ClusterClock(applied, now) : before.applied(applied, now, own);
+    }
+  }
+
+  @Override
+  public void close() {
+    retry.end();
+    Consensus<Command.Result> log = consensus;
+    if (log != null) {
+      log.close();
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package io.discovery.server;
+
+import io.discovery.backend.forwarding.ForwardedResponse;
+import io.discovery.backend.forwarding.LocalAgentHandler;
+import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.backend.forwarding.ResponsePart;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.Node;
+import io.discovery.catalog.Registry;
+import io.discovery.catalog.Service;
+import io.discovery.catalog.Topic;
+import io.discovery.client.RemoteCatalog;
+import io.discovery.client.ServerDirectory;
+import io.discovery.rpc.PeerConnections;
+import io.discovery.rpc.PeerIdentity;
+import io.discovery.tls.Tls;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** A client agent without services, HTTP API and DNS. */
+final class Client implements AutoCloseable {
+  final String node;
+  final RemoteCatalog catalog;
+  private final PeerConnections connections;
+
+  Client(Fleet fleet, String node) {
+    this(fleet, node, Duration.ofHours(1));
+  }
+
+  Client(Fleet fleet, String node, Duration maxStale) {
+    this(fleet, node, maxStale, null);
+  }
+
+  Client(Fleet fleet, String node, Duration maxStale, @Nullable Tls tls) {
+    this.node = node;
+    PeerIdentity self = new PeerIdentity(UUID.randomUUID(), null, "dc1", node, true);
+    connections = new PeerConnections(() -> fleet.vertx, "", () -> self, tls);
+    catalog =
+        new RemoteCatalog(
+            fleet.vertx,
+            connections,
+            ServerDirectory.of(fleet.addresses),
+            node,
+            maxStale,
+            fleet.clientAccess());
+  }
+
+  /** Answers forwarded requests with the name of its node. */
+  void answer() {
+    ResponsePart name = ResponsePart.of(node.getBytes(StandardCharsets.UTF_8));
+    RequestForwarder api =
+        asked ->
+            CompletableFuture.completedFuture(
+                new ForwardedResponse(200, List.of(), name, asked.about()));
+    connections.answerBy(new LocalAgentHandler(node, api)::called);
+  }
+
+  /** Registers an instance of web on this agent's node. */
+  void register(int port) {
+    Node on = new Node(node, "", "10.0.0.1", new TreeMap<>(), new TreeMap<>());
+    Command command =
+        new Command.Register(on, false, List.of(Service.of("web", "web", port)), List.of());
+    Object _ = Fleet.retry(() -> catalog.submit(command));
+  }
+
+  /** Returns the ports of web as this agent knows them, or null. */
+  @Nullable List<Integer> web() {
+    Registry known = catalog.registry(new Topic.OfService("web"));
+    return known == null
+        ? null
+        : known.instances("web").stream().map(each -> each.service().value().port()).toList();
+  }
+
+  @Override
+  public void close() {
+    catalog.close();
+    connections.close();
+  }
+}

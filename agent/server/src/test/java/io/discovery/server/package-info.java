@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.server;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,72 @@
+package io.discovery.server.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import io.discovery.backend.CommandFailure;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.StateSizeLimit;
+import io.discovery.raft.RaftCore;
+import io.discovery.raft.ReadConsistency;
+import io.discovery.raft.log.ServerIdentity;
+import io.discovery.server.consensus.Consensus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RefusedCommandsTest {
+  private static CommandFailure refused(ReplicatedCatalog catalog, byte[] value) {
+    var submitted =
+        catalog
+            .submit(new Command.KvPut("k", value, 0, OptionalLong.empty()))
+            .toCompletableFuture()
+            .orTimeout(30, TimeUnit.SECONDS);
+    CompletionException thrown = assertThrows(CompletionException.class, submitted::join);
+    return assertInstanceOf(CommandFailure.class, thrown.getCause());
+  }
+
+  private static void open(ReplicatedCatalog catalog, Path directory) throws IOException {
+    var _ =
+        catalog.start(
+            machine ->
+                Consensus.open(
+                    directory,
+                    new ServerIdentity(UUID.randomUUID(), UUID.randomUUID()),
+                    machine,
+                    why -> fail("stopped: " + why)));
+  }
+
+  @Test
+  void aCommandThatExceedsTheEntryLimitIsTooLarge(@TempDir Path directory) throws IOException {
+    try (ReplicatedCatalog catalog = new ReplicatedCatalog(_ -> "", LeaderConnection.NONE)) {
+      open(catalog, directory);
+      byte[] value = new byte[RaftCore.MAX_PAYLOAD_BYTES + 1];
+      assertEquals(CommandFailure.Kind.TOO_LARGE, refused(catalog, value).kind());
+    }
+  }
+
+  @Test
+  void aCommandThatExceedsTheStateLimitIsNotProposed(@TempDir Path directory) throws IOException {
+    try (ReplicatedCatalog catalog =
+        new ReplicatedCatalog(_ -> "", LeaderConnection.NONE, new StateSizeLimit(0))) {
+      open(catalog, directory);
+      Object _ =
+          catalog
+              .current(ReadConsistency.LEASE)
+              .toCompletableFuture()
+              .orTimeout(30, TimeUnit.SECONDS)
+              .join();
+      long index = catalog.published().snapshot().index();
+      CommandFailure failure = refused(catalog, new byte[1]);
+      assertEquals(CommandFailure.Kind.STORAGE_FULL, failure.kind());
+      assertEquals(index, catalog.published().snapshot().index());
+    }
+  }
+}

@@ -1,0 +1,192 @@
+package io.discovery.architecture;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** The dependencies that ARCHITECTURE.md allows, as far as the modules' POMs do not decide them. */
+class DependencyTest {
+  /** The tests of {@code jgit} are those of {@code git} that need a real repository. */
+  private static final Pattern IN_ITS_MODULE =
+      Pattern.compile("/(\\w+)/src/\\w+/java/io/discovery/\\1/|/jgit/src/test/");
+
+  private static final Set<String> MEANINGLESS_NAMES =
+      Set.of(
+          "util",
+          "utils",
+          "impl",
+          "common",
+          "manager",
+          "managers",
+          "helper",
+          "helpers",
+          "dto",
+          "misc");
+
+  @Test
+  void raftDependsOnNoOtherModule() {
+    dependsOnlyOn(ModuleClasses.RAFT);
+  }
+
+  @Test
+  void gossipDependsOnNoOtherModule() {
+    dependsOnlyOn(ModuleClasses.GOSSIP);
+  }
+
+  @Test
+  void catalogDependsOnNoOtherModule() {
+    dependsOnlyOn(ModuleClasses.CATALOG);
+  }
+
+  @Test
+  void documentsDependOnNoOtherModule() {
+    dependsOnlyOn(ModuleClasses.DOCUMENT);
+  }
+
+  @Test
+  void localStateDependsOnlyOnTheCatalogAndDocuments() {
+    dependsOnlyOn(ModuleClasses.LOCALSTATE, ModuleClasses.CATALOG, ModuleClasses.DOCUMENT);
+  }
+
+  @Test
+  void dnsDependsOnlyOnTheCatalog() {
+    dependsOnlyOn(ModuleClasses.DNS, ModuleClasses.CATALOG);
+  }
+
+  @Test
+  void aclDependsOnlyOnTheCatalog() {
+    dependsOnlyOn(ModuleClasses.ACL, ModuleClasses.CATALOG);
+  }
+
+  @Test
+  void theCoreOfNotificationsDependsOnlyOnTheCatalog() {
+    dependsOnlyOn(ModuleClasses.NOTIFY, ModuleClasses.CATALOG);
+  }
+
+  @Test
+  void federationDependsOnlyOnTheCatalog() {
+    dependsOnlyOn(ModuleClasses.FEDERATION, ModuleClasses.CATALOG);
+  }
+
+  @Test
+  void historyDependsOnNoOtherModule() {
+    dependsOnlyOn(ModuleClasses.HISTORY);
+  }
+
+  @Test
+  void theSimulatorDependsOnlyOnCoresAndHistory() {
+    dependsOnlyOn(
+        ModuleClasses.SIMULATOR,
+        ModuleClasses.RAFT,
+        ModuleClasses.LOCALSTATE,
+        ModuleClasses.DOCUMENT,
+        ModuleClasses.CATALOG,
+        ModuleClasses.FEDERATION,
+        ModuleClasses.HISTORY);
+  }
+
+  @Test
+  void theProductDoesNotDependOnTheSimulator() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(ModuleClasses.SIMULATOR)
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(ModuleClasses.SIMULATOR)
+        .check(ModuleClasses.CLASSES);
+  }
+
+  /** These classes are not in the runtime image. */
+  @Test
+  void onlyItsOwnModuleRefersToJGit() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("io.discovery.jgit..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("io.discovery.jgit..", "org.eclipse.jgit..", "org.apache.sshd..")
+        .check(ModuleClasses.CLASSES);
+  }
+
+  @Test
+  void noOtherModuleDependsOnTheCli() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(ModuleClasses.CLI)
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(ModuleClasses.CLI)
+        .check(ModuleClasses.CLASSES);
+  }
+
+  @Test
+  void theSubpackagesOfAModuleHaveNoCycles() {
+    slices()
+        .matching("io.discovery.(*).(*)..")
+        .should()
+        .beFreeOfCycles()
+        .check(ModuleClasses.CLASSES);
+  }
+
+  /**
+   * In the modules that are left out, a subpackage shares types with the main package that uses it.
+   */
+  @Test
+  void aMainPackageHasNoCycleWithItsSubpackages() {
+    String[] leftOut = {
+      ModuleClasses.RAFT,
+      ModuleClasses.GOSSIP,
+      ModuleClasses.CATALOG,
+      ModuleClasses.SIMULATOR,
+      "io.discovery.agent.."
+    };
+    slices()
+        .matching("io.discovery.(**)")
+        .should()
+        .beFreeOfCycles()
+        .check(ModuleClasses.CLASSES.that(not(resideInAnyPackage(leftOut))));
+  }
+
+  @Test
+  void packagesAreNamedAfterTheirModule() {
+    List<Path> elsewhere =
+        Project.sources().stream()
+            .filter(file -> file.startsWith("agent"))
+            .filter(file -> !IN_ITS_MODULE.matcher(file.toString()).find())
+            .toList();
+    assertEquals(
+        List.of(), elsewhere, "the packages of the module NAME begin with io.discovery.NAME");
+  }
+
+  @Test
+  void packagesAreNamedAfterTheirPurpose() {
+    noClasses()
+        .should()
+        .resideInAnyPackage(
+            MEANINGLESS_NAMES.stream().map(kind -> ".." + kind + "..").toArray(String[]::new))
+        .check(ModuleClasses.CLASSES);
+  }
+
+  private static void dependsOnlyOn(String module, String... others) {
+    String[] allowed = new String[others.length + 1];
+    allowed[0] = module;
+    System.arraycopy(others, 0, allowed, 1, others.length);
+    classes()
+        .that()
+        .resideInAPackage(module)
+        .should()
+        .onlyDependOnClassesThat(
+            resideInAnyPackage(allowed).or(resideOutsideOfPackage("io.discovery..")))
+        .check(ModuleClasses.CLASSES);
+  }
+}
