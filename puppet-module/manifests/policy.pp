@@ -1,7 +1,7 @@
 # @summary Declares a policy, which grants permissions to machines by their Puppet certificates.
 #
 # Declare it on the servers; client agents do not read policies. A new, changed or removed policy is
-# in force on all machines as soon as Puppet has run on one server. It applies to every certificate
+# in effect on all machines as soon as Puppet has run on one server. It applies to every certificate
 # that matches one entry of `certnames`, `pp_roles` or `pp_auth_roles`, and to tokens that name it.
 # `${certname}` in a name or prefix stands for the certname of the machine; write it in single
 # quotation marks.

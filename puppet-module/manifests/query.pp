@@ -1,7 +1,7 @@
 # @summary Declares a prepared query: a name in DNS and HTTP for a selection of instances, with failover.
 #
 # Declare it on the servers of each datacenter that should answer it; client agents do not read queries.
-# A new or changed query is in force as soon as Puppet has run on one server. It ends when no server
+# A new or changed query is in effect as soon as Puppet has run on one server. It ends when no server
 # declares it any more. Write `${...}` of a template in single quotation marks.
 #
 # @example db.query.discovery: the primary, here or else in the nearest datacenter that has one

@@ -61,7 +61,7 @@ class DirectoryTest {
   }
 
   @Test
-  void anInvalidVersionIsReportedAndTheLastGoodOneStaysInForce() {
+  void anInvalidVersionIsReportedAndTheLastGoodOneStaysInEffect() {
     agent.drop("good.json", service("good", 84));
     answers("good", 84);
     agent.drop("good.json", "{\"service\": {\"name\": \"good\", \"port\": 99999}}");

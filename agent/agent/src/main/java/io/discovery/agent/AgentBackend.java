@@ -79,7 +79,7 @@ interface AgentBackend {
   @Nullable Notifications notifications();
 
   /** Takes the keys of the configuration that only servers use. Called by one thread. */
-  void use(Sections.InForce sections);
+  void use(Sections.InEffect sections);
 
   /** The services that this agent registers for itself. */
   Declaration ownServices();

@@ -198,7 +198,7 @@ final class AgentStartup implements AutoCloseable {
             config.settleRemoved(),
             puppetRuns::live,
             definitions -> {
-              local.inForce(definitions.inForce());
+              local.inEffect(definitions.inEffect());
               watches.use(definitions.watches());
               policies.use(definitions.policies());
               queries.use(definitions);

@@ -250,8 +250,8 @@ final class ClientBackend implements AgentBackend {
   }
 
   @Override
-  public void use(Sections.InForce sections) {
-    if (!sections.equals(Sections.InForce.NOTHING) && !warnedOfSections) {
+  public void use(Sections.InEffect sections) {
+    if (!sections.equals(Sections.InEffect.NOTHING) && !warnedOfSections) {
       warnedOfSections = true;
       LOG.log(
           System.Logger.Level.WARNING,

@@ -60,8 +60,8 @@ record ListenerTls(@Nullable Tls servers, @Nullable Tls https, @Nullable Certifi
   }
 
   /**
-   * Puts the stored lists of {@code crl_url} in force. Returns null if it is not set, or if no port
-   * of this agent accepts certificates.
+   * Puts the stored lists of {@code crl_url} in effect. Returns null if it is not set, or if no
+   * port of this agent accepts certificates.
    */
   @Nullable RevocationPoller revocations(boolean server, Path data) {
     if (!server && https == null) {

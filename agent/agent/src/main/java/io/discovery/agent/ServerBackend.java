@@ -315,7 +315,7 @@ final class ServerBackend implements AgentBackend {
   }
 
   @Override
-  public void use(Sections.InForce sections) {
+  public void use(Sections.InEffect sections) {
     mirror.use(sections.mirror());
     git.use(sections.gitSources());
     datacenters.declare(sections.datacenters());

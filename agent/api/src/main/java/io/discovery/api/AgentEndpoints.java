@@ -216,7 +216,7 @@ final class AgentEndpoints {
     }
     out.endList();
     writeIfPositive(out, "MoreQuarantined", definitions.quarantined().size() - FILES_LISTED);
-    exchange.answer(ResponseContent.json(out.number("InForce", definitions.inForce()).end()));
+    exchange.answer(ResponseContent.json(out.number("InForce", definitions.inEffect()).end()));
   }
 
   private static void writeIfPositive(JsonText out, String name, int left) throws IOException {

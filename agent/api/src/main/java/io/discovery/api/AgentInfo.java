@@ -50,10 +50,10 @@ public interface AgentInfo {
   /**
    * The result of reading the definition files.
    *
-   * @param inForce number of files with at least one definition in effect
+   * @param inEffect number of files with at least one definition in effect
    * @param quarantined problems by path of each file that was refused, completely or in part
    */
-  record Definitions(int inForce, SortedMap<String, List<String>> quarantined) {}
+  record Definitions(int inEffect, SortedMap<String, List<String>> quarantined) {}
 
   /** A value of the configuration. */
   sealed interface Setting {

@@ -97,10 +97,10 @@ final class GitEndpoints {
   private void answerResult(HttpExchange exchange, String name, CompletionStage<Boolean> done) {
     exchange.after(
         done,
-        inForce -> {
+        inEffect -> {
           GitStatus status = known(name);
           GitProblem problem = status.problem();
-          if (!inForce && problem != null) {
+          if (!inEffect && problem != null) {
             throw new HttpProblem(CONFLICT, status.findings().getFirst());
           }
           exchange.answer(ResponseContent.json(GitShapes.status(exchange.json(), status)));

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 /** A server without which its cluster would have no majority, so that it refuses to leave. */
 final class RequiredServer implements Lifecycle {
   /** The lines that a reload returns for settings and definitions that are not in effect. */
-  volatile List<String> notInForce = List.of();
+  volatile List<String> notInEffect = List.of();
 
   @Override
   public CompletionStage<List<String>> reload() {
-    return CompletableFuture.completedStage(notInForce);
+    return CompletableFuture.completedStage(notInEffect);
   }
 
   @Override

@@ -219,7 +219,7 @@ class ResponseWriterTest {
   @Test
   void aReloadSucceedsAndNamesQuarantinedFiles() {
     assertEquals("", api.put("/v1/agent/reload", "").body());
-    api.lifecycle.notInForce = List.of("web.json:3:5: port: is not between 0 and 65535");
+    api.lifecycle.notInEffect = List.of("web.json:3:5: port: is not between 0 and 65535");
     HttpResponse<String> response = api.put("/v1/agent/reload", "");
     assertEquals(200, response.statusCode());
     assertTrue(response.body().contains("web.json:3:5"), response.body());

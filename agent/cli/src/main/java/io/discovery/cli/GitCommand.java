@@ -165,7 +165,7 @@ final class GitCommand implements Runnable {
 
   @Command(
       name = "sync",
-      description = "Fetches now, and waits until the newest commit is in force.")
+      description = "Fetches now, and waits until the newest commit is in effect.")
   static final class Sync extends Subcommand {
     @Parameters(paramLabel = "NAME", description = "The sources. Default: all.")
     private List<String> names = new ArrayList<>();

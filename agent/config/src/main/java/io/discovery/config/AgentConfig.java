@@ -16,7 +16,7 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration in force. It is complete: all defaults have been filled in.
+ * The configuration in effect. It is complete: all defaults have been filled in.
  *
  * @param nodeId UUID from the configuration; empty: that of the data directory is used
  * @param temporary whether the data directory is created for this run and removed after it
@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * @param puppetStateDirectory absolute path; the agent's user can read the state of Puppet there
  * @param values all values of the files, by key
  * @param files from which the configuration was read, with their contents
- * @param refused why the last good configuration is in force instead of the current files, one line
- *     for each problem; empty: the current files are in force
+ * @param refused why the last good configuration is in effect instead of the current files, one
+ *     line for each problem; empty: the current files are in effect
  * @param notices keys of the files that this version ignores, for the log
  */
 public record AgentConfig(

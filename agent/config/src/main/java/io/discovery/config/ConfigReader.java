@@ -40,7 +40,7 @@ public final class ConfigReader {
   }
 
   /**
-   * The configuration in force.
+   * The configuration in effect.
    *
    * @throws ConfigException naming everything that is wrong with it
    */

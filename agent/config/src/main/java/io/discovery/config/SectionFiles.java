@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /**
  * Determines which entries the files declare under one top-level key. Like a definition, an entry
- * takes effect without a reload, and the last good entries of a broken file stay in force. Only
+ * takes effect without a reload, and the last good entries of a broken file stay in effect. Only
  * files that nobody but root and the agent's user can write are accepted.
  *
  * <p>Deterministic; used by one thread.
@@ -36,10 +36,10 @@ public final class SectionFiles<T> {
     /** Reads one object. The result is valid only if no problem was added. */
     T read(Fields fields);
 
-    /** Why an entry cannot be in force beside another one; empty if it can. */
+    /** Why an entry cannot be in effect beside another one; empty if it can. */
     String conflict(T entry, T other);
 
-    /** Most entries in force. */
+    /** Most entries in effect. */
     int limit();
   }
 
@@ -51,7 +51,7 @@ public final class SectionFiles<T> {
   private final Section<T> section;
   private final SortedMap<String, OfFile<T>> byPath = new TreeMap<>();
   private Map<String, List<Problem>> conflicts = Map.of();
-  private List<T> inForce = List.of();
+  private List<T> inEffect = List.of();
 
   public SectionFiles(Section<T> section) {
     this.section = section;
@@ -140,7 +140,7 @@ public final class SectionFiles<T> {
         : top.children(key);
   }
 
-  /** Of two entries in conflict, the first in the order of paths is in force. */
+  /** Of two entries in conflict, the first in the order of paths is in effect. */
   private void resolveConflicts() {
     List<Entry<T>> accepted = new ArrayList<>();
     Map<String, List<Problem>> found = new HashMap<>();
@@ -164,7 +164,7 @@ public final class SectionFiles<T> {
       }
     }
     conflicts = found;
-    inForce = accepted.stream().map(Entry::value).toList();
+    inEffect = accepted.stream().map(Entry::value).toList();
   }
 
   private String conflict(Entry<T> entry, List<Entry<T>> accepted) {
@@ -186,9 +186,9 @@ public final class SectionFiles<T> {
     return all.subList(0, Math.min(all.size(), Problems.MAX_KEPT));
   }
 
-  /** The entries of all files that are in force. */
-  public List<T> inForce() {
-    return inForce;
+  /** The entries of all files that are in effect. */
+  public List<T> inEffect() {
+    return inEffect;
   }
 
   /** The files whose present entries are refused. */

@@ -25,15 +25,15 @@ public final class Sections {
    * @param notifications null if no file has the key
    * @param mirror null if no file has the key
    */
-  public record InForce(
+  public record InEffect(
       List<GitSettings> gitSources,
       @Nullable NotifySettings notifications,
       List<PreparedQuery> queries,
       Set<String> refusedQueryFiles,
       @Nullable MirrorSettings mirror,
       List<DatacenterSettings> datacenters) {
-    public static final InForce NOTHING =
-        new InForce(List.of(), null, List.of(), Set.of(), null, List.of());
+    public static final InEffect NOTHING =
+        new InEffect(List.of(), null, List.of(), Set.of(), null, List.of());
   }
 
   private final SectionFiles<GitSettings> git = new SectionFiles<>(new GitSyncSection());
@@ -73,14 +73,14 @@ public final class Sections {
         mirror.observe(queries.observe(notify.observe(git.observe(changes)))));
   }
 
-  public InForce inForce() {
-    return new InForce(
-        git.inForce(),
-        notify.inForce().isEmpty() ? null : notify.inForce().getFirst(),
-        queries.inForce(),
+  public InEffect inEffect() {
+    return new InEffect(
+        git.inEffect(),
+        notify.inEffect().isEmpty() ? null : notify.inEffect().getFirst(),
+        queries.inEffect(),
         queries.refusedFiles(),
-        mirror.inForce().isEmpty() ? null : mirror.inForce().getFirst(),
-        datacenters.inForce());
+        mirror.inEffect().isEmpty() ? null : mirror.inEffect().getFirst(),
+        datacenters.inEffect());
   }
 
   /** The key that has the problem; empty if the problem is none of these keys. */

@@ -3,7 +3,7 @@ package io.discovery.config;
 import io.discovery.document.DocumentException;
 import io.discovery.document.Documents;
 import io.discovery.document.Problem;
-import io.discovery.localstate.definition.DefinitionSet.InForce;
+import io.discovery.localstate.definition.DefinitionSet.InEffect;
 import io.discovery.localstate.definition.DefinitionSet.PathState;
 import io.discovery.watches.Watch;
 import java.util.HashMap;
@@ -15,16 +15,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Determines which watches of all files are in force. Each watch is checked separately. If one is
- * refused, the previous watch at the same place of the file stays in force, and all others take
- * effect. If a Puppet run removes a watch, it stays in force until the end of the run, because it
+ * Determines which watches of all files are in effect. Each watch is checked separately. If one is
+ * refused, the previous watch at the same place of the file stays in effect, and all others take
+ * effect. If a Puppet run removes a watch, it stays in effect until the end of the run, because it
  * may return under another file name.
  *
  * <p>Deterministic; used by one thread.
  */
 public final class WatchFiles {
   /**
-   * Longest time for which removed watches stay in force during a Puppet run, ns; as for
+   * Longest time for which removed watches stay in effect during a Puppet run, ns; as for
    * definitions.
    */
   private static final long MAX_KEPT = 300_000_000_000L;
@@ -34,7 +34,7 @@ public final class WatchFiles {
 
   private final SortedMap<String, OfFile> byPath = new TreeMap<>();
 
-  /** Watches of removed files that stay in force, and until when. */
+  /** Watches of removed files that stay in effect, and until when. */
   private final Map<Watch, Long> kept = new HashMap<>();
 
   private boolean puppetRuns;
@@ -42,11 +42,11 @@ public final class WatchFiles {
   /**
    * The watches of one file.
    *
-   * @param inForce by their place, such as {@code watches[0]}
+   * @param inEffect by their place, such as {@code watches[0]}
    * @param problems why other watches are refused
    */
-  private record OfFile(SortedMap<String, Watch> inForce, InForce kind, List<Problem> problems) {
-    static final OfFile NOTHING = new OfFile(new TreeMap<>(), InForce.NONE, List.of());
+  private record OfFile(SortedMap<String, Watch> inEffect, InEffect kind, List<Problem> problems) {
+    static final OfFile NOTHING = new OfFile(new TreeMap<>(), InEffect.NONE, List.of());
   }
 
   /**
@@ -78,14 +78,14 @@ public final class WatchFiles {
   private void remove(long now, String path) {
     OfFile removed = byPath.remove(path);
     if (removed != null && puppetRuns) {
-      removed.inForce().values().forEach(each -> kept.put(each, now + MAX_KEPT));
+      removed.inEffect().values().forEach(each -> kept.put(each, now + MAX_KEPT));
     }
   }
 
   /** Keeps the watches of a file whose current content is unknown. */
   private void keep(String path) {
     byPath.computeIfPresent(
-        path, (_, before) -> new OfFile(before.inForce(), InForce.LAST_GOOD, List.of()));
+        path, (_, before) -> new OfFile(before.inEffect(), InEffect.LAST_GOOD, List.of()));
   }
 
   private PathState read(String path, PathState.Contents contents) {
@@ -112,24 +112,24 @@ public final class WatchFiles {
   }
 
   private static OfFile merge(OfFile before, List<WatchReader.Entry> entries) {
-    SortedMap<String, Watch> inForce = new TreeMap<>();
-    InForce kind = InForce.NONE;
+    SortedMap<String, Watch> inEffect = new TreeMap<>();
+    InEffect kind = InEffect.NONE;
     for (WatchReader.Entry entry : entries) {
       if (entry.watch().isPresent()) {
-        inForce.put(entry.place(), entry.watch().get());
-        kind = kind == InForce.NONE ? InForce.REST : kind;
+        inEffect.put(entry.place(), entry.watch().get());
+        kind = kind == InEffect.NONE ? InEffect.REST : kind;
         continue;
       }
-      // If the list is refused as a whole, the watches at all places stay in force.
-      for (Map.Entry<String, Watch> last : before.inForce().entrySet()) {
+      // If the list is refused as a whole, the watches at all places stay in effect.
+      for (Map.Entry<String, Watch> last : before.inEffect().entrySet()) {
         if (last.getKey().equals(entry.place()) || entry.place().equals(KEY)) {
-          inForce.put(last.getKey(), last.getValue());
-          kind = InForce.LAST_GOOD;
+          inEffect.put(last.getKey(), last.getValue());
+          kind = InEffect.LAST_GOOD;
         }
       }
     }
     List<Problem> problems = entries.stream().flatMap(each -> each.problems().stream()).toList();
-    return new OfFile(inForce, kind, problems);
+    return new OfFile(inEffect, kind, problems);
   }
 
   /**
@@ -161,22 +161,22 @@ public final class WatchFiles {
   }
 
   /**
-   * Whether watches stay in force only until the end of a Puppet run, which must then be reported.
+   * Whether watches stay in effect only until the end of a Puppet run, which must then be reported.
    */
   public boolean keepsForRun() {
     return !kept.isEmpty();
   }
 
-  /** All watches in force. */
-  public Set<Watch> inForce() {
+  /** All watches in effect. */
+  public Set<Watch> inEffect() {
     Set<Watch> all = new LinkedHashSet<>();
-    byPath.values().forEach(each -> all.addAll(each.inForce().values()));
+    byPath.values().forEach(each -> all.addAll(each.inEffect().values()));
     all.addAll(kept.keySet());
     return all;
   }
 
-  /** Which watches of a file are in force, if something in the file is refused. */
-  public InForce inForce(String path) {
+  /** Which watches of a file are in effect, if something in the file is refused. */
+  public InEffect inEffect(String path) {
     return byPath.getOrDefault(path, OfFile.NOTHING).kind();
   }
 

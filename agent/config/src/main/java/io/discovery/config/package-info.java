@@ -11,7 +11,7 @@
  * Later values override earlier ones, lists are combined, and options override files. The same
  * files may contain definitions of services and checks; {@code io.discovery.config.files} reads
  * them and never merges them. They may also contain watches, which a running agent reads again
- * after every change: {@link io.discovery.config.WatchFiles} determines which are in force.
+ * after every change: {@link io.discovery.config.WatchFiles} determines which are in effect.
  *
  * <p><b>Restarts.</b> The files with which an agent has served are stored for a restart that finds
  * broken ones: {@link io.discovery.config.LastGoodConfiguration}.

@@ -43,13 +43,13 @@ class GitSyncSectionTest {
   }
 
   private List<String> names() {
-    return files.inForce().stream().map(GitSettings::name).toList();
+    return files.inEffect().stream().map(GitSettings::name).toList();
   }
 
   @Test
   void nameAndSourceSuffice() {
     assertEquals("[]", write("a.yaml", "name: app, source: /srv/app.git"));
-    GitSettings settings = files.inForce().getFirst();
+    GitSettings settings = files.inEffect().getFirst();
     assertEquals(new GitSettings.Mapping("app/", "", List.of(), false, false), settings.mapping());
     assertEquals(Duration.ofMinutes(1), settings.interval());
     assertEquals(20, settings.maxDeletePercent());

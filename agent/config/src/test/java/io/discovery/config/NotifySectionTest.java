@@ -40,7 +40,7 @@ class NotifySectionTest {
   void mailToAnotherMachineIsEncryptedByDefault(
       String members, int port, NotifySettings.Encryption encryption) {
     assertEquals("[]", problems(members));
-    NotifySettings settings = sections.inForce().notifications();
+    NotifySettings settings = sections.inEffect().notifications();
     assertNotNull(settings);
     assertEquals(port, settings.smtp().port());
     assertEquals(encryption, settings.smtp().encryption());
@@ -77,6 +77,6 @@ class NotifySectionTest {
     String problems = problems(members);
     assertTrue(problems.contains(why) && problems.contains("a.yaml:1:"), problems);
     assertFalse(problems.contains("s3cr3t"), problems);
-    assertNull(sections.inForce().notifications());
+    assertNull(sections.inEffect().notifications());
   }
 }

@@ -8,7 +8,7 @@ import io.discovery.document.Position;
 import io.discovery.document.Problem;
 import io.discovery.document.secret.CommandLine;
 import io.discovery.localstate.definition.DefinitionPermissions;
-import io.discovery.localstate.definition.DefinitionSet.InForce;
+import io.discovery.localstate.definition.DefinitionSet.InEffect;
 import io.discovery.localstate.definition.DefinitionSet.PathState;
 import io.discovery.watches.Watch;
 import java.nio.charset.StandardCharsets;
@@ -48,7 +48,7 @@ class WatchFilesTest {
   private String watched() {
     return String.join(
         " ",
-        files.inForce().stream()
+        files.inEffect().stream()
             .map(each -> each.view().target().replaceAll("/v1/kv/|\\?", ""))
             .sorted()
             .toList());
@@ -68,7 +68,7 @@ class WatchFilesTest {
               {"type": "checks", "handler_type": "http", "http_handler_config":
                 {"path": "http://my_chat:8080?a=b|c", "method": "PUT", "header": {"X": ["y"]}}}]}
             """));
-    List<Watch> watches = List.copyOf(files.inForce());
+    List<Watch> watches = List.copyOf(files.inEffect());
     assertEquals(
         new Watch.Handler.Script(
             CommandLine.of("/bin/sh", "-c", "cat > x"), Duration.ofSeconds(30)),
@@ -117,7 +117,7 @@ class WatchFilesTest {
     watch("one.json", key("a"));
     watch("two.json", key("b"), key("c"));
     assertEquals(1, watch("one.json", "{\"type\": \"kay\", \"args\": [\"x\"]}").size());
-    assertEquals(InForce.LAST_GOOD, files.inForce("one.json"));
+    assertEquals(InEffect.LAST_GOOD, files.inEffect("one.json"));
     assertEquals(1, watch("two.json", key("d"), "{\"type\": \"key\", \"args\": [\"x\"]}").size());
     watch("three.json", key("e"));
     assertEquals("a c d e", watched());
@@ -130,7 +130,7 @@ class WatchFilesTest {
   void theValidWatchesOfANewFileTakeEffect() {
     Problem refused = watch("a.json", key("a"), "{\"type\": \"key\"}").getFirst();
     assertEquals("a", watched());
-    assertEquals(InForce.REST, files.inForce("a.json"));
+    assertEquals(InEffect.REST, files.inEffect("a.json"));
     assertTrue(files.isOfWatch(refused));
     assertFalse(files.isOfWatch(new Problem("a.json", Position.START, "service", "", "", "")));
   }
@@ -141,7 +141,7 @@ class WatchFilesTest {
     watch("a.json", key("a"));
     write("a.json", text);
     assertEquals("a", watched());
-    assertEquals(InForce.LAST_GOOD, files.inForce("a.json"));
+    assertEquals(InEffect.LAST_GOOD, files.inEffect("a.json"));
     write("a.json", "{}");
     assertEquals("", watched());
   }
@@ -159,7 +159,7 @@ class WatchFilesTest {
   }
 
   @Test
-  void aWatchThatAPuppetRunMovesToAnotherFileStaysInForce() {
+  void aWatchThatAPuppetRunMovesToAnotherFileStaysInEffect() {
     watch("a.json", key("a"));
     watch("b.json", key("b"));
     files.puppetRun(0, true);

@@ -59,7 +59,7 @@ public interface LocalAgent {
   CompletionStage<Void> report(String checkId, CheckStatus status, String output);
 
   /**
-   * Puts an operator's intervention in force, in place of an earlier one with the same key. It is
+   * Puts an operator's intervention in effect, in place of an earlier one with the same key. It is
    * durable before the stage completes. Fails with {@link Refusal} if the service is unknown.
    */
   CompletionStage<Void> intervene(Intervention intervention);
@@ -68,7 +68,7 @@ public interface LocalAgent {
   CompletionStage<Void> endIntervention(Intervention.Key key);
 
   /**
-   * The change is in force, but not durable yet; the message contains the reason and the remedy.
+   * The change is in effect, but not durable yet; the message contains the reason and the remedy.
    */
   final class NotPersisted extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Owns the local state. All inputs are processed on one event-loop context, in the order of
  * arrival. Public methods may be called from any thread and return at once.
  *
- * <p>Lifecycle: construct, {@link #start}, then in any order {@link #definitionsInForce} after
+ * <p>Lifecycle: construct, {@link #start}, then in any order {@link #definitionsInEffect} after
  * every change of the set (once even if it is empty) and {@link #catalogReady} after the log has
  * been replayed. Before {@code catalogReady} nothing is submitted to the catalog; before both calls
  * nothing is deregistered. At the end {@link #stop}.
@@ -98,7 +98,7 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
             catalog, this::onLoop, (name, held) -> step(new Input.AliasedNodeEntry(name, held)));
   }
 
-  /** Reads the stored registrations; completes when they are in force. */
+  /** Reads the stored registrations; completes when they are in effect. */
   public CompletionStage<@Nullable Void> start() {
     CompletableFuture<@Nullable Void> started = new CompletableFuture<>();
     var _ =
@@ -123,12 +123,13 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
   }
 
   /**
-   * Sets the definition files in force, by path; always the complete set. Completes when the local
+   * Sets the definition files in effect, by path; always the complete set. Completes when the local
    * state has them.
    */
-  public CompletionStage<@Nullable Void> definitionsInForce(SortedMap<String, Declaration> byPath) {
+  public CompletionStage<@Nullable Void> definitionsInEffect(
+      SortedMap<String, Declaration> byPath) {
     CompletableFuture<@Nullable Void> processed = new CompletableFuture<>();
-    submitInput(new Input.FilesInForce(byPath));
+    submitInput(new Input.FilesInEffect(byPath));
     onLoop(() -> processed.complete(null));
     return processed;
   }
@@ -219,7 +220,7 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
     return call(ticket -> new Input.EndIntervention(ticket, key));
   }
 
-  /** Called at a reload: removed services and checks that files declare are in force again. */
+  /** Called at a reload: removed services and checks that files declare are in effect again. */
   public CompletionStage<@Nullable Void> reloaded() {
     CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
     onLoop(

@@ -64,7 +64,7 @@ class LocalLoopTest {
   void start() {
     var _ = loop.start();
     loop.catalogReady();
-    loop.definitionsInForce(Collections.emptySortedMap());
+    loop.definitionsInEffect(Collections.emptySortedMap());
   }
 
   @AfterEach
@@ -159,7 +159,7 @@ class LocalLoopTest {
               "web_script",
               "web",
               new CheckKind.Script(CommandLine.of("/bin/sh", "-c", "echo hm; exit 1")));
-      loop.definitionsInForce(
+      loop.definitionsInEffect(
           new TreeMap<>(
               Map.of(
                   "web.json", new Declaration(List.of(service("web", tcp, script)), List.of()))));
@@ -170,7 +170,7 @@ class LocalLoopTest {
     String refused = "dial tcp 127.0.0.1:" + port + ": connect: connection refused";
     until(node -> is(node, "web_tcp", CheckStatus.CRITICAL, refused));
     assertEquals(CheckStatus.CRITICAL, statusHere("web_tcp"));
-    loop.definitionsInForce(Collections.emptySortedMap());
+    loop.definitionsInEffect(Collections.emptySortedMap());
     until(node -> node.services().isEmpty() && node.checks().isEmpty());
   }
 
@@ -183,7 +183,7 @@ class LocalLoopTest {
     Files.writeString(state.resolve("agent_catalog_run.lock"), "4711");
     ServiceDefinition web =
         new ServiceDefinition(Service.of("web", "web", 80), List.of(), AnnouncePolicy.AFTER_RUN);
-    loop.definitionsInForce(
+    loop.definitionsInEffect(
         new TreeMap<>(Map.of("web.json", new Declaration(List.of(web), List.of()))));
     until(node -> output(node, "announce:web").contains("in progress"));
     assertTrue(hasService("web"));
@@ -227,7 +227,7 @@ class LocalLoopTest {
     loop = loop(vertx, catalog, data);
     loop.catalogReady();
     CompletionStage<?> begun = loop.start();
-    loop.definitionsInForce(Collections.emptySortedMap());
+    loop.definitionsInEffect(Collections.emptySortedMap());
     get(begun);
     get(loop.register(service("other"), false));
     assertTrue(hasService("api"));
@@ -278,7 +278,7 @@ class LocalLoopTest {
 
   @Test
   void aReloadRestoresADeregisteredServiceThatAFileDeclares() throws Exception {
-    loop.definitionsInForce(
+    loop.definitionsInEffect(
         new TreeMap<>(Map.of("web.json", new Declaration(List.of(service("web")), List.of()))));
     until(node -> node.services().containsKey("web"));
     get(loop.deregisterService("web"));

@@ -185,7 +185,7 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
         .forEach(
             (file, problems) ->
                 quarantined.put(file, problems.stream().map(Problem::toString).toList()));
-    return new Definitions(now.inForce().size(), quarantined);
+    return new Definitions(now.inEffect().size(), quarantined);
   }
 
   @Override
@@ -208,7 +208,7 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
         config.nodeName(),
         config.server() ? "server" : "client");
     ConfigDirectories.Definitions now = definitions.get();
-    statsOf.add(Metric.DEFINITIONS, now.inForce().size(), "in_force");
+    statsOf.add(Metric.DEFINITIONS, now.inEffect().size(), "in_force");
     statsOf.add(Metric.DEFINITIONS, now.quarantined().size(), "quarantined");
   }
 

@@ -60,7 +60,7 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
     return audit;
   }
 
-  /** The settings in force. */
+  /** The settings in effect. */
   public AccessSettings settings() {
     return identities.settings();
   }

@@ -13,7 +13,7 @@ public interface IdentitySource {
   /** Identities in a cache, which is emptied when it is full: two for each of 5,000 agents. */
   int MAX_CACHED = 10_000;
 
-  /** The settings in force. */
+  /** The settings in effect. */
   AccessSettings settings();
 
   /** What this agent itself may do. */

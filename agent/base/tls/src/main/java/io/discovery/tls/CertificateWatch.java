@@ -54,7 +54,7 @@ public final class CertificateWatch implements AutoCloseable {
   /** Starts watching, on a thread of its own. */
   public static CertificateWatch start(List<Tls> ports) {
     CertificateWatch watch = new CertificateWatch(service(), ports);
-    ports.forEach(CertificateWatch::logInForce);
+    ports.forEach(CertificateWatch::logInEffect);
     watch.register();
     Thread.ofPlatform().name("certificates").daemon().start(watch::run);
     return watch;
@@ -109,7 +109,7 @@ public final class CertificateWatch implements AutoCloseable {
     }
   }
 
-  private static void logInForce(Tls port) {
+  private static void logInEffect(Tls port) {
     LOG.log(System.Logger.Level.INFO, "certificates in force " + port);
   }
 
@@ -118,7 +118,7 @@ public final class CertificateWatch implements AutoCloseable {
       TlsFiles.Contents now = files.read();
       for (Tls port : using) {
         if (port.renew(now)) {
-          logInForce(port);
+          logInEffect(port);
         }
       }
       failures.remove(files);

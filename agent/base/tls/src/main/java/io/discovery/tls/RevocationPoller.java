@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the addresses in {@code crl_url} periodically for changed revocation lists, puts them in
- * force, and stores them for the next start. If an address fails, the next one is asked; if all
- * fail, the last lists stay in force.
+ * effect, and stores them for the next start. If an address fails, the next one is asked; if all
+ * fail, the last lists stay in effect.
  */
 public final class RevocationPoller implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.tls");
@@ -60,7 +60,7 @@ public final class RevocationPoller implements AutoCloseable {
   private @Nullable SSLSocketFactory sockets;
 
   /**
-   * Puts the lists of the last run in force. Blocks.
+   * Puts the lists of the last run in effect. Blocks.
    *
    * @param ports at least one, all with the same {@link TlsSettings#revocationsUrls}
    * @param data data directory of the agent
@@ -186,14 +186,14 @@ public final class RevocationPoller implements AutoCloseable {
   }
 
   /**
-   * Returns the factory for the credentials in force. After a change of them the server is verified
-   * again, on a new connection, and asked for all lists, of which more may be trusted now.
+   * Returns the factory for the credentials in effect. After a change of them the server is
+   * verified again, on a new connection, and asked for all lists, of which more may be trusted now.
    */
   private SSLSocketFactory sockets() throws IOException {
-    List<Credentials> inForce = ports.stream().map(Tls::inForce).toList();
-    if (sockets == null || !inForce.equals(trusted)) {
-      sockets = Credentials.anonymousClient(inForce);
-      trusted = inForce;
+    List<Credentials> inEffect = ports.stream().map(Tls::inEffect).toList();
+    if (sockets == null || !inEffect.equals(trusted)) {
+      sockets = Credentials.anonymousClient(inEffect);
+      trusted = inEffect;
       sources.forEach(RevocationSource::forget);
     }
     return sockets;
@@ -223,7 +223,7 @@ public final class RevocationPoller implements AutoCloseable {
 
   private List<X509Certificate> authorities() {
     return ports.stream()
-        .flatMap(each -> each.inForce().authorities().stream())
+        .flatMap(each -> each.inEffect().authorities().stream())
         .distinct()
         .toList();
   }

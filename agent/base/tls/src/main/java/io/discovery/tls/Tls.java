@@ -29,7 +29,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS on one port, with the certificates that are currently in force. Any thread, unless stated
+ * TLS on one port, with the certificates that are currently in effect. Any thread, unless stated
  * otherwise.
  */
 public final class Tls {
@@ -62,24 +62,24 @@ public final class Tls {
   private final String port;
   private final TlsSettings settings;
   private final Set<Channel> open = ConcurrentHashMap.newKeySet();
-  private volatile Credentials inForce;
+  private volatile Credentials inEffect;
 
-  /** The files as last read, whether their content is in force or not. Guarded by this. */
+  /** The files as last read, whether their content is in effect or not. Guarded by this. */
   private TlsFiles.Contents lastRead;
 
-  /** The files and the downloaded lists that are in force. Guarded by this. */
+  /** The files and the downloaded lists that are in effect. Guarded by this. */
   private TlsFiles.Contents lastValid;
 
   private RevocationLists downloaded = RevocationLists.NONE;
   private volatile String revokedDigest;
 
-  private Tls(String port, TlsSettings settings, TlsFiles.Contents lastRead, Credentials inForce) {
+  private Tls(String port, TlsSettings settings, TlsFiles.Contents lastRead, Credentials inEffect) {
     this.port = port;
     this.settings = settings;
     this.lastRead = lastRead;
-    this.inForce = inForce;
+    this.inEffect = inEffect;
     lastValid = lastRead;
-    revokedDigest = inForce.revokedDigest();
+    revokedDigest = inEffect.revokedDigest();
   }
 
   /**
@@ -146,7 +146,7 @@ public final class Tls {
   }
 
   private SslHandler handler(Channel channel, boolean client, Consumer<String> refused) {
-    Credentials credentials = inForce;
+    Credentials credentials = inEffect;
     SSLEngine engine =
         channel.hasAttr(ANY_NAME)
             ? credentials.engineForAnyName(client)
@@ -161,7 +161,7 @@ public final class Tls {
             done -> {
               if (!done.isSuccess()) {
                 refused.accept(reason(done.cause()));
-              } else if (credentials != inForce) {
+              } else if (credentials != inEffect) {
                 // The certificates were replaced during the handshake.
                 verifyAgain(channel);
               }
@@ -208,7 +208,7 @@ public final class Tls {
    */
   public boolean namesServer(Channel channel) {
     X509Certificate[] chain = peerCertificates(channel.pipeline().get(SslHandler.class));
-    return chain != null && inForce.isExpected(chain[0]);
+    return chain != null && inEffect.isExpected(chain[0]);
   }
 
   private static X509Certificate @Nullable [] peerCertificates(@Nullable SslHandler handler) {
@@ -224,10 +224,10 @@ public final class Tls {
   }
 
   /**
-   * Puts the content of the files in force unless it was read before. Takes a moment.
+   * Puts the content of the files in effect unless it was read before. Takes a moment.
    *
    * @return whether the content is new
-   * @throws IOException if the content is incomplete; the previous certificates stay in force then
+   * @throws IOException if the content is incomplete; the previous certificates stay in effect then
    */
   synchronized boolean renew(TlsFiles.Contents now) throws IOException {
     if (now.equals(lastRead)) {
@@ -238,21 +238,21 @@ public final class Tls {
     return true;
   }
 
-  /** Puts downloaded lists in force, in addition to those in the file. Takes a moment. */
+  /** Puts downloaded lists in effect, in addition to those in the file. Takes a moment. */
   synchronized void revoke(RevocationLists lists) throws IOException {
     use(lastValid, lists);
   }
 
   private void use(TlsFiles.Contents files, RevocationLists lists) throws IOException {
-    inForce = Credentials.of(settings, files, lists);
+    inEffect = Credentials.of(settings, files, lists);
     lastValid = files;
     downloaded = lists;
     open.forEach(this::verifyAgain);
-    revokedDigest = inForce.revokedDigest();
+    revokedDigest = inEffect.revokedDigest();
   }
 
-  Credentials inForce() {
-    return inForce;
+  Credentials inEffect() {
+    return inEffect;
   }
 
   /**
@@ -266,7 +266,7 @@ public final class Tls {
   /** Returns a description for the log. */
   @Override
   public String toString() {
-    return "port=" + port + " " + inForce;
+    return "port=" + port + " " + inEffect;
   }
 
   /** Closes the connection if its certificate would be refused now. */
@@ -278,7 +278,7 @@ public final class Tls {
     }
     SSLEngine engine = handler.engine();
     try {
-      inForce.verify(chain, engine.getUseClientMode(), channel.hasAttr(ANY_NAME));
+      inEffect.verify(chain, engine.getUseClientMode(), channel.hasAttr(ANY_NAME));
     } catch (CertificateException e) {
       LOG.log(
           System.Logger.Level.WARNING,

@@ -9,10 +9,10 @@
  *
  * <p><b>Design.</b> The content of the files at one moment becomes one immutable {@link
  * io.discovery.tls.Credentials}. If a certificate does not match its key, or a file is incomplete,
- * the previous credentials stay in force. {@link io.discovery.tls.Tls} holds the credentials of one
- * port and adds TLS to its connections (the JDK's engine in Netty's handler); each connection uses
- * the credentials that are in force when it begins. {@link io.discovery.tls.CertificateWatch} reads
- * the files again when they change.
+ * the previous credentials stay in effect. {@link io.discovery.tls.Tls} holds the credentials of
+ * one port and adds TLS to its connections (the JDK's engine in Netty's handler); each connection
+ * uses the credentials that are in effect when it begins. {@link io.discovery.tls.CertificateWatch}
+ * reads the files again when they change.
  *
  * <p><b>Invariants.</b> No event loop reads a file, signs or verifies. Sessions are never resumed
  * across a change of certificates. After each change every open connection is checked again, and

@@ -1,4 +1,4 @@
-/** Tests of certificates in force, renewed and revoked, on local sockets. */
+/** Tests of certificates in effect, renewed and revoked, on local sockets. */
 @NullMarked
 package io.discovery.tls;
 

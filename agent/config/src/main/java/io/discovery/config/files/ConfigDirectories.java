@@ -60,18 +60,18 @@ public final class ConfigDirectories implements AutoCloseable {
   /**
    * The state of all definition files.
    *
-   * @param inForce what each file declares, as far as it is in force
+   * @param inEffect what each file declares, as far as it is in effect
    * @param quarantined the problems of each file that is refused, in part or as a whole
-   * @param watches the watches in force, of all files
+   * @param watches the watches in effect, of all files
    * @param policies the policies that the files declare
    * @param sections Git sources, prepared queries and the settings of notifications
    */
   public record Definitions(
-      SortedMap<String, Declaration> inForce,
+      SortedMap<String, Declaration> inEffect,
       SortedMap<String, List<Problem>> quarantined,
       Set<Watch> watches,
       PolicyFiles.Declared policies,
-      Sections.InForce sections) {}
+      Sections.InEffect sections) {}
 
   /** Receives changes. */
   @FunctionalInterface
@@ -108,7 +108,7 @@ public final class ConfigDirectories implements AutoCloseable {
           Collections.emptySortedMap(),
           Set.of(),
           PolicyFiles.Declared.NOTHING,
-          Sections.InForce.NOTHING);
+          Sections.InEffect.NOTHING);
 
   // The fields below are used by the files thread only.
   private @Nullable InotifyWatches watches;
@@ -140,11 +140,11 @@ public final class ConfigDirectories implements AutoCloseable {
    *
    * @param paths directories, and single files; they need not exist yet
    * @param lastGood earlier contents of files in which something is refused now; what they declared
-   *     stays in force
+   *     stays in effect
    * @param configKeys keys of the agent's configuration, which the same files may contain
-   * @param settleRemoved how long a removed definition stays in force in case it returns
+   * @param settleRemoved how long a removed definition stays in effect in case it returns
    * @param puppetRuns whether a run of the Puppet agent is in progress; definitions that it removes
-   *     stay in force until its end; called on the files thread
+   *     stay in effect until its end; called on the files thread
    */
   public static ConfigDirectories start(
       Collection<Path> paths,
@@ -208,7 +208,7 @@ public final class ConfigDirectories implements AutoCloseable {
     return latest;
   }
 
-  /** Stops watching; waits for a running scan. Definitions that were passed on stay in force. */
+  /** Stops watching; waits for a running scan. Definitions that were passed on stay in effect. */
   @Override
   public void close() {
     inbox.add(new Message.Stop());
@@ -361,20 +361,20 @@ public final class ConfigDirectories implements AutoCloseable {
                     sections.observe(
                         policyFiles.observe(watchFiles.observe(System.nanoTime(), seen.byPath()))))
                 : input);
-    Set<Watch> following = watchFiles.inForce();
+    Set<Watch> following = watchFiles.inEffect();
     changed |= output.changed() || !output.quarantined().equals(quarantined) || !notified;
     PolicyFiles.Declared policies = policyFiles.declared(states.missingDirectories());
     changed |= !following.equals(latest.watches()) || !policies.equals(latest.policies());
-    changed |= !sections.inForce().equals(latest.sections());
+    changed |= !sections.inEffect().equals(latest.sections());
     quarantined = output.quarantined();
     if (!changed) {
       return;
     }
-    DefinitionChanges.between(notified ? latest.inForce() : null, output.inForce())
+    DefinitionChanges.between(notified ? latest.inEffect() : null, output.inEffect())
         .forEach(DefinitionLog::log);
     notified = true;
     latest =
-        new Definitions(output.inForce(), quarantined, following, policies, sections.inForce());
+        new Definitions(output.inEffect(), quarantined, following, policies, sections.inEffect());
     try {
       listener.changed(latest);
     } catch (RuntimeException e) {

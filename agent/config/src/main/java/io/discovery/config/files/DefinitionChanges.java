@@ -20,7 +20,7 @@ final class DefinitionChanges {
    * One line for each file that differs. At the start every file is new, so there is one line for
    * all of them.
    *
-   * @param before what was in force, by path; null at the start
+   * @param before what was in effect, by path; null at the start
    */
   static List<String> between(
       @Nullable SortedMap<String, Declaration> before, SortedMap<String, Declaration> now) {

@@ -5,7 +5,7 @@ import io.discovery.config.Sections;
 import io.discovery.config.WatchFiles;
 import io.discovery.document.Problem;
 import io.discovery.localstate.definition.DeclaredId;
-import io.discovery.localstate.definition.DefinitionSet.InForce;
+import io.discovery.localstate.definition.DefinitionSet.InEffect;
 import io.discovery.localstate.definition.DefinitionSet.Report;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -31,10 +31,10 @@ final class DefinitionLog {
             continue;
           }
           boolean watch = watches.isOfWatch(problem);
-          InForce kept =
-              watch || refused.inForce() == InForce.NONE
-                  ? watches.inForce(refused.path())
-                  : refused.inForce();
+          InEffect kept =
+              watch || refused.inEffect() == InEffect.NONE
+                  ? watches.inEffect(refused.path())
+                  : refused.inEffect();
           LOG.log(
               Level.WARNING,
               line(

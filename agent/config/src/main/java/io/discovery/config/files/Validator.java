@@ -146,8 +146,8 @@ public final class Validator {
    *
    * @param problems what the agent would refuse, in the order of the paths
    * @param notices what it would accept with a notice, and files that it would not read
-   * @param services how many services would be in force
-   * @param checks how many checks would be in force, including those inside services
+   * @param services how many services would be in effect
+   * @param checks how many checks would be in effect, including those inside services
    */
   public record Verdict(List<Problem> problems, List<Problem> notices, int services, int checks) {}
 
@@ -187,7 +187,7 @@ public final class Validator {
     List<Problem> problems = new ArrayList<>();
     output.quarantined().values().forEach(problems::addAll);
     notices.addAll(UnreadFiles.in(roots).values());
-    return verdict(problems, notices, output.inForce().values());
+    return verdict(problems, notices, output.inEffect().values());
   }
 
   private static Verdict verdict(

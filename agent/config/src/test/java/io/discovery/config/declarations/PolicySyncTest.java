@@ -73,7 +73,7 @@ class PolicySyncTest implements CatalogAccess {
     return new PolicyFiles.Declared(List.of(policy(name, "/d/" + name)), Set.of());
   }
 
-  private void assertInForce(String... names) {
+  private void assertInEffect(String... names) {
     while (!soon.isEmpty()) {
       soon.remove().run();
     }
@@ -89,13 +89,13 @@ class PolicySyncTest implements CatalogAccess {
   @Test
   void aServerDeclaresEachChangeOnceAfterItHasCaughtUp() {
     sync.use(files("web"));
-    assertInForce();
+    assertInEffect();
     sync.caughtUp();
     sync.use(files("db"));
-    assertInForce("db");
+    assertInEffect("db");
     sync.use(files("db"));
     sync.use(PolicyFiles.Declared.NOTHING);
-    assertInForce();
+    assertInEffect();
     assertEquals(3, submitted);
   }
 
@@ -114,11 +114,11 @@ class PolicySyncTest implements CatalogAccess {
   void aRestartWithABrokenFileOrDirectoryChangesNothing(String broken) {
     var _ = submit(new Command.DeclarePolicies("a", files("web").policies(), List.of()));
     sync.caughtUp();
-    assertInForce("web");
+    assertInEffect("web");
     sync.use(new PolicyFiles.Declared(List.of(), Set.of(broken)));
-    assertInForce("web");
+    assertInEffect("web");
     sync.use(PolicyFiles.Declared.NOTHING);
-    assertInForce();
+    assertInEffect();
   }
 
   @Test
@@ -130,10 +130,10 @@ class PolicySyncTest implements CatalogAccess {
     state = Apply.configured(state, 2, FeatureLevel.ACCESS_CONTROL);
     hasLeader = false;
     later.remove().run();
-    assertInForce();
+    assertInEffect();
     hasLeader = true;
     later.remove().run();
-    assertInForce("web");
+    assertInEffect("web");
     assertTrue(later.isEmpty());
   }
 
@@ -141,16 +141,16 @@ class PolicySyncTest implements CatalogAccess {
   void aDeclarationThatTheCatalogLostIsRepeated() {
     sync.caughtUp();
     sync.use(files("web"));
-    assertInForce("web");
+    assertInEffect("web");
     var _ = submit(new Command.DeclarePolicies("a", List.of(), List.of()));
-    assertInForce("web");
+    assertInEffect("web");
   }
 
   @Test
   void aRefusedDeclarationIsNotRepeated() {
     sync.caughtUp();
     sync.use(new PolicyFiles.Declared(List.of(policy("web", "")), Set.of()));
-    assertInForce();
+    assertInEffect();
     assertEquals(1, submitted);
     assertTrue(later.isEmpty());
   }

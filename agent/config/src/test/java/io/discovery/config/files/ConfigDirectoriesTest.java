@@ -51,7 +51,7 @@ class ConfigDirectoriesTest {
   }
 
   @Test
-  void theDefinitionsOfARenamedFileStayInForce() throws Exception {
+  void theDefinitionsOfARenamedFileStayInEffect() throws Exception {
     put(dir.resolve("a.json"), service("a", 1));
     try (WatchedDirectories watching = new WatchedDirectories(dir)) {
       watching.awaitPorts("{a=1}");
@@ -59,7 +59,7 @@ class ConfigDirectoriesTest {
         Path from = dir.resolve(i == 0 ? "a.json" : "n" + (i - 1) + ".json");
         Files.move(from, dir.resolve("n" + i + ".json"));
         String to = dir.resolve("n" + i + ".json").toString();
-        watching.await(definitions -> definitions.inForce().containsKey(to));
+        watching.await(definitions -> definitions.inEffect().containsKey(to));
       }
       for (Definitions definitions : watching.history()) {
         assertEquals("{a=1}", ports(definitions).toString());
@@ -68,7 +68,7 @@ class ConfigDirectoriesTest {
   }
 
   @Test
-  void theDefinitionsOfAFileMovedBetweenDirectoriesStayInForce() throws Exception {
+  void theDefinitionsOfAFileMovedBetweenDirectoriesStayInEffect() throws Exception {
     Path one = Files.createDirectory(dir.resolve("one"));
     Path two = Files.createDirectory(dir.resolve("two"));
     put(two.resolve("a.json"), service("a", 1));
@@ -76,7 +76,7 @@ class ConfigDirectoriesTest {
       watching.awaitPorts("{a=1}");
       Files.move(two.resolve("a.json"), one.resolve("a.json"));
       String to = one.resolve("a.json").toString();
-      watching.await(definitions -> definitions.inForce().containsKey(to));
+      watching.await(definitions -> definitions.inEffect().containsKey(to));
       for (Definitions definitions : watching.history()) {
         assertEquals("{a=1}", ports(definitions).toString());
       }
@@ -84,7 +84,7 @@ class ConfigDirectoriesTest {
   }
 
   @Test
-  void definitionsThatAPuppetRunRemovesAndWritesToAnotherFileStayInForce() throws Exception {
+  void definitionsThatAPuppetRunRemovesAndWritesToAnotherFileStayInEffect() throws Exception {
     put(dir.resolve("a.json"), service("a", 1));
     put(dir.resolve("b.json"), service("b", 2));
     AtomicBoolean running = new AtomicBoolean(true);
@@ -95,7 +95,7 @@ class ConfigDirectoriesTest {
       assertTrue(watching.rescan().isEmpty());
       put(dir.resolve("c.json"), service("a", 1));
       String to = dir.resolve("c.json").toString();
-      watching.await(definitions -> definitions.inForce().containsKey(to));
+      watching.await(definitions -> definitions.inEffect().containsKey(to));
       for (Definitions definitions : watching.history()) {
         assertEquals("{a=1, b=2}", ports(definitions).toString());
       }
@@ -229,7 +229,7 @@ class ConfigDirectoriesTest {
   }
 
   @Test
-  void aRefusedVersionIsQuarantinedAndTheLastValidOneStaysInForce() throws Exception {
+  void aRefusedVersionIsQuarantinedAndTheLastValidOneStaysInEffect() throws Exception {
     Path file = dir.resolve("a.json");
     put(file, service("a", 1));
     try (WatchedDirectories watching = new WatchedDirectories(dir)) {

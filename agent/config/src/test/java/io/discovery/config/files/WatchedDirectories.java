@@ -80,10 +80,10 @@ final class WatchedDirectories implements AutoCloseable {
     return directories.rescan().toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** Ports of the services in force, by id. */
+  /** Ports of the services in effect, by id. */
   static SortedMap<String, Integer> ports(Definitions definitions) {
     SortedMap<String, Integer> ports = new TreeMap<>();
-    for (Declaration declaration : definitions.inForce().values()) {
+    for (Declaration declaration : definitions.inEffect().values()) {
       for (ServiceDefinition service : declaration.services()) {
         ports.put(service.service().id(), service.service().port());
       }

@@ -9,12 +9,12 @@ import org.pcollections.TreePSet;
 /**
  * What one synchronisation from Git has written to the key/value store.
  *
- * @param revision the commit in force
+ * @param revision the commit in effect
  * @param index index at which it took effect; 0 before the first commit
  * @param owned the keys of that commit with its values. The source changes no other key. The arrays
  *     are those of the store, unless a key was edited
  * @param edited the owned keys that are missing in the store or have another value there; derived
- * @param problem why a newer commit is not in force, and since which cluster time; null if none
+ * @param problem why a newer commit is not in effect, and since which cluster time; null if none
  * @param staged changes that readers do not see yet
  */
 public record GitSource(

@@ -16,8 +16,8 @@ import java.util.SortedMap;
  * is useless.
  */
 public sealed interface Input {
-  /** The declarations in force of all definition files, by path. They replace all earlier ones. */
-  record FilesInForce(SortedMap<String, Declaration> byPath) implements Input {}
+  /** The declarations in effect of all definition files, by path. They replace all earlier ones. */
+  record FilesInEffect(SortedMap<String, Declaration> byPath) implements Input {}
 
   /**
    * The API registrations and interventions that were stored before the restart. The caller passes
@@ -67,7 +67,7 @@ public sealed interface Input {
   record Report(long ticket, String checkId, CheckStatus status, String output) implements Input {}
 
   /**
-   * An operator requested a reload: file definitions that were removed over the API are in force
+   * An operator requested a reload: file definitions that were removed over the API are in effect
    * again.
    */
   record Reloaded() implements Input {}

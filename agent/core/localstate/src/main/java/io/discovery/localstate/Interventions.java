@@ -33,7 +33,7 @@ final class Interventions {
   private static final long FAR_MILLIS = 3_155_760_000_000L;
 
   private final TimerQueue timers;
-  private final SortedMap<Intervention.Key, Intervention> inForce =
+  private final SortedMap<Intervention.Key, Intervention> inEffect =
       new TreeMap<>(
           Comparator.comparing(Intervention.Key::serviceId).thenComparing(Intervention.Key::kind));
   private List<Intervention> view = List.of();
@@ -70,7 +70,7 @@ final class Interventions {
   }
 
   private void put(Intervention given, long wallClock, StepContext step) {
-    inForce.put(given.key(), given);
+    inEffect.put(given.key(), given);
     ScheduledEvent end = new ScheduledEvent.Ended(given.key());
     if (given.until() == Intervention.NO_EXPIRY) {
       timers.cancel(end);
@@ -83,7 +83,7 @@ final class Interventions {
 
   /** Ends an intervention; does nothing if there is none with this key. */
   void end(Intervention.Key key, String why, StepContext step) {
-    if (inForce.remove(key) != null) {
+    if (inEffect.remove(key) != null) {
       timers.cancel(new ScheduledEvent.Ended(key));
       step.store(new Output.Storing.DropIntervention(key));
       step.notice("intervention ended check=" + key.checkId() + " why=" + why);
@@ -92,7 +92,7 @@ final class Interventions {
   }
 
   private void changed(Intervention.Key key, StepContext step) {
-    view = List.copyOf(inForce.values());
+    view = List.copyOf(inEffect.values());
     step.touchedChecks.add(key.checkId());
     if (key.kind() == Intervention.Kind.WEIGHT) {
       step.touchedServices.add(key.serviceId());
@@ -120,7 +120,7 @@ final class Interventions {
     Set<String> ids = new HashSet<>();
     for (Intervention.Kind kind : Intervention.Kind.values()) {
       Intervention.Key key = new Intervention.Key(kind, serviceId);
-      if (inForce.containsKey(key)) {
+      if (inEffect.containsKey(key)) {
         ids.add(key.checkId());
       }
     }
@@ -129,7 +129,7 @@ final class Interventions {
 
   /** The service with its current weight. */
   Service weighted(Service declared) {
-    Intervention one = inForce.get(new Intervention.Key(Intervention.Kind.WEIGHT, declared.id()));
+    Intervention one = inEffect.get(new Intervention.Key(Intervention.Kind.WEIGHT, declared.id()));
     if (one == null) {
       return declared;
     }
@@ -143,7 +143,7 @@ final class Interventions {
    * @param service the service; null for the node, or if the service is not declared
    */
   @Nullable Check check(Intervention.Key key, @Nullable Service service) {
-    Intervention one = inForce.get(key);
+    Intervention one = inEffect.get(key);
     if (one == null || (service == null && !key.serviceId().isEmpty())) {
       return null;
     }

@@ -123,7 +123,7 @@ public final class LocalState {
 
   private void accept(Input input, StepContext step) {
     switch (input) {
-      case Input.FilesInForce files -> {
+      case Input.FilesInEffect files -> {
         ownership.files(files.byPath(), step);
         filesRead = true;
         nowComplete(step.now);

@@ -167,7 +167,7 @@ final class Ownership {
         + "; the registration made over the API is deleted";
   }
 
-  /** Puts all declarations of files in force again. */
+  /** Puts all declarations of files in effect again. */
   void reloaded(StepContext step) {
     for (String id : hiddenServices) {
       step.touchedServices.add(id);

@@ -214,7 +214,7 @@ class AnnouncementHistoriesTest {
       }
       m.files.forEach(
           (id, declaration) -> appeared(id, declaration.services().getFirst().announce()));
-      m.take(new Input.FilesInForce(new TreeMap<>(m.files)));
+      m.take(new Input.FilesInEffect(new TreeMap<>(m.files)));
       m.take(new Input.Restored(List.of(), List.of()));
     }
 

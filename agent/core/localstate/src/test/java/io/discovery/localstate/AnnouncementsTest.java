@@ -201,7 +201,7 @@ class AnnouncementsTest {
     SimulatedMachine m = SimulatedMachine.ready();
     for (int i = 0; i <= Announcements.MAX_REMEMBERED; i++) {
       m.files.put("one.json", declares(service("s" + i)));
-      m.take(new Input.FilesInForce(m.files));
+      m.take(new Input.FilesInEffect(m.files));
     }
     m.remove("one.json");
     m.file("first.json", declares(afterRun(service("s0"))));

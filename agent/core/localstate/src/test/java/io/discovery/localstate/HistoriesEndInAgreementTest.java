@@ -232,7 +232,7 @@ class HistoriesEndInAgreementTest {
               List.copyOf(apiChecks.values()),
               List.copyOf(interventions.values()),
               1 + random.nextInt(60_000)));
-      m.take(new Input.FilesInForce(new TreeMap<>(m.files)));
+      m.take(new Input.FilesInEffect(new TreeMap<>(m.files)));
       m.observe();
     }
 
@@ -318,7 +318,7 @@ class HistoriesEndInAgreementTest {
       late.forEach(command -> m.apply(command.command()));
       keep();
       m.take(new Input.Restored(List.of(), List.of()));
-      m.take(new Input.FilesInForce(new TreeMap<>(m.files)));
+      m.take(new Input.FilesInEffect(new TreeMap<>(m.files)));
       m.observe();
       rest(52); // ends before the next full comparison
     }

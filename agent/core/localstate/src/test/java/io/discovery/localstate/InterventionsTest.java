@@ -83,7 +83,7 @@ class InterventionsTest {
     m.running.clear();
     m.submitted.clear();
     m.observe();
-    m.take(new Input.FilesInForce(new TreeMap<>(m.files)));
+    m.take(new Input.FilesInEffect(new TreeMap<>(m.files)));
     assertEquals(
         List.of(),
         List.copyOf(m.submitted),

@@ -183,7 +183,7 @@ class OwnershipTest {
   }
 
   @Test
-  void ofTwoFilesWithTheSameIdTheFirstIsInForce() {
+  void ofTwoFilesWithTheSameIdTheFirstIsInEffect() {
     SimulatedMachine m = SimulatedMachine.ready();
     m.file("a.json", declares(service("web", tcp("a", "web"))));
     m.file("b.json", declares(service("web", tcp("b", "web"))));

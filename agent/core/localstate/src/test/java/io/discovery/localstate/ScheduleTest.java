@@ -78,7 +78,7 @@ class ScheduleTest {
     machine.state = new LocalState(SETTINGS);
     machine.running.clear();
     machine.take(new Input.Restored(List.of(), List.of()));
-    machine.take(new Input.FilesInForce(new TreeMap<>(machine.files)));
+    machine.take(new Input.FilesInEffect(new TreeMap<>(machine.files)));
     assertTrue(running() <= 1, running() + " at once");
     machine.observe();
     assertTrue(machine.run("fresh").isPresent());

@@ -151,7 +151,7 @@ final class SimulatedMachine {
   }
 
   private void drop() {
-    take(new Input.FilesInForce(new TreeMap<>(files)));
+    take(new Input.FilesInEffect(new TreeMap<>(files)));
   }
 
   long ticket() {

@@ -147,7 +147,7 @@ class UndeclaredEntriesTest {
         new LocalState(new Settings(SimulatedMachine.NODE, Declaration.NONE, Duration.ZERO, 8));
     m.take(new Input.CatalogEntry(old.index(), old.registry().node(SimulatedMachine.NAME)));
     m.take(new Input.Restored(List.of(), List.of()));
-    m.take(new Input.FilesInForce(new TreeMap<>(m.files)));
+    m.take(new Input.FilesInEffect(new TreeMap<>(m.files)));
     m.catalog = now;
     m.commit();
     assertFalse(m.hasService("db"));

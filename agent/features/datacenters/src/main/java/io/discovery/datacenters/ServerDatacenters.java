@@ -139,7 +139,7 @@ public final class ServerDatacenters
     }
   }
 
-  /** Puts a directory in force. */
+  /** Puts a directory in effect. */
   private void use(Directory now) {
     Directory before = directory;
     directory = now;

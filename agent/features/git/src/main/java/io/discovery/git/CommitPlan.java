@@ -25,7 +25,7 @@ import java.util.Set;
  * @param deleted the keys that it deletes
  * @param overwritten the keys that it changes although the source does not own them
  * @param links paths of new or changed symbolic links and submodules, which yield no keys
- * @param rewritten whether the commit in force is not in the history of this one
+ * @param rewritten whether the commit in effect is not in the history of this one
  * @param keysBefore number of owned keys before it
  * @param keysAfter number of owned keys after it
  */
@@ -44,7 +44,7 @@ public record CommitPlan(
   /** Digits by which messages name a commit. */
   private static final int SHORT_ID = 12;
 
-  /** Reads the files that differ from the commit in force, or all if that is not possible. */
+  /** Reads the files that differ from the commit in effect, or all if that is not possible. */
   static CommitPlan of(
       GitRepository repository,
       GitSettings.Mapping mapping,

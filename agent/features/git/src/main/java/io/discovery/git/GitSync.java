@@ -96,7 +96,7 @@ public final class GitSync implements MetricValues.Source, AutoCloseable {
     return loop == null ? null : loop.settings();
   }
 
-  /** Fetches now; completes with whether the newest commit is in force. */
+  /** Fetches now; completes with whether the newest commit is in effect. */
   public CompletionStage<Boolean> sync(String name) {
     return on(name, SourceLoop::sync);
   }
@@ -111,7 +111,7 @@ public final class GitSync implements MetricValues.Source, AutoCloseable {
     return on(name, SourceLoop::preview);
   }
 
-  /** The last {@code limit} changes of a key, from the commit in force backwards. */
+  /** The last {@code limit} changes of a key, from the commit in effect backwards. */
   public CompletionStage<KeyHistory> history(String name, String key, int limit) {
     return on(name, loop -> loop.history(key, limit));
   }

@@ -84,7 +84,7 @@ final class SourceLoop {
     return settings;
   }
 
-  /** When this server last found the newest commit in force, ms since the epoch; 0: never. */
+  /** When this server last found the newest commit in effect, ms since the epoch; 0: never. */
   long syncedAtMillis() {
     return syncedAtMillis;
   }

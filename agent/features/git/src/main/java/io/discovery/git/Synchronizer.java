@@ -31,7 +31,7 @@ final class Synchronizer {
   /** What a change takes in a log entry beside its key and value, at most, bytes. */
   private static final int CHANGE_BYTES = 16;
 
-  /** The same commit and the same keys in force would fail in the same way. */
+  /** The same commit and the same keys in effect would fail in the same way. */
   private record Rejected(String commit, long baseIndex, SyncFailure why) {}
 
   private final GitSettings settings;
@@ -48,7 +48,7 @@ final class Synchronizer {
    *
    * @param termStart {@link Snapshot#termStart} of the term in which this server leads
    * @param accepted beginning of the id of a commit that an operator accepts; empty: none
-   * @return whether the newest commit is in force
+   * @return whether the newest commit is in effect
    */
   boolean sync(GitRepository repository, long termStart, String accepted) throws IOException {
     String head = "";

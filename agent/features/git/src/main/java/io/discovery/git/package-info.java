@@ -7,7 +7,7 @@
  * server leads, and {@link io.discovery.git.GitSync} has one loop for each configured source.
  *
  * <p>All that a new leader needs is replicated ({@link io.discovery.catalog.GitSource}): the commit
- * in force, the owned keys with their values, and the present problem. The clone in the data
+ * in effect, the owned keys with their values, and the present problem. The clone in the data
  * directory is only a cache. A deletion always follows from a commit that was read completely,
  * never from an error.
  *

@@ -79,7 +79,7 @@ public final class Notifications implements MetricValues.Source, AutoCloseable {
     use(settings);
   }
 
-  /** Adopts the settings in force; null: there are none. */
+  /** Adopts the settings in effect; null: there are none. */
   public synchronized void use(@Nullable NotifySettings changed) {
     settings = changed;
     Running before = running;

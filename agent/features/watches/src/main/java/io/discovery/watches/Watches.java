@@ -19,7 +19,7 @@ public final class Watches implements MetricValues.Source, AutoCloseable {
   private final WatchHandlers handlers;
   private final String node;
   private final Map<Watch, Running> running = new HashMap<>();
-  private Set<Watch> inForce = Set.of();
+  private Set<Watch> inEffect = Set.of();
 
   /** Null before the agent serves requests, and after the end. */
   private @Nullable LocalApi api;
@@ -44,12 +44,12 @@ public final class Watches implements MetricValues.Source, AutoCloseable {
    */
   public synchronized void start(RequestForwarder own) {
     api = new LocalApi(own, node);
-    use(inForce);
+    use(inEffect);
   }
 
-  /** Sets the watches in force. Those that were in force before continue unchanged. */
+  /** Sets the watches in effect. Those that were in effect before continue unchanged. */
   public synchronized void use(Collection<Watch> watches) {
-    inForce = Set.copyOf(watches);
+    inEffect = Set.copyOf(watches);
     LocalApi started = api;
     if (started == null) {
       return;

@@ -132,7 +132,7 @@ public enum Metric {
   GIT_SYNC_AGE(
       "discovery_git_sync_age_seconds",
       Kind.GAUGE,
-      "Time since the leader last found the newest commit in force.",
+      "Time since the leader last found the newest commit in effect.",
       "source"),
 
   MIRROR_AGE(

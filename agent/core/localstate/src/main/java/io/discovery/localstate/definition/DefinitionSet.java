@@ -14,18 +14,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Determines which definitions of all files are in force. This is a deterministic state machine:
- * its input is the content at each path, its output the definitions in force and the reports to
+ * Determines which definitions of all files are in effect. This is a deterministic state machine:
+ * its input is the content at each path, its output the definitions in effect and the reports to
  * log.
  *
- * <p>A file that cannot be read or parsed is quarantined, and its last good version stays in force.
- * After a restart there is no such version. If only checks of services are invalid then, these
- * checks are critical and the other definitions are in force. If two definitions have the same id,
- * the earlier one keeps it; at a cold start that is the one with the first path in order. A problem
- * is reported once it has lasted for {@link #SETTLE_BAD}, because a file may be invalid for a
- * moment while it is written or moved.
+ * <p>A file that cannot be read or parsed is quarantined, and its last good version stays in
+ * effect. After a restart there is no such version. If only checks of services are invalid then,
+ * these checks are critical and the other definitions are in effect. If two definitions have the
+ * same id, the earlier one keeps it; at a cold start that is the one with the first path in order.
+ * A problem is reported once it has lasted for {@link #SETTLE_BAD}, because a file may be invalid
+ * for a moment while it is written or moved.
  *
- * <p>During a Puppet run, definitions that were removed from files stay in force until the run
+ * <p>During a Puppet run, definitions that were removed from files stay in effect until the run
  * ends. Puppet purges files before it writes new ones, so a definition that moves to another file
  * is missing for minutes.
  *
@@ -46,7 +46,7 @@ public final class DefinitionSet {
   /**
    * The settings of the set.
    *
-   * @param settleRemoved how long a removed definition stays in force in case it reappears in
+   * @param settleRemoved how long a removed definition stays in effect in case it reappears in
    *     another file; zero to remove it at once
    * @param configKeys keys of the agent's configuration, which the same files may contain
    */
@@ -107,8 +107,8 @@ public final class DefinitionSet {
     record Gone() implements PathState {}
   }
 
-  /** What stays in force of a refused file. */
-  public enum InForce {
+  /** What stays in effect of a refused file. */
+  public enum InEffect {
     NONE,
     /** Its last good version. */
     LAST_GOOD,
@@ -123,15 +123,15 @@ public final class DefinitionSet {
     /**
      * The file, or a part of it, is refused.
      *
-     * @param inForce what stays in force of this file
+     * @param inEffect what stays in effect of this file
      */
-    record Refused(String path, List<Problem> problems, InForce inForce) implements Report {}
+    record Refused(String path, List<Problem> problems, InEffect inEffect) implements Report {}
 
     /** A file that was reported as refused is valid now, or removed. */
     record Repaired(String path) implements Report {}
 
     /**
-     * The file no longer declares these ids; they stay in force until the current Puppet run ends.
+     * The file no longer declares these ids; they stay in effect until the current Puppet run ends.
      */
     record Kept(String path, List<DeclaredId> ids) implements Report {}
 
@@ -142,8 +142,8 @@ public final class DefinitionSet {
   /**
    * The result of a step.
    *
-   * @param inForce all definitions in force, by path
-   * @param changed whether {@code inForce} differs from the last output
+   * @param inEffect all definitions in effect, by path
+   * @param changed whether {@code inEffect} differs from the last output
    * @param reports for the log, in order
    * @param quarantined the problems of all files that were reported as refused and still are, by
    *     path
@@ -153,7 +153,7 @@ public final class DefinitionSet {
    *     Long#MAX_VALUE} for never
    */
   public record Output(
-      SortedMap<String, Declaration> inForce,
+      SortedMap<String, Declaration> inEffect,
       boolean changed,
       List<Report> reports,
       SortedMap<String, List<Problem>> quarantined,
@@ -199,7 +199,7 @@ public final class DefinitionSet {
   private final IdClaims claims;
   private final SortedMap<String, FileState> files = new TreeMap<>();
   private final List<Report> pendingReports = new ArrayList<>();
-  private SortedMap<String, Declaration> inForce = Collections.emptySortedMap();
+  private SortedMap<String, Declaration> inEffect = Collections.emptySortedMap();
 
   public DefinitionSet(Settings settings) {
     this.configKeys = settings.configKeys();
@@ -224,12 +224,12 @@ public final class DefinitionSet {
     long wakeAt = reportProblems(now, input instanceof Input.ScanComplete, reports);
     boolean changed = false;
     if (claims.takeChanged()) {
-      SortedMap<String, Declaration> next = claims.inForce();
-      changed = !next.equals(inForce);
-      inForce = next;
+      SortedMap<String, Declaration> next = claims.inEffect();
+      changed = !next.equals(inEffect);
+      inEffect = next;
     }
     return new Output(
-        inForce,
+        inEffect,
         changed,
         List.copyOf(reports),
         quarantined(),
@@ -321,10 +321,10 @@ public final class DefinitionSet {
     Duration settle = file.unreadable ? SETTLE_UNREADABLE : SETTLE_BAD;
     if (atOnce || now - file.problemsSince >= settle.toNanos()) {
       file.reported = file.currentProblems;
-      InForce kept = file.partial ? InForce.REST : InForce.LAST_GOOD;
+      InEffect kept = file.partial ? InEffect.REST : InEffect.LAST_GOOD;
       reports.add(
           new Report.Refused(
-              path, file.currentProblems, claims.holdsAny(path) ? kept : InForce.NONE));
+              path, file.currentProblems, claims.holdsAny(path) ? kept : InEffect.NONE));
       return Long.MAX_VALUE;
     }
     return file.problemsSince + settle.toNanos();

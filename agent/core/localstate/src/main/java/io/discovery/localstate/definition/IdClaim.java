@@ -7,7 +7,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The claim of one definition in a file to the ids that it declares. The definition is in force as
+ * The claim of one definition in a file to the ids that it declares. The definition is in effect as
  * a whole or not at all, because a service without one of its checks would be answered while it is
  * unhealthy.
  */
@@ -21,16 +21,16 @@ final class IdClaim {
   /** The current definition in the file. */
   Item wanted;
 
-  /** The definition in force: an older version while the wanted one cannot get all its ids. */
-  @Nullable Item inForce;
+  /** The definition in effect: an older version while the wanted one cannot get all its ids. */
+  @Nullable Item inEffect;
 
-  /** Whether the file no longer declares it, but it stays in force for a limited time. */
+  /** Whether the file no longer declares it, but it stays in effect for a limited time. */
   boolean lingering;
 
   /** End of that time, unless a Puppet run extends it. */
   long lingersUntil;
 
-  /** Until when a Puppet run in progress keeps it in force. */
+  /** Until when a Puppet run in progress keeps it in effect. */
   long keptUntil;
 
   IdClaim(String path, DeclaredId id, long sequence, Item wanted) {
@@ -41,7 +41,7 @@ final class IdClaim {
   }
 
   boolean satisfied() {
-    return wanted.equals(inForce);
+    return wanted.equals(inEffect);
   }
 
   /** A definition at the top level of a file. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * declares it. Then the definition that has waited longest gets the id.
  */
 final class IdClaims {
-  /** Maximum time for which a Puppet run keeps removed definitions in force: 5 min in ns. */
+  /** Maximum time for which a Puppet run keeps removed definitions in effect: 5 min in ns. */
   static final long MAX_KEPT = 300_000_000_000L;
 
   private final long settleRemoved;
@@ -38,14 +38,14 @@ final class IdClaims {
   record Conflict(IdClaim claim, DeclaredId taken, String holder) {}
 
   /**
-   * @param settleRemoved how long a removed definition stays in force in case it reappears, ns
+   * @param settleRemoved how long a removed definition stays in effect in case it reappears, ns
    */
   IdClaims(long settleRemoved) {
     this.settleRemoved = settleRemoved;
   }
 
   /**
-   * Replaces the declaration of a file. Returns the removed ids that stay in force because of a
+   * Replaces the declaration of a file. Returns the removed ids that stay in effect because of a
    * Puppet run.
    */
   List<DeclaredId> declare(long now, String path, Declaration declaration) {
@@ -78,7 +78,7 @@ final class IdClaims {
   }
 
   private void relinquish(long now, IdClaim claim) {
-    if (claim.inForce == null || (settleRemoved == 0 && !runLive)) {
+    if (claim.inEffect == null || (settleRemoved == 0 && !runLive)) {
       remove(claim);
     } else {
       claim.lingering = true;
@@ -88,7 +88,7 @@ final class IdClaims {
   }
 
   /**
-   * Records whether a Puppet run is in progress. When the run ends, it keeps nothing in force any
+   * Records whether a Puppet run is in progress. When the run ends, it keeps nothing in effect any
    * more.
    */
   void run(long now, boolean live) {
@@ -100,7 +100,7 @@ final class IdClaims {
     }
   }
 
-  /** Whether a removed definition is in force only because a Puppet run is in progress. */
+  /** Whether a removed definition is in effect only because a Puppet run is in progress. */
   boolean keepsForRun(long now) {
     for (IdClaim claim : bySequence.values()) {
       if (claim.lingering && now - claim.keptUntil < 0) {
@@ -111,7 +111,7 @@ final class IdClaims {
   }
 
   /**
-   * Drops removed definitions whose time is over, and puts every definition in force whose ids are
+   * Drops removed definitions whose time is over, and puts every definition in effect whose ids are
    * free.
    */
   void resolve(long now) {
@@ -120,13 +120,13 @@ final class IdClaims {
         remove(claim);
       }
     }
-    // Each round puts at least one more claim in force permanently, so the loop terminates.
+    // Each round puts at least one more claim in effect permanently, so the loop terminates.
     boolean progress = true;
     while (progress) {
       progress = false;
       for (IdClaim claim : List.copyOf(bySequence.values())) {
         if (!claim.lingering && !claim.satisfied() && conflict(claim) == null) {
-          putInForce(claim);
+          activate(claim);
           progress = true;
         }
       }
@@ -143,9 +143,9 @@ final class IdClaims {
     return null;
   }
 
-  private void putInForce(IdClaim claim) {
+  private void activate(IdClaim claim) {
     release(claim);
-    claim.inForce = claim.wanted;
+    claim.inEffect = claim.wanted;
     changed = true;
     for (DeclaredId id : claim.wanted.ids()) {
       IdClaim holder = holders.get(id);
@@ -161,8 +161,8 @@ final class IdClaims {
    * check inside it.
    */
   private void yieldTo(IdClaim lingering, DeclaredId id) {
-    if (lingering.inForce instanceof IdClaim.ServiceItem service && !lingering.id.equals(id)) {
-      lingering.inForce = service.without(id);
+    if (lingering.inEffect instanceof IdClaim.ServiceItem service && !lingering.id.equals(id)) {
+      lingering.inEffect = service.without(id);
     } else {
       remove(lingering);
     }
@@ -170,7 +170,7 @@ final class IdClaims {
 
   private void remove(IdClaim claim) {
     release(claim);
-    claim.inForce = null;
+    claim.inEffect = null;
     bySequence.remove(claim.sequence);
     Map<DeclaredId, IdClaim> own = byPath.get(claim.path);
     if (own != null) {
@@ -182,9 +182,9 @@ final class IdClaims {
   }
 
   private void release(IdClaim claim) {
-    if (claim.inForce != null) {
+    if (claim.inEffect != null) {
       changed = true;
-      for (DeclaredId id : claim.inForce.ids()) {
+      for (DeclaredId id : claim.inEffect.ids()) {
         holders.remove(id, claim);
       }
     }
@@ -202,29 +202,29 @@ final class IdClaims {
     return conflicts;
   }
 
-  /** Whether any definition of this file is in force. */
+  /** Whether any definition of this file is in effect. */
   boolean holdsAny(String path) {
     for (IdClaim claim : byPath.getOrDefault(path, Map.of()).values()) {
-      if (claim.inForce != null) {
+      if (claim.inEffect != null) {
         return true;
       }
     }
     return false;
   }
 
-  /** Whether the definitions in force may have changed since the last call. */
+  /** Whether the definitions in effect may have changed since the last call. */
   boolean takeChanged() {
     boolean was = changed;
     changed = false;
     return was;
   }
 
-  /** The definitions in force, by path. */
-  SortedMap<String, Declaration> inForce() {
+  /** The definitions in effect, by path. */
+  SortedMap<String, Declaration> inEffect() {
     SortedMap<String, List<ServiceDefinition>> services = new TreeMap<>();
     SortedMap<String, List<CheckDefinition>> checks = new TreeMap<>();
     for (IdClaim claim : bySequence.values()) {
-      switch (claim.inForce) {
+      switch (claim.inEffect) {
         case null -> {}
         case IdClaim.ServiceItem item ->
             services.computeIfAbsent(claim.path, path -> new ArrayList<>()).add(item.definition());
@@ -232,12 +232,12 @@ final class IdClaims {
             checks.computeIfAbsent(claim.path, path -> new ArrayList<>()).add(item.definition());
       }
     }
-    SortedMap<String, Declaration> inForce = new TreeMap<>();
+    SortedMap<String, Declaration> inEffect = new TreeMap<>();
     services.forEach(
         (path, own) ->
-            inForce.put(path, new Declaration(own, checks.getOrDefault(path, List.of()))));
-    checks.forEach((path, own) -> inForce.putIfAbsent(path, new Declaration(List.of(), own)));
-    return Collections.unmodifiableSortedMap(inForce);
+            inEffect.put(path, new Declaration(own, checks.getOrDefault(path, List.of()))));
+    checks.forEach((path, own) -> inEffect.putIfAbsent(path, new Declaration(List.of(), own)));
+    return Collections.unmodifiableSortedMap(inEffect);
   }
 
   /** When the next lingering claim expires; {@link Long#MAX_VALUE} for never. */

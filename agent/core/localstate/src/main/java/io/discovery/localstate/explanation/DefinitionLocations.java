@@ -46,7 +46,7 @@ final class DefinitionLocations {
     return path;
   }
 
-  /** Explains the declaration of an instance that is in force. */
+  /** Explains the declaration of an instance that is in effect. */
   static ExplanationStep definition(
       ServiceReport.Declared declared, List<ExplanationInput.File> files) {
     return switch (declared.owner()) {
@@ -76,7 +76,7 @@ final class DefinitionLocations {
     };
   }
 
-  /** Explains a refused file of which nothing is in force. */
+  /** Explains a refused file of which nothing is in effect. */
   static ExplanationStep refusal(ExplanationInput.File file) {
     Problem problem = file.problems().getFirst();
     return ExplanationStep.stops(

@@ -127,19 +127,19 @@ public final class Explainer {
     }
   }
 
-  /** Adds refused files that contain the service's name and of which nothing is in force. */
+  /** Adds refused files that contain the service's name and of which nothing is in effect. */
   private void refused() {
     if (!isRequested(evidence.here().node())) {
       return;
     }
     for (ExplanationInput.File file : evidence.files()) {
-      boolean inForce =
+      boolean inEffect =
           evidence.local().declared().stream()
               .anyMatch(
                   each ->
                       DefinitionLocations.isFrom(each, file)
                           || DefinitionLocations.isReportedByCheck(each, file));
-      if (file.named() && !file.problems().isEmpty() && !inForce) {
+      if (file.named() && !file.problems().isEmpty() && !inEffect) {
         chains.add(here(file.path(), DefinitionLocations.refusal(file)));
       }
     }

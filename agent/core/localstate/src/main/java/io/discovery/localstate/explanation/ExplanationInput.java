@@ -16,8 +16,8 @@ import java.util.SortedSet;
  * @param here the agent that explains
  * @param catalog the state of its cluster
  * @param local the agent's report about its own services
- * @param files the definition files on its node that are in force, in part or as a whole, and those
- *     that are refused
+ * @param files the definition files on its node that are in effect, in part or as a whole, and
+ *     those that are refused
  * @param now ms since the epoch
  * @param showsSecrets whether the reader may read the definition files
  */

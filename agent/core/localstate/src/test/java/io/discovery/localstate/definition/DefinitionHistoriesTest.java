@@ -53,24 +53,24 @@ class DefinitionHistoriesTest {
       }
       output = set.step(i * STEP, new Input.Seen(seen));
       Map<String, String> owners = owners(output);
-      everyValidIdIsInForce(good, owners);
+      everyValidIdIsInEffect(good, owners);
       ownersKeepTheirIds(good, ownersBefore, owners);
-      onlyDeclaredIdsAreInForce(settle, good, owners);
+      onlyDeclaredIdsAreInEffect(settle, good, owners);
       ownersBefore = owners;
     }
     set.step(STEPS * STEP, new Input.PuppetRun(false));
-    // After the settle time, only declared ids are in force.
+    // After the settle time, only declared ids are in effect.
     Output quiet = set.step((STEPS + 100) * STEP, new Input.ScanComplete());
-    onlyDeclaredIdsAreInForce(Duration.ZERO, good, owners(quiet));
+    onlyDeclaredIdsAreInEffect(Duration.ZERO, good, owners(quiet));
     assertNotNull(output);
-    // When all files are removed, nothing is in force.
+    // When all files are removed, nothing is in effect.
     SortedMap<String, PathState> gone = new TreeMap<>();
     for (String path : PATHS) {
       gone.put(path, new PathState.Gone());
     }
     set.step((STEPS + 200) * STEP, new Input.Seen(gone));
     Output empty = set.step((STEPS + 300) * STEP, new Input.TimePassed());
-    assertTrue(empty.inForce().isEmpty());
+    assertTrue(empty.inEffect().isEmpty());
     assertTrue(empty.quarantined().isEmpty());
     assertEquals(Long.MAX_VALUE, empty.wakeAt());
   }
@@ -109,7 +109,7 @@ class DefinitionHistoriesTest {
     Map<String, String> owners = new HashMap<>();
     Set<String> checks = new HashSet<>();
     output
-        .inForce()
+        .inEffect()
         .forEach(
             (path, declaration) -> {
               for (ServiceDefinition service : declaration.services()) {
@@ -121,7 +121,7 @@ class DefinitionHistoriesTest {
     return owners;
   }
 
-  private static void everyValidIdIsInForce(
+  private static void everyValidIdIsInEffect(
       Map<String, Set<String>> good, Map<String, String> owners) {
     good.forEach(
         (path, ids) ->
@@ -138,7 +138,7 @@ class DefinitionHistoriesTest {
         });
   }
 
-  private static void onlyDeclaredIdsAreInForce(
+  private static void onlyDeclaredIdsAreInEffect(
       Duration settle, Map<String, Set<String>> good, Map<String, String> owners) {
     if (settle.isZero()) {
       owners.forEach(

@@ -31,7 +31,7 @@ class DefinitionSetTest {
   }
 
   @Test
-  void definitionsAreInForceWhileTheirFileExists() {
+  void definitionsAreInEffectWhileTheirFileExists() {
     Output there = observe(0, "a.json", service("web", 80));
     assertTrue(there.changed());
     assertEquals(80, portOf(there, "web"));
@@ -39,7 +39,7 @@ class DefinitionSetTest {
     assertEquals(81, portOf(observe(2, "a.json", service("web", 81)), "web"));
     Output gone = observe(3, "a.json", GONE);
     assertTrue(gone.changed());
-    assertTrue(gone.inForce().isEmpty());
+    assertTrue(gone.inEffect().isEmpty());
   }
 
   @Test
@@ -52,7 +52,7 @@ class DefinitionSetTest {
     assertEquals(List.of(), time(309 * MS).reports());
     Output settled = time(310 * MS);
     Report.Refused refused = (Report.Refused) settled.reports().getFirst();
-    assertEquals(DefinitionSet.InForce.LAST_GOOD, refused.inForce());
+    assertEquals(DefinitionSet.InEffect.LAST_GOOD, refused.inEffect());
     assertEquals(Set.of("a.json"), settled.quarantined().keySet());
     assertEquals(80, portOf(settled, "web"));
     assertEquals(Long.MAX_VALUE, settled.wakeAt());
@@ -74,7 +74,7 @@ class DefinitionSetTest {
   }
 
   @Test
-  void aTemporarilyUnreadableFileStaysInForce() {
+  void aTemporarilyUnreadableFileStaysInEffect() {
     observe(0, "a.json", service("web", 80));
     Problem denied = new Problem("a.json", Position.START, "", "", "denied", "chmod");
     assertEquals(80, portOf(observe(1, "a.json", new PathState.Unreadable(denied)), "web"));
@@ -134,7 +134,7 @@ class DefinitionSetTest {
   }
 
   @Test
-  void theOtherDefinitionsOfAFileWithATakenIdAreInForce() {
+  void theOtherDefinitionsOfAFileWithATakenIdAreInEffect() {
     observe(0, "a.json", service("web", 1));
     Output output =
         observe(
@@ -146,19 +146,19 @@ class DefinitionSetTest {
   }
 
   @Test
-  void aServiceIsInForceOnlyTogetherWithItsChecks() {
+  void aServiceIsInEffectOnlyTogetherWithItsChecks() {
     observe(0, "a.json", text("{\"check\": {\"name\": \"c\", \"ttl\": 5}}"));
     String service = "{\"service\": {\"name\": \"web\", \"check\": {\"id\": \"c\", \"ttl\": 5}}}";
     Output output = observe(1, "b.json", text(service));
-    assertFalse(output.inForce().containsKey("b.json"));
+    assertFalse(output.inEffect().containsKey("b.json"));
     assertEquals(
         "the check id is already used by a.json",
         of(completeScan(2).quarantined(), "b.json").getFirst().reason());
-    assertTrue(observe(3, "a.json", GONE).inForce().containsKey("b.json"));
+    assertTrue(observe(3, "a.json", GONE).inEffect().containsKey("b.json"));
   }
 
   @Test
-  void aNewVersionWithATakenIdLeavesTheOldVersionInForce() {
+  void aNewVersionWithATakenIdLeavesTheOldVersionInEffect() {
     observe(0, "a.json", text("{\"check\": {\"name\": \"c\", \"ttl\": 5}}"));
     observe(1, "b.json", service("web", 80));
     String withTakenId =
@@ -166,25 +166,25 @@ class DefinitionSetTest {
     Output output = observe(2, "b.json", text(withTakenId));
     assertEquals(80, portOf(output, "web"));
     assertEquals(
-        DefinitionSet.InForce.LAST_GOOD,
-        ((Report.Refused) completeScan(3).reports().getFirst()).inForce());
+        DefinitionSet.InEffect.LAST_GOOD,
+        ((Report.Refused) completeScan(3).reports().getFirst()).inEffect());
     assertEquals(81, portOf(observe(4, "a.json", GONE), "web"));
   }
 
   @Test
-  void anIdThatMovesToAnotherFileInOneStepStaysInForce() {
+  void anIdThatMovesToAnotherFileInOneStepStaysInEffect() {
     observe(0, "a.json", service("web", 80));
     SortedMap<String, PathState> renamed = new TreeMap<>();
     renamed.put("a.json", GONE);
     renamed.put("b.json", service("web", 80));
     Output output = set.step(1, new Input.Seen(renamed));
     assertEquals(80, portOf(output, "web"));
-    assertEquals(Set.of("b.json"), output.inForce().keySet());
+    assertEquals(Set.of("b.json"), output.inEffect().keySet());
     assertEquals(List.of(), output.reports());
   }
 
   @Test
-  void aRemovedIdStaysInForceForItsSettleTime() {
+  void aRemovedIdStaysInEffectForItsSettleTime() {
     set = setWith(Duration.ofSeconds(5));
     observe(0, "a.json", service("web", 80));
     Output gone = observe(1, "a.json", GONE);
@@ -193,7 +193,7 @@ class DefinitionSetTest {
     assertFalse(time(5_000 * MS).changed());
     Output settled = time(5_000 * MS + 1);
     assertTrue(settled.changed());
-    assertTrue(settled.inForce().isEmpty());
+    assertTrue(settled.inEffect().isEmpty());
     assertEquals(Long.MAX_VALUE, settled.wakeAt());
   }
 
@@ -204,7 +204,7 @@ class DefinitionSetTest {
     observe(1, "a.json", GONE);
     Output back = observe(4_000 * MS, "z.json", service("web", 81));
     assertEquals(81, portOf(back, "web"));
-    assertEquals(Set.of("z.json"), back.inForce().keySet());
+    assertEquals(Set.of("z.json"), back.inEffect().keySet());
     assertEquals(Long.MAX_VALUE, back.wakeAt());
     observe(4_001 * MS, "z.json", GONE);
     assertEquals(82, portOf(observe(4_002 * MS, "z.json", service("web", 82)), "web"));
@@ -218,14 +218,14 @@ class DefinitionSetTest {
     observe(0, "a.json", text(whole));
     observe(1, "a.json", GONE);
     Output output = observe(2, "b.json", text("{\"check\": {\"name\": \"c\", \"ttl\": 9}}"));
-    assertEquals(List.of(), of(output.inForce(), "a.json").services().getFirst().checks());
-    assertEquals("c", of(output.inForce(), "b.json").checks().getFirst().id());
+    assertEquals(List.of(), of(output.inEffect(), "a.json").services().getFirst().checks());
+    assertEquals("c", of(output.inEffect(), "b.json").checks().getFirst().id());
   }
 
   @Test
   void aPureConfigurationFileIsNeitherDeclaredNorRefused() {
     Output output = observe(0, "agent.json", text("{\"node_name\": \"n\"}"));
-    assertTrue(output.inForce().isEmpty());
+    assertTrue(output.inEffect().isEmpty());
     assertTrue(completeScan(1).quarantined().isEmpty());
   }
 
@@ -261,7 +261,7 @@ class DefinitionSetTest {
   /** The port of the instance with this id; -1 if there is none. Fails if there are several. */
   private static int portOf(Output output, String id) {
     int found = -1;
-    for (Declaration declaration : output.inForce().values()) {
+    for (Declaration declaration : output.inEffect().values()) {
       for (ServiceDefinition service : declaration.services()) {
         if (service.service().id().equals(id)) {
           assertEquals(-1, found, "declared twice: " + id);

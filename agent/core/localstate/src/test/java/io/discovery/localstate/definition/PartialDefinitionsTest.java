@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.CheckStatus;
-import io.discovery.localstate.definition.DefinitionSet.InForce;
+import io.discovery.localstate.definition.DefinitionSet.InEffect;
 import io.discovery.localstate.definition.DefinitionSet.Output;
 import io.discovery.localstate.definition.DefinitionSet.PathState;
 import io.discovery.localstate.definition.DefinitionSet.Report;
@@ -39,12 +39,12 @@ class PartialDefinitionsTest {
     return set.step(0, new DefinitionSet.Input.ScanComplete());
   }
 
-  private static Declaration inForce(Output output, String path) {
-    return Objects.requireNonNull(output.inForce().get(path));
+  private static Declaration inEffect(Output output, String path) {
+    return Objects.requireNonNull(output.inEffect().get(path));
   }
 
   private static List<CheckDefinition> checks(Output output) {
-    return inForce(output, "web.json").services().getFirst().checks();
+    return inEffect(output, "web.json").services().getFirst().checks();
   }
 
   @Test
@@ -68,17 +68,17 @@ class PartialDefinitionsTest {
     observe("web.json", GOOD, DefinitionPermissions.FULL);
     Output output = observe("web.json", GOOD.replace("/bin/true", ""), DefinitionPermissions.FULL);
     assertEquals("script", checks(output).get(1).kind().type());
-    assertEquals(InForce.LAST_GOOD, ((Report.Refused) output.reports().getFirst()).inForce());
+    assertEquals(InEffect.LAST_GOOD, ((Report.Refused) output.reports().getFirst()).inEffect());
   }
 
   @Test
   void anInvalidCheckInASeparateFileIsCriticalForItsService() {
     String check = "{\"check\": {\"name\": \"c\", \"service_id\": \"web\", \"tcp\": \"h:1\"}}";
     Output output = observe("check.json", check, DefinitionPermissions.FULL);
-    CheckDefinition refused = inForce(output, "check.json").checks().getFirst();
+    CheckDefinition refused = inEffect(output, "check.json").checks().getFirst();
     assertEquals("web", refused.serviceId());
     assertEquals("refused", refused.kind().type());
-    assertEquals(InForce.REST, ((Report.Refused) output.reports().getFirst()).inForce());
+    assertEquals(InEffect.REST, ((Report.Refused) output.reports().getFirst()).inEffect());
   }
 
   @ParameterizedTest
@@ -95,9 +95,9 @@ class PartialDefinitionsTest {
             + " '5s'}]}}",
         "{'service': {'name': 'web', 'check': {'tcp': "
       })
-  void aFileWithOtherProblemsIsNotInForce(String text) {
+  void aFileWithOtherProblemsIsNotInEffect(String text) {
     Output output = observe("web.json", text.replace('\'', '"'), DefinitionPermissions.FULL);
-    assertEquals(Set.of(), output.inForce().keySet());
-    assertEquals(InForce.NONE, ((Report.Refused) output.reports().getFirst()).inForce());
+    assertEquals(Set.of(), output.inEffect().keySet());
+    assertEquals(InEffect.NONE, ((Report.Refused) output.reports().getFirst()).inEffect());
   }
 }

@@ -25,7 +25,7 @@ class PuppetPurgesFirstTest {
       new DefinitionSet(new DefinitionSet.Settings(Duration.ZERO, Set.of()));
 
   @Test
-  void aDefinitionThatMovesToAnotherFileDuringARunStaysInForce() {
+  void aDefinitionThatMovesToAnotherFileDuringARunStaysInEffect() {
     observe(0, "old.json", service("web", 80));
     run(SECOND, true);
     Output removed = observe(SECOND, "old.json", GONE);
@@ -36,11 +36,11 @@ class PuppetPurgesFirstTest {
         removed.reports());
     assertFalse(run(100 * SECOND, true).changed());
     Output moved = observe(200 * SECOND, "new.json", service("web", 81));
-    assertEquals(Set.of("new.json"), moved.inForce().keySet());
+    assertEquals(Set.of("new.json"), moved.inEffect().keySet());
     assertEquals(
-        81, moved.inForce().firstEntry().getValue().services().getFirst().service().port());
+        81, moved.inEffect().firstEntry().getValue().services().getFirst().service().port());
     assertFalse(moved.watchRun());
-    assertEquals(Set.of("new.json"), run(201 * SECOND, false).inForce().keySet());
+    assertEquals(Set.of("new.json"), run(201 * SECOND, false).inEffect().keySet());
   }
 
   @Test
@@ -50,7 +50,7 @@ class PuppetPurgesFirstTest {
     observe(SECOND, "old.json", GONE);
     Output over = run(2 * SECOND, false);
     assertTrue(over.changed());
-    assertTrue(over.inForce().isEmpty());
+    assertTrue(over.inEffect().isEmpty());
     assertFalse(over.watchRun());
     assertEquals(Long.MAX_VALUE, over.wakeAt());
   }
@@ -62,7 +62,7 @@ class PuppetPurgesFirstTest {
     assertEquals(300 * SECOND, observe(0, "old.json", GONE).wakeAt());
     assertFalse(run(299 * SECOND, true).changed());
     Output late = step(300 * SECOND, new Input.TimePassed());
-    assertTrue(late.inForce().isEmpty());
+    assertTrue(late.inEffect().isEmpty());
     assertFalse(late.watchRun());
   }
 
@@ -71,7 +71,7 @@ class PuppetPurgesFirstTest {
     observe(0, "old.json", service("web", 80));
     run(SECOND, true);
     run(2 * SECOND, false);
-    assertTrue(observe(3 * SECOND, "old.json", GONE).inForce().isEmpty());
+    assertTrue(observe(3 * SECOND, "old.json", GONE).inEffect().isEmpty());
   }
 
   @Test
@@ -84,7 +84,7 @@ class PuppetPurgesFirstTest {
     seen.put("old.json", GONE);
     settles.step(SECOND, new Input.Seen(seen));
     assertFalse(settles.step(2 * SECOND, new Input.PuppetRun(true)).watchRun());
-    assertTrue(settles.step(6 * SECOND, new Input.TimePassed()).inForce().isEmpty());
+    assertTrue(settles.step(6 * SECOND, new Input.TimePassed()).inEffect().isEmpty());
   }
 
   private Output observe(long now, String path, PathState pathState) {

@@ -109,7 +109,7 @@ final class SimulatedAgent {
     unanswered.clear();
     world.log(() -> name() + " starts");
     if (!seams.waitsForFiles()) {
-      step(new Input.FilesInForce(new TreeMap<>()), Set.of());
+      step(new Input.FilesInEffect(new TreeMap<>()), Set.of());
     }
     later(random.between(0, MAX_READ_NANOS), this::readFiles);
     later(random.between(0, MAX_READ_NANOS), this::readStore);
@@ -166,7 +166,7 @@ final class SimulatedAgent {
     SortedMap<String, Declaration> byPath = new TreeMap<>();
     files.forEach(
         (id, each) -> byPath.put(id + ".json", new Declaration(List.of(each), List.of())));
-    step(new Input.FilesInForce(byPath), declared.filesRead(files));
+    step(new Input.FilesInEffect(byPath), declared.filesRead(files));
   }
 
   /** Creates, changes or removes a definition file. */
