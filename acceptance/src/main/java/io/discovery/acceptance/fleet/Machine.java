@@ -38,6 +38,9 @@ final class Machine implements AutoCloseable {
   /** Timeout of a boot, which takes two seconds on an idle host. */
   private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(2);
 
+  /** Only SHA-256, which is enough for apt. */
+  private static final String HASHES = "--no-md5 --no-sha1 --no-sha512";
+
   private static final Path CGROUPS = Path.of("/sys/fs/cgroup");
 
   private final GenericContainer<?> container;
@@ -179,7 +182,10 @@ final class Machine implements AutoCloseable {
 
   /** Updates apt's index of the package source. */
   void index() {
-    shell("cd /srv/packages && apt-ftparchive packages . > Packages && apt-get update -qq")
+    shell(
+            "cd /srv/packages && apt-ftparchive "
+                + HASHES
+                + " packages . > Packages && apt-get update -qq")
         .requireSuccess();
   }
 
