@@ -21,6 +21,7 @@
     <module>core/localstate</module>
     <module>core/dns</module>
     <module>core/federation</module>
+    <module>base/runtime</module>
     <module>base/document</module>
     <module>base/os</module>
     <module>base/telemetry</module>

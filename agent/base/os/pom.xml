@@ -14,6 +14,10 @@
   <dependencies>
     <dependency>
       <groupId>io.discovery</groupId>
+      <artifactId>discovery-runtime</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
       <artifactId>discovery-raft</artifactId>
     </dependency>
     <dependency>

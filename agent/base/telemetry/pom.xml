@@ -10,4 +10,11 @@
   </parent>
   <artifactId>discovery-telemetry</artifactId>
   <name>discovery: log and metrics</name>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-runtime</artifactId>
+    </dependency>
+  </dependencies>
 </project>

@@ -8,6 +8,7 @@ import io.discovery.config.LastGoodConfiguration;
 import io.discovery.os.FileFailure;
 import io.discovery.os.SelfExec;
 import io.discovery.os.Signals;
+import io.discovery.runtime.Threads;
 import io.discovery.telemetry.log.Logging;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -50,8 +51,7 @@ public final class Agent {
     Attempt attempt = Attempt.of(options, config);
     // Null after the shutdown has begun.
     AtomicReference<@Nullable Attempt> current = new AtomicReference<>(attempt);
-    Runtime.getRuntime()
-        .addShutdownHook(new Thread(() -> end(current.getAndSet(null)), "shutdown"));
+    Threads.atExit(() -> end(current.getAndSet(null)));
     // A reload during the start takes place after it; by default, SIGHUP ends the process.
     CompletableFuture<AgentControl> started = new CompletableFuture<>();
     Signals.handle(

@@ -5,6 +5,7 @@ import io.discovery.config.AgentConfig;
 import io.discovery.os.HostPort;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.Threads;
 import io.discovery.serf.Gossip;
 import io.discovery.serf.GossipAccess;
 import io.discovery.serf.GossipAccess.KeyManagement;
@@ -74,7 +75,7 @@ final class AgentAdmission {
         .call(
             new HostPort(server.getHostAddress(), config.ports().server()).toString(),
             new Call(Call.Method.INTRODUCE, tokens, INTRODUCTION_MILLIS, new byte[0]))
-        .thenAcceptAsync(this::introduced);
+        .thenAcceptAsync(this::introduced, Threads.SHARED);
   }
 
   private void introduced(Reply reply) {

@@ -6,13 +6,14 @@ import io.discovery.config.files.ConfigDirectories;
 import io.discovery.document.Problem;
 import io.discovery.local.LocalLoop;
 import io.discovery.os.ServiceManager;
+import io.discovery.runtime.Scheduler;
 import io.discovery.serf.Gossip;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -140,7 +141,6 @@ final class AgentControl implements Lifecycle {
 
   /** Stops the agent after the HTTP response has been sent. */
   private static void afterResponse(Runnable end) {
-    CompletableFuture.delayedExecutor(RESPONSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-        .execute(end);
+    Scheduler.SYSTEM.after(Duration.ofMillis(RESPONSE_MILLIS), end);
   }
 }

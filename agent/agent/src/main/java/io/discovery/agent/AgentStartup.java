@@ -21,6 +21,7 @@ import io.discovery.notify.Notifications;
 import io.discovery.os.HeapTrimmer;
 import io.discovery.os.PidFile;
 import io.discovery.os.TemporaryDirectory;
+import io.discovery.runtime.Threads;
 import io.discovery.serf.Gossip;
 import io.discovery.snapshots.AutomaticSnapshots;
 import io.discovery.telemetry.metrics.MetricsCollector;
@@ -91,7 +92,8 @@ final class AgentStartup implements AutoCloseable {
     parts.started(tls::close);
 
     // The catalog: a replicated log on a server, connections to servers on a client agent.
-    CompletableFuture<Vertx> loading = CompletableFuture.supplyAsync(EventLoops::create);
+    CompletableFuture<Vertx> loading =
+        CompletableFuture.supplyAsync(EventLoops::create, Threads.SHARED);
     Path data = dataDirectory();
     RevocationPoller revocations = tls.revocations(config.server(), data);
     AgentBackend backend = openBackend(data, tls, loading);
@@ -186,10 +188,10 @@ final class AgentStartup implements AutoCloseable {
     List<ConfigFile> lastGood = config.refused().isEmpty() ? List.of() : config.files();
     PolicySync policies = new PolicySync(backend.catalog(), config.nodeName(), config.server());
     parts.started(policies::close);
-    var _ = backend.ready().thenRunAsync(policies::caughtUp);
+    var _ = backend.ready().thenRunAsync(policies::caughtUp, Threads.SHARED);
     QuerySync queries = new QuerySync(backend.catalog(), config.nodeName(), config.server());
     parts.started(queries::close);
-    var _ = backend.ready().thenRunAsync(queries::caughtUp);
+    var _ = backend.ready().thenRunAsync(queries::caughtUp, Threads.SHARED);
     ConfigDirectories directories =
         ConfigDirectories.start(
             sources,

@@ -4,6 +4,7 @@ import io.discovery.backend.CommandFailure;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.ConfigException;
 import io.discovery.config.LastGoodConfiguration;
+import io.discovery.runtime.Threads;
 import io.discovery.telemetry.log.Logging;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +48,7 @@ final class ConfigReload {
           messages.forEach(each -> LOG.log(System.Logger.Level.WARNING, "reload: " + each));
           return messages;
         },
-        ConfigReload::onNewThread);
+        Threads.perTask("reload"));
   }
 
   /**
@@ -65,11 +66,7 @@ final class ConfigReload {
                 "not restarted, it could not start: " + e.getMessage());
           }
         },
-        ConfigReload::onNewThread);
-  }
-
-  private static void onNewThread(Runnable task) {
-    Thread.ofPlatform().daemon().name("reload").start(task);
+        Threads.perTask("reload"));
   }
 
   private synchronized List<String> apply() {

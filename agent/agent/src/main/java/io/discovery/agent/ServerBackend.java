@@ -10,6 +10,7 @@ import io.discovery.api.HttpApi;
 import io.discovery.api.ServerView;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.LeaderRetry;
+import io.discovery.backend.LeaderTask;
 import io.discovery.backend.access.AccessConfig;
 import io.discovery.backend.access.AccessControl;
 import io.discovery.backend.access.InitialManagementToken;
@@ -36,6 +37,8 @@ import io.discovery.notify.Notifications;
 import io.discovery.raft.Timing;
 import io.discovery.raft.log.DataDirectory;
 import io.discovery.rpc.PeerConnections;
+import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.Threads;
 import io.discovery.serf.Gossip;
 import io.discovery.server.ClusterSettings;
 import io.discovery.server.ConfirmedLeadership;
@@ -75,6 +78,7 @@ final class ServerBackend implements AgentBackend {
   private final ShutdownStack parts;
   private final ServerCluster cluster;
   private final ReplicatedCatalog catalog;
+  private final ConfirmedLeadership leadership;
   private final PeerInfo peers;
   private final ClientAuthorization authorization;
   private final ServerDatacenters datacenters;
@@ -98,7 +102,9 @@ final class ServerBackend implements AgentBackend {
     this.parts = parts;
     this.cluster = cluster;
     catalog =
-        new ReplicatedCatalog(cluster.leader()::address, cluster.leader(), stateLimit(config));
+        new ReplicatedCatalog(
+            Scheduler.SYSTEM, cluster.leader()::address, cluster.leader(), stateLimit(config));
+    leadership = new ConfirmedLeadership(catalog, SelfInfo.serverAddress(config));
     peers = new PeerInfo(cluster, catalog);
     ServerIdentities identities =
         new ServerIdentities(
@@ -112,20 +118,11 @@ final class ServerBackend implements AgentBackend {
                 config.nodeName(),
                 config.datacenter(),
                 catalog,
-                new ConfirmedLeadership(catalog, SelfInfo.serverAddress(config)),
+                leadership,
                 () -> !peers.cluster().isEmpty(),
                 () -> firstReachable));
-    git =
-        new GitSync(
-            catalog,
-            new ConfirmedLeadership(catalog, SelfInfo.serverAddress(config)),
-            new GitLibrary(),
-            data.resolve("git"));
-    mirror =
-        new ConsulMirror(
-            catalog,
-            new ConfirmedLeadership(catalog, SelfInfo.serverAddress(config)),
-            config.datacenter());
+    git = new GitSync(catalog, leadership, new GitLibrary(), data.resolve("git"));
+    mirror = new ConsulMirror(catalog, leadership, config.datacenter());
   }
 
   /**
@@ -147,10 +144,10 @@ final class ServerBackend implements AgentBackend {
     cluster.start(opened.catalog);
     AccessConfig.Acl acl = config.access().acl();
     if (acl.enabled() && !acl.initialManagement().isEmpty()) {
-      InitialManagementToken token =
-          new InitialManagementToken(opened.catalog, acl.initialManagement());
+      LeaderTask token =
+          InitialManagementToken.task(opened.catalog, opened.leadership, acl.initialManagement());
       parts.started(token::close);
-      token.ensure();
+      token.wake();
     }
     return opened;
   }
@@ -201,7 +198,8 @@ final class ServerBackend implements AgentBackend {
             tls.servers(),
             config.limits().rpcPerClient(),
             config.limits().rpcHandshake());
-    CompletableFuture<Vertx> loading = CompletableFuture.supplyAsync(EventLoops::forServers);
+    CompletableFuture<Vertx> loading =
+        CompletableFuture.supplyAsync(EventLoops::forServers, Threads.SHARED);
     parts.started(() -> ShutdownStack.await(loading.join().close()));
     DataDirectory directory = DataDirectory.take(data);
     try {
@@ -256,13 +254,11 @@ final class ServerBackend implements AgentBackend {
 
   @Override
   public Renewals renewals(Vertx vertx) throws IOException {
-    SessionKeeper sessions =
-        new SessionKeeper(
-            vertx, catalog, new ConfirmedLeadership(catalog, SelfInfo.serverAddress(config)));
+    SessionKeeper sessions = new SessionKeeper(Scheduler.SYSTEM, catalog, leadership);
     cluster.renewWith(sessions);
     sessions.start();
     parts.started(() -> ShutdownStack.await(sessions.stop()));
-    return new SessionRenewals(cluster, catalog, sessions, new LeaderRetry());
+    return new SessionRenewals(cluster, catalog, sessions, new LeaderRetry(Scheduler.SYSTEM));
   }
 
   @Override
@@ -335,11 +331,7 @@ final class ServerBackend implements AgentBackend {
   public DatacenterMembership.MemberListener memberListener(Node self) throws IOException {
     Reconciler reconciler =
         new Reconciler(
-            catalog,
-            new ConfirmedLeadership(catalog, SelfInfo.serverAddress(config)),
-            self,
-            config.datacenter(),
-            config.gossip().reconnectTimeout());
+            catalog, leadership, self, config.datacenter(), config.gossip().reconnectTimeout());
     parts.started(reconciler::close);
     reconciler.start(peers);
     return members -> {
@@ -380,7 +372,7 @@ final class ServerBackend implements AgentBackend {
       throws IOException {
     KeyRotationLoop loop =
         new KeyRotationLoop(
-            new ConfirmedLeadership(catalog, SelfInfo.serverAddress(config)),
+            leadership,
             members,
             Objects.requireNonNull(distributor),
             access(),

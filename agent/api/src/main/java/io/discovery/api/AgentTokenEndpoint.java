@@ -8,6 +8,7 @@ import io.discovery.document.JsonDocument;
 import io.discovery.document.Problems;
 import io.discovery.os.FileFailure;
 import io.discovery.raft.log.StorageFull;
+import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ final class AgentTokenEndpoint {
           AgentTokens tokens = exchange.access().tokens();
           exchange.after(
               CompletableFuture.runAsync(
-                  () -> store(tokens, kind, secret), Thread::startVirtualThread),
+                  () -> store(tokens, kind, secret), Threads.virtual("agent-token")),
               _ -> exchange.answer(ResponseContent.EMPTY));
         });
   }

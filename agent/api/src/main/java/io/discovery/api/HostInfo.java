@@ -1,6 +1,7 @@
 package io.discovery.api;
 
 import io.discovery.os.FileFailure;
+import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,7 @@ final class HostInfo {
     HostInfo host = new HostInfo(exchange.json());
     // Not on the event loop, because a file system may hang.
     exchange.after(
-        CompletableFuture.supplyAsync(host::write, Thread::startVirtualThread),
+        CompletableFuture.supplyAsync(host::write, Threads.virtual("host-info")),
         json -> exchange.answer(ResponseContent.json(json)));
   }
 

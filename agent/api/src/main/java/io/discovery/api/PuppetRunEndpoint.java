@@ -1,6 +1,7 @@
 package io.discovery.api;
 
 import io.discovery.checks.LastPuppetRun;
+import io.discovery.runtime.Threads;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +25,7 @@ final class PuppetRunEndpoint {
     exchange.after(
         CompletableFuture.supplyAsync(
             () -> Optional.ofNullable(LastPuppetRun.in(stateDirectory)),
-            task -> Thread.ofVirtual().start(task)),
+            Threads.virtual("puppet-run")),
         found -> {
           LastPuppetRun run =
               found.orElseThrow(

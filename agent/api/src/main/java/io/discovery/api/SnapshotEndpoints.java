@@ -2,7 +2,9 @@ package io.discovery.api;
 
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
+import io.discovery.os.Failures;
 import io.discovery.raft.ReadConsistency;
+import io.discovery.runtime.Threads;
 import io.discovery.snapshots.archive.ArchiveWriter;
 import io.vertx.core.http.HttpHeaders;
 import java.io.IOException;
@@ -65,7 +67,7 @@ final class SnapshotEndpoints {
     response.putHeader(HttpHeaders.DATE, HttpDate.now());
     ResponseWriter.describeAll(response, published, catalog.lastContactMillis());
     ResponseStream out = new ResponseStream(exchange);
-    Thread.ofVirtual().name("snapshot-save").start(() -> send(published, out));
+    Threads.startVirtual("snapshot-save", () -> send(published, out));
   }
 
   private void send(PublishedState published, ResponseStream out) {
@@ -112,17 +114,10 @@ final class SnapshotEndpoints {
 
   private void restore(HttpExchange exchange, SnapshotRestore.Source archive) {
     String token = exchange.secret();
-    CompletableFuture<Long> restored = new CompletableFuture<>();
-    Thread.ofVirtual()
-        .name("snapshot-restore")
-        .start(
-            () -> {
-              try {
-                restored.complete(SnapshotRestore.run(catalog, token, archive, servers.cluster()));
-              } catch (RuntimeException e) {
-                restored.completeExceptionally(e);
-              }
-            });
+    CompletableFuture<Long> restored =
+        CompletableFuture.supplyAsync(
+            () -> SnapshotRestore.run(catalog, token, archive, servers.cluster()),
+            Threads.virtual("snapshot-restore"));
     CompletionStage<Long> logged =
         restored.whenComplete(
             (index, failure) -> {
@@ -131,7 +126,8 @@ final class SnapshotEndpoints {
                 LOG.log(System.Logger.Level.INFO, "snapshot restored index=" + index);
               } else {
                 LOG.log(
-                    System.Logger.Level.WARNING, "snapshot not restored: " + failure.getMessage());
+                    System.Logger.Level.WARNING,
+                    "snapshot not restored: " + Failures.reason(failure));
               }
             });
     exchange.after(logged, ignored -> exchange.answer(ResponseContent.EMPTY));

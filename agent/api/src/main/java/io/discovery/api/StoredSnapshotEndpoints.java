@@ -4,6 +4,7 @@ import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.document.Durations;
 import io.discovery.os.Failures;
+import io.discovery.runtime.Threads;
 import io.discovery.snapshots.AutomaticSnapshots;
 import io.discovery.snapshots.StoredSnapshot;
 import java.io.IOException;
@@ -95,7 +96,7 @@ final class StoredSnapshotEndpoints {
                 throw new IllegalStateException("writing to memory failed", e);
               }
             },
-            task -> Thread.ofVirtual().name("snapshot-list").start(task))
+            Threads.virtual("snapshot-list"))
         .completeOnTimeout(
             unavailable(info.identity().nodeName(), "its disk does not answer"),
             LIST_TIMEOUT.toMillis(),

@@ -21,6 +21,7 @@ import io.discovery.catalog.Session;
 import io.discovery.catalog.Weights;
 import io.discovery.local.why.ServiceExplainer;
 import io.discovery.localstate.explanation.ExplanationInput;
+import io.discovery.runtime.Scheduler;
 import io.discovery.serf.Gossip;
 import io.discovery.serf.LoneMember;
 import io.discovery.snapshots.AutomaticSnapshots;
@@ -125,7 +126,7 @@ final class RunningApi implements AutoCloseable {
 
   /** Not started, because tests count the registered watches. */
   private final SessionKeeper sessions =
-      new SessionKeeper(vertx, catalog, now -> now.leader().equals(LEADER));
+      new SessionKeeper(Scheduler.SYSTEM, catalog, now -> now.leader().equals(LEADER));
 
   private final Gossip gossip;
   private final HttpApi api;

@@ -2,11 +2,11 @@ package io.discovery.backend;
 
 import io.discovery.raft.retry.AttemptResult;
 import io.discovery.raft.retry.RetryPolicy;
+import io.discovery.runtime.Scheduler;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,12 @@ public final class LeaderRetry {
     CompletionStage<T> make(int timeoutMillis);
   }
 
+  private final Scheduler scheduler;
   private volatile boolean ended;
+
+  public LeaderRetry(Scheduler scheduler) {
+    this.scheduler = scheduler;
+  }
 
   /** Stops all retries. */
   public void end() {
@@ -36,12 +41,12 @@ public final class LeaderRetry {
 
   /** Makes attempts until one has a final result or the time is over. */
   public <T extends @Nullable Object> CompletionStage<T> run(Attempt<T> attempt) {
-    return attempt(RetryPolicy.from(System.nanoTime()), attempt);
+    return attempt(RetryPolicy.from(scheduler.nanos()), attempt);
   }
 
   private <T extends @Nullable Object> CompletionStage<T> attempt(
       RetryPolicy policy, Attempt<T> attempt) {
-    long left = TimeUnit.NANOSECONDS.toMillis(policy.left(System.nanoTime()));
+    long left = TimeUnit.NANOSECONDS.toMillis(policy.left(scheduler.nanos()));
     return attempt
         .make(Math.toIntExact(left))
         .exceptionallyCompose(failure -> after(failure, policy, attempt));
@@ -50,14 +55,12 @@ public final class LeaderRetry {
   private <T extends @Nullable Object> CompletionStage<T> after(
       Throwable failure, RetryPolicy policy, Attempt<T> attempt) {
     Throwable why = failure instanceof CompletionException ? failure.getCause() : failure;
-    double random = ThreadLocalRandom.current().nextDouble();
-    long pause = policy.pause(System.nanoTime(), result(why), random);
+    double random = scheduler.random().nextDouble();
+    long pause = policy.pause(scheduler.nanos(), result(why), random);
     if (pause == RetryPolicy.NO_MORE || ended) {
       return CompletableFuture.failedStage(why == null ? failure : why);
     }
-    Executor later = CompletableFuture.delayedExecutor(pause, TimeUnit.NANOSECONDS, Runnable::run);
-    return CompletableFuture.supplyAsync(() -> attempt(policy, attempt), later)
-        .thenCompose(next -> next);
+    return scheduler.delay(Duration.ofNanos(pause)).thenCompose(_ -> attempt(policy, attempt));
   }
 
   private static AttemptResult result(@Nullable Throwable why) {

@@ -1,6 +1,7 @@
 package io.discovery.checks;
 
 import io.discovery.localstate.CheckOutput;
+import io.discovery.runtime.SerialExecutor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -9,8 +10,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +46,8 @@ final class ProcessRunner {
   /** Successful reads in a row from which on a program is read again without the usual pause. */
   private static final int BUSY_READS = 4;
 
-  private @Nullable ScheduledThreadPoolExecutor thread;
+  private final SerialExecutor thread = new SerialExecutor("check-programs");
+  private volatile boolean used;
   private @Nullable Libc libc;
   private @Nullable PosixSpawn spawn;
   private final Map<Long, RunningProgram> running = new HashMap<>();
@@ -79,17 +79,18 @@ final class ProcessRunner {
    * @param maxOutput how many bytes at the end of the output are kept
    */
   CheckRun run(List<String> args, Duration timeout, int maxOutput, Consumer<ProcessResult> done) {
+    used = true;
     if (stopped) {
       return () -> {};
     }
     CompletableFuture<@Nullable RunningProgram> started = new CompletableFuture<>();
-    onThread(() -> started.complete(start(args, timeout, maxOutput, done)));
+    thread.execute(() -> started.complete(start(args, timeout, maxOutput, done)));
     return () -> {
       var _ =
           started.thenAccept(
               program -> {
                 if (program != null) {
-                  onThread(() -> kill(program));
+                  thread.execute(() -> kill(program));
                 }
               });
     };
@@ -103,12 +104,12 @@ final class ProcessRunner {
         return stopResult;
       }
       stopped = true;
-      if (thread == null) {
+      if (!used) {
         stopResult.complete(null);
         return stopResult;
       }
     }
-    onThread(
+    thread.execute(
         () -> {
           kill(running.keySet());
           awaitEnd(deadline);
@@ -120,39 +121,15 @@ final class ProcessRunner {
     collect();
     boolean late = System.nanoTime() - deadline >= 0;
     if (late || (running.isEmpty() && killed.isEmpty())) {
-      var _ = executor().shutdownNow();
+      thread.close();
       stopResult.complete(null);
     } else {
       later(() -> awaitEnd(deadline), STOP_EVERY);
     }
   }
 
-  private synchronized ScheduledThreadPoolExecutor executor() {
-    ScheduledThreadPoolExecutor made = thread;
-    if (made == null) {
-      made =
-          new ScheduledThreadPoolExecutor(
-              1, task -> Thread.ofPlatform().daemon().name("check-programs").unstarted(task));
-      made.setRemoveOnCancelPolicy(true);
-      thread = made;
-    }
-    return made;
-  }
-
-  private void onThread(Runnable task) {
-    try {
-      executor().execute(task);
-    } catch (RejectedExecutionException e) {
-      // Stopped: no program runs any more, and no caller waits for a result.
-    }
-  }
-
   private void later(Runnable task, long millis) {
-    try {
-      var _ = executor().schedule(task, millis, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      // Stopped, as above.
-    }
+    thread.after(Duration.ofMillis(millis), task);
   }
 
   private @Nullable RunningProgram start(
@@ -163,8 +140,7 @@ final class ProcessRunner {
     try {
       RunningProgram program = start(libc(), args, new OutputTail(maxOutput), timeout, done);
       running.put(program.pid, program);
-      program.timeoutTask =
-          executor().schedule(() -> onTimeout(program), timeout.toNanos(), TimeUnit.NANOSECONDS);
+      program.timeoutTask = thread.after(timeout, () -> onTimeout(program));
       tickSoon();
       return program;
     } catch (IOException e) {

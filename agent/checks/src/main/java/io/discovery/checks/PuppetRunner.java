@@ -5,6 +5,7 @@ import io.discovery.document.Fields;
 import io.discovery.document.JsonDocument;
 import io.discovery.document.Problems;
 import io.discovery.localstate.definition.CheckKind;
+import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,10 +16,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,11 +38,8 @@ final class PuppetRunner {
   /** Runs that may wait: more than any configuration needs. */
   private static final int WAITING = 16;
 
-  /** How long an idle thread is kept, s. */
-  private static final long IDLE = 5;
-
   private final Path defaultDirectory;
-  private @Nullable ThreadPoolExecutor thread;
+  private final ExecutorService thread = Threads.pool("check-puppet", 1, WAITING);
 
   /**
    * @param defaultDirectory directory of the files for checks that do not set one
@@ -58,7 +54,7 @@ final class PuppetRunner {
       Path where = directory.isEmpty() ? defaultDirectory : Path.of(directory);
       probe.onTimeout(
           () -> CheckResult.critical(where + " was not read in time; check its file system"));
-      thread().execute(() -> read(where, puppet.maxAge(), probe));
+      thread.execute(() -> read(where, puppet.maxAge(), probe));
     } catch (RejectedExecutionException | InvalidPathException e) {
       probe.end(CheckResult.critical("not run: " + e.getMessage()));
     }
@@ -151,26 +147,7 @@ final class PuppetRunner {
     }
   }
 
-  private synchronized ThreadPoolExecutor thread() {
-    ThreadPoolExecutor made = thread;
-    if (made == null) {
-      made =
-          new ThreadPoolExecutor(
-              1,
-              1,
-              IDLE,
-              TimeUnit.SECONDS,
-              new LinkedBlockingQueue<>(WAITING),
-              task -> Thread.ofPlatform().daemon().name("check-puppet").unstarted(task));
-      made.allowCoreThreadTimeOut(true);
-      thread = made;
-    }
-    return made;
-  }
-
-  synchronized void close() {
-    if (thread != null) {
-      thread.shutdownNow();
-    }
+  void close() {
+    var _ = thread.shutdownNow();
   }
 }

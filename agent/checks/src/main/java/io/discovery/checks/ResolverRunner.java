@@ -2,6 +2,7 @@ package io.discovery.checks;
 
 import io.discovery.catalog.CheckStatus;
 import io.discovery.localstate.definition.CheckKind;
+import io.discovery.runtime.Threads;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,8 +102,9 @@ final class ResolverRunner implements CheckRun {
 
   /** Files may block, and the thread that reports the end of programs must not. */
   private void withFiles(Function<ResolverDiagnosis, CheckResult> verdict) {
-    Thread.ofVirtual()
-        .start(() -> done.accept(verdict.apply(new ResolverDiagnosis(kind, RESOLV_CONF))));
+    Threads.startVirtual(
+        "check-resolver",
+        () -> done.accept(verdict.apply(new ResolverDiagnosis(kind, RESOLV_CONF))));
   }
 
   @Override

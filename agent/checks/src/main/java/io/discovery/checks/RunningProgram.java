@@ -1,7 +1,7 @@
 package io.discovery.checks;
 
+import io.discovery.runtime.Scheduler;
 import java.time.Duration;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ final class RunningProgram {
   final OutputTail tail;
   final Duration timeout;
   private final Consumer<ProcessResult> done;
-  @Nullable Future<?> timeoutTask;
+  Scheduler.@Nullable Timer timeoutTask;
   boolean timedOut;
   private boolean reported;
 
@@ -34,7 +34,7 @@ final class RunningProgram {
     if (!reported) {
       reported = true;
       if (timeoutTask != null) {
-        timeoutTask.cancel(false);
+        timeoutTask.cancel();
       }
       done.accept(ending);
     }

@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import io.discovery.runtime.Threads;
 import java.io.File;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -107,7 +108,7 @@ final class LockCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     LockedProcess run = new LockedProcess(lock, err);
     // On SIGTERM the lock is released, so that others need not wait for the session to expire.
-    Runtime.getRuntime().addShutdownHook(new Thread(run::end));
+    Threads.atExit(run::end);
     try {
       printStep("Attempting lock acquisition");
       if (!lock.await(timeout)) {

@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -33,7 +34,7 @@ final class LockedProcess {
     if (started == null) {
       return Main.FAILED;
     }
-    var _ = Thread.ofVirtual().start(() -> watch(started));
+    Threads.startVirtual("lock-watch", () -> watch(started));
     return started.waitFor();
   }
 

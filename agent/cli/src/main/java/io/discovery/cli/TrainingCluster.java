@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import io.discovery.runtime.Threads;
 import java.util.List;
 
 /**
@@ -24,6 +25,6 @@ final class TrainingCluster {
   }
 
   private static void start(String... arguments) {
-    Thread.ofPlatform().start(() -> Main.main(arguments));
+    Threads.start("training", () -> Main.main(arguments));
   }
 }

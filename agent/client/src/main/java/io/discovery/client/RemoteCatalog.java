@@ -26,6 +26,7 @@ import io.discovery.raft.ReadConsistency;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.Scheduler;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -73,7 +74,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   private final RemoteIdentities identities;
   private final ServerClient servers;
   private final TopicFollower follower;
-  private final LeaderRetry retry = new LeaderRetry();
+  private final LeaderRetry retry = new LeaderRetry(Scheduler.SYSTEM);
   private final Context loop;
   private final Topic own;
   private final long maxStaleNanos;
@@ -136,9 +137,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
                   if (failure == null) {
                     ready.complete(null);
                   } else if (!closed) {
-                    CompletableFuture.delayedExecutor(
-                            RETRY_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-                        .execute(this::fetchOwnNode);
+                    Scheduler.SYSTEM.after(Duration.ofMillis(RETRY_MILLIS), this::fetchOwnNode);
                   }
                 });
   }

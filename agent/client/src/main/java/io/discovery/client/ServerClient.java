@@ -10,11 +10,12 @@ import io.discovery.rpc.Call;
 import io.discovery.rpc.CallFailure;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.Scheduler;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -275,8 +276,7 @@ final class ServerClient {
 
     private void allFailed() {
       if (waitForServer && answeredRecently() && !order().isEmpty()) {
-        CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-            .execute(this::tryAll);
+        Scheduler.SYSTEM.after(Duration.ofMillis(PAUSE_MILLIS), this::tryAll);
       } else {
         answer.completeExceptionally(noServer());
       }

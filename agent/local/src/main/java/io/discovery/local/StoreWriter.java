@@ -3,6 +3,7 @@ package io.discovery.local;
 import io.discovery.localstate.Output;
 import io.discovery.os.FileFailure;
 import io.discovery.raft.log.StorageFull;
+import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,9 +12,8 @@ import java.util.Queue;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * waiting changes at a time. The thread exists only while there is work.
  */
 final class StoreWriter {
-  /** How long an idle thread is kept, s. */
-  private static final long IDLE = 5;
 
   /**
    * Changes that may wait. Callers wait for theirs, so more than this means that the disk hangs.
@@ -38,7 +36,7 @@ final class StoreWriter {
 
   private final RegistrationStore store;
   private final HistoryFile history;
-  private final ThreadPoolExecutor thread;
+  private final ExecutorService thread = Threads.pool("registrations", 1, WAITING);
   private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
 
   /** Changes that are not durable yet, the latest for each subject. Used on the thread only. */
@@ -50,15 +48,6 @@ final class StoreWriter {
   StoreWriter(RegistrationStore store, History history) {
     this.store = store;
     this.history = new HistoryFile(store.dataDirectory(), history);
-    this.thread =
-        new ThreadPoolExecutor(
-            1,
-            1,
-            IDLE,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(WAITING),
-            task -> Thread.ofPlatform().daemon().name("registrations").unstarted(task));
-    this.thread.allowCoreThreadTimeOut(true);
   }
 
   CompletableFuture<RegistrationStore.Stored> read() {
@@ -135,7 +124,7 @@ final class StoreWriter {
       thread.execute(this::end);
       thread.shutdown();
     }
-    return CompletableFuture.runAsync(this::awaitEnd, task -> Thread.ofVirtual().start(task));
+    return CompletableFuture.runAsync(this::awaitEnd, Threads.virtual("registrations-close"));
   }
 
   private void awaitEnd() {

@@ -4,32 +4,36 @@ import io.discovery.gossip.GossipSnapshot;
 import io.discovery.gossip.keys.Keyring;
 import io.discovery.os.FileFailure;
 import io.discovery.raft.log.StorageFull;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the snapshot and the keys on a separate thread, which runs only while there is something
- * to write. If they change often, only the latest version is written. Thread-safe.
+ * Writes the snapshot and the keys in the background. If they change often, only the latest version
+ * is written. Thread-safe.
  */
 final class BackgroundWriter {
   private static final System.Logger LOG = System.getLogger("io.discovery.gossip");
 
   /**
-   * Delay between a change and the write, ms, so that members that join together are written
-   * together.
+   * Delay between a change and the write, so that members that join together are written together.
    */
-  private static final long PAUSE_MILLIS = 1_000;
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private static final String NAME = "gossip-files";
 
   private final GossipStore store;
+  private final Loop loop = Scheduler.SYSTEM.loop(NAME, this::step);
   private @Nullable GossipSnapshot snapshot;
   private @Nullable Keyring keyring;
   private @Nullable Map<InetAddress, Long> addresses;
-  private boolean scheduled;
 
   BackgroundWriter(GossipStore store) {
     this.store = store;
@@ -38,32 +42,24 @@ final class BackgroundWriter {
   /** Writes the snapshot a little later. */
   synchronized void write(GossipSnapshot now) {
     snapshot = now;
-    schedule(PAUSE_MILLIS);
+    loop.wakeWithin(PAUSE);
   }
 
   /** Writes the known addresses a little later. */
   synchronized void write(Map<InetAddress, Long> now) {
     addresses = now;
-    schedule(PAUSE_MILLIS);
+    loop.wakeWithin(PAUSE);
   }
 
   /** Writes the keys at once. */
   synchronized void write(Keyring now) {
     keyring = now;
-    schedule(0);
+    loop.wake();
   }
 
-  private void schedule(long millis) {
-    if (!scheduled) {
-      scheduled = true;
-      CompletableFuture.delayedExecutor(
-              millis, TimeUnit.MILLISECONDS, BackgroundWriter::runInBackground)
-          .execute(this::flush);
-    }
-  }
-
-  private static void runInBackground(Runnable task) {
-    Thread.ofPlatform().daemon().name("gossip-files").start(task);
+  private Duration step() {
+    var _ = flush();
+    return Loop.UNTIL_WOKEN;
   }
 
   /**
@@ -82,7 +78,7 @@ final class BackgroundWriter {
                 }
               }
             },
-            BackgroundWriter::runInBackground);
+            Threads.perTask(NAME));
   }
 
   /**
@@ -91,7 +87,8 @@ final class BackgroundWriter {
    */
   CompletableFuture<@Nullable Void> stored() {
     CompletableFuture<@Nullable Void> stored = new CompletableFuture<>();
-    runInBackground(
+    Threads.start(
+        NAME,
         () -> {
           IOException failure = flush();
           if (failure == null) {
@@ -117,7 +114,6 @@ final class BackgroundWriter {
       Keyring newKeyring;
       Map<InetAddress, Long> newAddresses;
       synchronized (this) {
-        scheduled = false;
         newSnapshot = snapshot;
         newKeyring = keyring;
         newAddresses = addresses;

@@ -5,13 +5,13 @@ import io.discovery.gossip.GossipSnapshot;
 import io.discovery.gossip.Member;
 import io.discovery.gossip.Output;
 import io.discovery.gossip.wire.MalformedMessage;
+import io.discovery.runtime.Threads;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +32,6 @@ final class GossipEvents implements GossipThread.Events {
   /** Limit of user events whose filters are not evaluated yet. */
   private static final int MAX_EVENTS = 1_000;
 
-  /** Time after which an idle thread ends, s. */
-  private static final long IDLE_SECONDS = 5;
-
   private final GossipSettings settings;
   private final Gossip.Listener listener;
   private final BackgroundWriter writer;
@@ -47,15 +44,7 @@ final class GossipEvents implements GossipThread.Events {
    * so they must not run on the gossip thread. Events that do not fit into the queue are dropped,
    * which the protocol allows.
    */
-  private final ThreadPoolExecutor filtering =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          IDLE_SECONDS,
-          TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(MAX_EVENTS),
-          task -> Thread.ofPlatform().daemon().name("events").unstarted(task),
-          new ThreadPoolExecutor.DiscardPolicy());
+  private final Executor filtering = Threads.droppingPool("events", MAX_EVENTS);
 
   private final AtomicLong ids = new AtomicLong();
   private final Map<Long, CompletableFuture<Output.Event.JoinEnded>> joins =
@@ -70,7 +59,6 @@ final class GossipEvents implements GossipThread.Events {
     this.settings = settings;
     this.listener = listener;
     this.writer = writer;
-    filtering.allowCoreThreadTimeOut(true);
   }
 
   MemberList members() {

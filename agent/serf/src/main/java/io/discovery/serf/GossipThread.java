@@ -9,6 +9,7 @@ import io.discovery.gossip.message.Endpoint;
 import io.discovery.gossip.message.Message;
 import io.discovery.gossip.message.StreamMessage;
 import io.discovery.gossip.wire.MalformedMessage;
+import io.discovery.runtime.Threads;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -19,12 +20,14 @@ import java.nio.channels.Selector;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The thread {@code gossip}. It owns the core and the sockets, and sleeps while there is nothing to
@@ -72,7 +75,7 @@ final class GossipThread implements AutoCloseable {
   private final Deque<Input> inputs = new ArrayDeque<>();
   private final MalformedMessageLog malformed = new MalformedMessageLog();
   private final long start = System.nanoTime();
-  private final Thread thread = Thread.ofPlatform().name("gossip").daemon().unstarted(this::run);
+  private volatile @Nullable Thread thread;
   private volatile boolean stopped;
   private GossipCore core;
   private long startedAt;
@@ -126,7 +129,7 @@ final class GossipThread implements AutoCloseable {
     // So the member list contains this member as soon as this method returns.
     started.updateTimeOfDay();
     events.iterationEnded(started.core);
-    started.thread.start();
+    started.thread = Threads.start("gossip", started::run);
     return started;
   }
 
@@ -355,7 +358,7 @@ final class GossipThread implements AutoCloseable {
     stopped = true;
     selector.wakeup();
     try {
-      thread.join(STOP_MILLIS);
+      Objects.requireNonNull(thread).join(STOP_MILLIS);
       streams.close();
       datagrams.close();
       selector.close();

@@ -3,7 +3,10 @@ package io.discovery.serf;
 import io.discovery.gossip.Input;
 import io.discovery.gossip.Output;
 import io.discovery.gossip.message.Endpoint;
+import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.Threads;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -57,21 +60,19 @@ final class JoinAddresses implements JoinRetry.Members {
       return CompletableFuture.failedStage(GossipFailure.ofBusy());
     }
     CompletableFuture<Integer> joined = new CompletableFuture<>();
-    Thread.ofPlatform()
-        .daemon()
-        .name("gossip-names")
-        .start(
-            () -> {
-              try {
-                joined.complete(joinNow(address));
-              } catch (GossipFailure e) {
-                joined.completeExceptionally(e);
-              } catch (InterruptedException e) {
-                joined.completeExceptionally(new GossipFailure("the agent is stopping"));
-              } finally {
-                joins.release();
-              }
-            });
+    Threads.start(
+        "gossip-names",
+        () -> {
+          try {
+            joined.complete(joinNow(address));
+          } catch (GossipFailure e) {
+            joined.completeExceptionally(e);
+          } catch (InterruptedException e) {
+            joined.completeExceptionally(new GossipFailure("the agent is stopping"));
+          } finally {
+            joins.release();
+          }
+        });
     return joined;
   }
 
@@ -124,7 +125,7 @@ final class JoinAddresses implements JoinRetry.Members {
   /** Resolves the configured names in the background, because they may have new addresses. */
   void resolveAgain() {
     if (!configured.isEmpty() && resolving.tryAcquire()) {
-      Thread.ofPlatform().daemon().name("gossip-names").start(this::resolveConfigured);
+      Threads.start("gossip-names", this::resolveConfigured);
     }
   }
 
@@ -136,8 +137,7 @@ final class JoinAddresses implements JoinRetry.Members {
         // A join reports this error.
       }
     }
-    CompletableFuture.delayedExecutor(RESOLVE_SECONDS, TimeUnit.SECONDS)
-        .execute(resolving::release);
+    Scheduler.SYSTEM.after(Duration.ofSeconds(RESOLVE_SECONDS), resolving::release);
   }
 
   /** A failure is ignored: the other member may be a client agent, or admit this one anyway. */

@@ -1,5 +1,6 @@
 package io.discovery.serf;
 
+import io.discovery.runtime.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Joins other members after the start, on a thread of its own that ends after the first success.
@@ -25,7 +27,7 @@ final class JoinRetry implements AutoCloseable {
   private final List<String> before;
   private final Members members;
   private final Consumer<String> fatal;
-  private final Thread thread;
+  private volatile @Nullable Thread thread;
   private int turn;
 
   /** Access to the other members. */
@@ -52,12 +54,11 @@ final class JoinRetry implements AutoCloseable {
     this.before = List.copyOf(before);
     this.members = members;
     this.fatal = fatal;
-    thread = Thread.ofPlatform().name("gossip-join").daemon().unstarted(this::run);
   }
 
   void start() {
     if (!before.isEmpty() || !configured().isEmpty()) {
-      thread.start();
+      thread = Threads.start("gossip-join", this::run);
     }
   }
 
@@ -124,6 +125,9 @@ final class JoinRetry implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    Thread joining = thread;
+    if (joining != null) {
+      joining.interrupt();
+    }
   }
 }

@@ -9,7 +9,9 @@ import io.discovery.raft.Member;
 import io.discovery.raft.MemberChange;
 import io.discovery.raft.Status;
 import io.discovery.rpc.PeerConnections;
+import io.discovery.runtime.Scheduler;
 import io.discovery.server.consensus.Consensus;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,8 +63,7 @@ final class AutopilotLoop {
   }
 
   private void later(long nanos) {
-    CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run)
-        .execute(this::step);
+    Scheduler.SYSTEM.after(Duration.ofNanos(nanos), this::step);
   }
 
   private synchronized void step() {

@@ -18,15 +18,18 @@ import io.discovery.raft.log.StorageFull;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -72,9 +75,11 @@ final class BootstrapLoop {
   private final Events events;
   private final Consumer<String> fatal;
   private final long start = System.nanoTime();
-  private final ThreadPoolExecutor thread;
+  private final Queue<Task> tasks = new LinkedBlockingQueue<>(MAX_WAITING);
+  private final Loop loop = Scheduler.SYSTEM.loop("bootstrap", this::run);
+  private volatile boolean closed;
   private long wakeAt = Output.NEVER;
-  private long timerAt = Output.NEVER;
+
   private boolean failed;
 
   BootstrapLoop(
@@ -89,19 +94,6 @@ final class BootstrapLoop {
     this.events = events;
     this.fatal = fatal;
     bootstrap = new Bootstrap(settings, found);
-    thread =
-        new ThreadPoolExecutor(
-            1,
-            1,
-            10,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(MAX_WAITING),
-            task -> {
-              Thread made = new Thread(task, "bootstrap");
-              made.setDaemon(true);
-              return made;
-            });
-    thread.allowCoreThreadTimeOut(true);
   }
 
   /** Reads the bootstrap state of this server from its data directory. Blocks. */
@@ -126,8 +118,9 @@ final class BootstrapLoop {
    *
    * @throws IOException if something cannot be stored, or the log cannot be opened
    */
-  void begin() throws IOException {
+  synchronized void begin() throws IOException {
     step(new Input.TimePassed());
+    loop.wakeWithin(pause());
   }
 
   /**
@@ -176,9 +169,11 @@ final class BootstrapLoop {
     CompletionStage<Reply> reply = connections.call(address, call);
     return attempts == 1
         ? reply
-        : reply.exceptionallyComposeAsync(
-            _ -> call(address, call, attempts - 1),
-            CompletableFuture.delayedExecutor(STATUS_PAUSE_MILLIS, TimeUnit.MILLISECONDS));
+        : reply.exceptionallyCompose(
+            _ ->
+                Scheduler.SYSTEM
+                    .delay(Duration.ofMillis(STATUS_PAUSE_MILLIS))
+                    .thenCompose(_ -> call(address, call, attempts - 1)));
   }
 
   /** Records that a cluster has accepted this server. */
@@ -193,7 +188,8 @@ final class BootstrapLoop {
 
   /** Stops the bootstrap. */
   void close() {
-    thread.shutdownNow();
+    closed = true;
+    loop.close();
   }
 
   private interface Task {
@@ -202,12 +198,23 @@ final class BootstrapLoop {
 
   /** Runs a task on the thread. Returns false if the loop is closed or its queue is full. */
   private boolean post(Task task) {
-    try {
-      thread.execute(() -> attempt(task));
-      return true;
-    } catch (RejectedExecutionException e) {
-      return false;
+    boolean taken = !closed && tasks.offer(task);
+    loop.wake();
+    return taken;
+  }
+
+  private synchronized Duration run() {
+    for (Task next = tasks.poll(); next != null && !closed; next = tasks.poll()) {
+      attempt(next);
     }
+    if (now() >= wakeAt && !closed) {
+      attempt(() -> step(new Input.TimePassed()));
+    }
+    return pause();
+  }
+
+  private Duration pause() {
+    return failed || wakeAt == Output.NEVER ? Loop.UNTIL_WOKEN : Duration.ofNanos(wakeAt - now());
   }
 
   private void attempt(Task task) {
@@ -264,33 +271,7 @@ final class BootstrapLoop {
     if (joinable != null) {
       events.joinable(joinable);
     }
-    sleep(output.wakeAt());
-  }
-
-  private void sleep(long until) {
-    wakeAt = until;
-    if (until < timerAt) {
-      timerAt = until;
-      CompletableFuture.delayedExecutor(
-              Math.max(0, until - now()), TimeUnit.NANOSECONDS, Runnable::run)
-          .execute(
-              () -> {
-                var _ = post(() -> timerFired(until));
-              });
-    }
-  }
-
-  private void timerFired(long time) throws IOException {
-    if (time != timerAt) {
-      // An earlier timer was set after this one.
-      return;
-    }
-    timerAt = Output.NEVER;
-    if (now() >= wakeAt) {
-      step(new Input.TimePassed());
-    } else {
-      sleep(wakeAt);
-    }
+    wakeAt = output.wakeAt();
   }
 
   private void ask(PeerQuery ask) {

@@ -2,8 +2,8 @@ package io.discovery.server;
 
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
+import io.discovery.backend.Leadership;
 import io.discovery.backend.PublishedState;
-import io.discovery.backend.sessions.Leadership;
 import io.discovery.raft.ReadConsistency;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

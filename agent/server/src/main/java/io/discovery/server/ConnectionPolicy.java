@@ -1,6 +1,7 @@
 package io.discovery.server;
 
 import io.discovery.os.HostPort;
+import io.discovery.runtime.Threads;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Collection;
@@ -56,7 +57,7 @@ final class ConnectionPolicy {
    */
   void resolve() {
     for (String each : names) {
-      var _ = Thread.ofPlatform().daemon().name("server-addresses").start(() -> lookUp(each));
+      Threads.start("server-addresses", () -> lookUp(each));
     }
   }
 

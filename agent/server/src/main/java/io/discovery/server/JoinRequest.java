@@ -7,12 +7,14 @@ import io.discovery.raft.bootstrap.JoinableCluster;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.Threads;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +101,7 @@ final class JoinRequest {
   /** Returns whether the request was accepted. The reply contains the members of the cluster. */
   private boolean accepted(@Nullable Reply reply, @Nullable Throwable failure) {
     if (reply != null && CopiedServer.isRefusal(reply) && refused.compareAndSet(false, true)) {
-      var _ = CompletableFuture.runAsync(() -> copied.accept(reply.text()));
+      Threads.start("refused", () -> copied.accept(reply.text()));
     }
     if (reply == null || reply.status() != Reply.Status.DONE) {
       String why = reply == null ? Failures.reason(failure) : reply.text();
@@ -111,7 +113,6 @@ final class JoinRequest {
   }
 
   private void later(Runnable what) {
-    CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-        .execute(what);
+    Scheduler.SYSTEM.after(Duration.ofMillis(PAUSE_MILLIS), what);
   }
 }

@@ -8,12 +8,13 @@ import io.discovery.raft.Status;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.Scheduler;
 import io.discovery.server.replica.LeaderConnection;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,8 +139,8 @@ public final class LeaderProxy implements LeaderConnection {
               "server %s has not become the leader; check that it runs and has caught up"
                   .formatted(wanted)));
     }
-    return CompletableFuture.runAsync(
-            () -> {}, CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS))
+    return Scheduler.SYSTEM
+        .delay(Duration.ofMillis(POLL_MILLIS))
         .thenCompose(_ -> awaitLeader(wanted, end));
   }
 

@@ -8,9 +8,12 @@ import io.discovery.raft.log.FileDisk;
 import io.discovery.raft.log.LogStore;
 import io.discovery.raft.log.LogWriter;
 import io.discovery.raft.log.ServerIdentity;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -71,6 +74,7 @@ public class LogAppend {
   private final Deque<Long> durable = new ArrayDeque<>();
   private Path directory = Path.of("");
   private LogWriter writer;
+  private Loop loop;
   private CountingDisk disk;
   private long asked;
   private long acknowledged;
@@ -84,9 +88,18 @@ public class LogAppend {
     disk = new CountingDisk(FileDisk.at(directory.resolve("raft")));
     LogStore store = LogStore.open(disk, new ServerIdentity(UUID.randomUUID(), UUID.randomUUID()));
     store.takeRestored();
-    writer = LogWriter.start(store, _ -> {}, this::answered, System.err::println);
+    loop = Scheduler.SYSTEM.loop("raft-log", this::write);
+    writer = new LogWriter(store, _ -> {}, this::answered, System.err::println, loop::wake);
     writer.persist(new Persist(1, 0, new HardState(1, null, false), List.of()));
     counted = disk.syncs();
+  }
+
+  private Duration write() {
+    boolean more = writer.step();
+    if (writer.isClosed()) {
+      loop.close();
+    }
+    return more ? Duration.ZERO : Loop.UNTIL_WOKEN;
   }
 
   private void answered(Input input) {
@@ -101,7 +114,8 @@ public class LogAppend {
   /** Deletes the log. */
   @TearDown(Level.Trial)
   public void close() throws Exception {
-    writer.close(5_000);
+    writer.close();
+    loop.awaitEnd(Duration.ofSeconds(5));
     List<Path> files;
     try (Stream<Path> all = Files.walk(directory)) {
       files = all.sorted(Comparator.reverseOrder()).toList();

@@ -1,6 +1,7 @@
 package io.discovery.agent.dns;
 
 import io.discovery.dns.Transport;
+import io.discovery.runtime.Threads;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -107,7 +108,7 @@ final class Forwarder {
         return true;
       }
     }
-    Thread _ = Thread.ofVirtual().name("dns-forward").start(() -> find(question, query, clients));
+    Threads.startVirtual("dns-forward", () -> find(question, query, clients));
     return true;
   }
 

@@ -4,6 +4,7 @@ import io.discovery.dns.DnsResponder;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.Transport;
 import io.discovery.os.DatagramBatch;
+import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
@@ -45,7 +46,7 @@ final class UdpListener implements AutoCloseable {
   private final @Nullable ZoneTransfers transfers;
   private final DnsCounters counters;
   private final DnsResponder responder;
-  private final Thread thread;
+  private volatile @Nullable Thread thread;
 
   /**
    * Held while a batch uses the channel's descriptor, which another file may get once it is closed.
@@ -76,11 +77,6 @@ final class UdpListener implements AutoCloseable {
     this.deferred = deferred;
     this.transfers = transfers;
     this.responder = new DnsResponder(settings, deferred.forwards());
-    this.thread =
-        Thread.ofPlatform()
-            .name("dns-udp-" + address.getAddress().getHostAddress())
-            .daemon()
-            .unstarted(this::serve);
   }
 
   static UdpListener bind(
@@ -111,7 +107,7 @@ final class UdpListener implements AutoCloseable {
   }
 
   void start() {
-    thread.start();
+    thread = Threads.start("dns-udp-" + address.getAddress().getHostAddress(), this::serve);
   }
 
   /** For tests, before {@link #start}: uses batches from the first query on. */
@@ -179,7 +175,7 @@ final class UdpListener implements AutoCloseable {
   private void prepareBatch() {
     if (!batchRequested) {
       batchRequested = true;
-      Thread.ofPlatform().name("dns-batch").daemon().start(this::createBatch);
+      Threads.start("dns-batch", this::createBatch);
     }
   }
 
@@ -257,8 +253,9 @@ final class UdpListener implements AutoCloseable {
       synchronized (descriptorLock) {
         channel.close();
       }
-      if (thread.isAlive()) {
-        thread.join(STOP_MILLIS);
+      Thread serving = thread;
+      if (serving != null) {
+        serving.join(STOP_MILLIS);
       }
     } catch (IOException e) {
       LOG.log(Level.WARNING, "dns socket did not close address=" + address, e);

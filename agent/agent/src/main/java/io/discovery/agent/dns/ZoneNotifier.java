@@ -5,16 +5,17 @@ import io.discovery.dns.TransferResponder;
 import io.discovery.dns.TransferSettings;
 import io.discovery.dns.TsigKey;
 import io.discovery.os.RefusalLog;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class ZoneNotifier implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.dns");
 
-  /** Time between two looks at the serial and at answers, ms. */
-  private static final long TICK_MILLIS = 200;
+  /** Time between two looks at the serial and at answers. */
+  private static final Duration TICK = Duration.ofMillis(200);
 
   /** Of an answer only the header is read, in bytes. */
   private static final int HEADER = 12;
@@ -39,9 +40,8 @@ final class ZoneNotifier implements AutoCloseable {
   private final BooleanSupplier leads;
   private final List<Target> targets = new ArrayList<>();
   private final RefusalLog failures = new RefusalLog(LOG, "dns notify not confirmed");
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("dns-notify").factory());
+  private final Loop loop = Scheduler.SYSTEM.loop("dns-notify", this::tick);
+  private volatile List<InetAddress> own = List.of();
 
   /** One zone on one secondary. */
   private static final class Target {
@@ -82,11 +82,12 @@ final class ZoneNotifier implements AutoCloseable {
     }
   }
 
-  void start(List<InetAddress> own) {
-    var _ = thread.scheduleWithFixedDelay(() -> tick(own), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+  void start(List<InetAddress> ownAddresses) {
+    own = ownAddresses;
+    loop.wake();
   }
 
-  private void tick(List<InetAddress> own) {
+  private Duration tick() {
     long current = index.getAsLong();
     boolean sends = current >= 0 && leads.getAsBoolean();
     for (Target target : targets) {
@@ -94,21 +95,22 @@ final class ZoneNotifier implements AutoCloseable {
         receive(target);
         long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
         if (sends && target.schedule.due(now, current)) {
-          send(target, own);
+          send(target);
         }
       } catch (PortUnreachableException e) {
         disconnect(target);
         failed(
             target, "nothing listens on its port; start it, or correct zone_transfer.secondaries");
       } catch (IOException | RuntimeException e) {
-        // An exception would end all later ticks.
+        // The other secondaries must still be told.
         disconnect(target);
         failed(target, e + "; check its address and port in zone_transfer.secondaries");
       }
     }
+    return TICK;
   }
 
-  private void send(Target target, List<InetAddress> own) throws IOException {
+  private void send(Target target) throws IOException {
     if (target.channel != null) {
       disconnect(target);
       failed(target, "no answer; check that the secondary runs, and the firewall");
@@ -175,7 +177,7 @@ final class ZoneNotifier implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.close();
-    targets.forEach(ZoneNotifier::disconnect);
+    loop.close();
+    var _ = loop.ended().thenRun(() -> targets.forEach(ZoneNotifier::disconnect));
   }
 }

@@ -9,16 +9,16 @@ import io.discovery.dns.TransferResponder;
 import io.discovery.dns.TransferSettings;
 import io.discovery.dns.Transport;
 import io.discovery.os.RefusalLog;
+import io.discovery.runtime.Threads;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -38,9 +38,6 @@ public final class ZoneTransfers implements AutoCloseable {
   /** Most transfers that wait. Further ones fail, and the secondary asks another server. */
   private static final int MAX_WAITING = 64;
 
-  /** Time after which an idle thread ends, s. */
-  private static final long IDLE_SECONDS = 30;
-
   private final TransferResponder responder;
   private final DnsCatalog catalog;
   private final Supplier<Snapshot> state;
@@ -50,14 +47,7 @@ public final class ZoneTransfers implements AutoCloseable {
 
   private final ZoneNotifier notifier;
   private final RefusalLog refusals = new RefusalLog(LOG, "zone transfer refused");
-  private final ThreadPoolExecutor threads =
-      new ThreadPoolExecutor(
-          THREADS,
-          THREADS,
-          IDLE_SECONDS,
-          TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(MAX_WAITING),
-          Thread.ofPlatform().daemon().name("dns-transfer").factory());
+  private final ExecutorService threads = Threads.pool("dns-transfer", THREADS, MAX_WAITING);
 
   /**
    * Sends nothing yet.
@@ -77,7 +67,6 @@ public final class ZoneTransfers implements AutoCloseable {
     this.state = state;
     servers = new Topic.OfService(dns.serverService());
     notifier = new ZoneNotifier(responder, settings, this::index, leads);
-    threads.allowCoreThreadTimeOut(true);
   }
 
   /** Starts to send NOTIFY from the addresses on which DNS listens. */

@@ -1,21 +1,21 @@
 package io.discovery.agent.members;
 
 import io.discovery.gossip.Member;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** Logs what {@link DuplicateIds} finds. Any thread; idle while the members do not change. */
 public final class DuplicateIdLog {
   private static final System.Logger LOG = System.getLogger("io.discovery.members");
 
-  /** Changes of the members are collected for this time, because a step reads all of them, ns. */
-  private static final long PAUSE_NANOS = 1_000_000_000L;
+  /** Changes of the members are collected for this time, because a step reads all of them. */
+  private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private final DuplicateIds duplicates;
-  private final long start = System.nanoTime();
-  private List<Member> members = List.of();
-  private long due = DuplicateIds.NEVER;
+  private final Loop loop = Scheduler.SYSTEM.loop("duplicate-ids", this::step);
+  private volatile List<Member> members = List.of();
 
   /**
    * @param server a server reports all members, a client agent only its own id
@@ -25,31 +25,16 @@ public final class DuplicateIdLog {
   }
 
   /** Sets the members; does not block. */
-  public synchronized void found(List<Member> now) {
+  public void found(List<Member> now) {
     members = now;
     if (now.size() > 1) {
-      stepAt(now() + PAUSE_NANOS);
+      loop.wakeWithin(PAUSE);
     }
   }
 
-  private long now() {
-    return System.nanoTime() - start;
-  }
-
-  private void stepAt(long time) {
-    if (time < due) {
-      due = time;
-      CompletableFuture.delayedExecutor(time - now(), TimeUnit.NANOSECONDS, Runnable::run)
-          .execute(() -> step(time));
-    }
-  }
-
-  private synchronized void step(long scheduled) {
-    if (scheduled == due) {
-      due = DuplicateIds.NEVER;
-      DuplicateIds.Output output = duplicates.step(now(), members);
-      output.warnings().forEach(each -> LOG.log(System.Logger.Level.WARNING, each));
-      stepAt(output.wakeAt());
-    }
+  private Duration step() {
+    DuplicateIds.Output output = duplicates.step(Scheduler.SYSTEM.nanos(), members);
+    output.warnings().forEach(each -> LOG.log(System.Logger.Level.WARNING, each));
+    return Scheduler.SYSTEM.until(output.wakeAt());
   }
 }

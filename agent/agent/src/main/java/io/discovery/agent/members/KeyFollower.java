@@ -3,10 +3,12 @@ package io.discovery.agent.members;
 import io.discovery.catalog.GossipKeys;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.Threads;
 import io.discovery.serf.GossipEncryption;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Keeps the gossip keys of a client agent current: one call always waits for their next change. */
@@ -40,13 +42,12 @@ public final class KeyFollower implements AutoCloseable {
     var _ =
         servers
             .apply(new Call(Call.Method.GOSSIP_KEYS, "", CALL_MILLIS, version))
-            .thenApplyAsync(reply -> adopt(held, reply))
+            .thenApplyAsync(reply -> adopt(held, reply), Threads.SHARED)
             .exceptionally(_ -> false)
             .thenAccept(
                 adopted ->
-                    CompletableFuture.delayedExecutor(
-                            adopted ? 0 : RETRY_MILLIS, TimeUnit.MILLISECONDS)
-                        .execute(this::follow));
+                    Scheduler.SYSTEM.after(
+                        Duration.ofMillis(adopted ? 0 : RETRY_MILLIS), this::follow));
   }
 
   private boolean adopt(GossipKeys held, Reply reply) {

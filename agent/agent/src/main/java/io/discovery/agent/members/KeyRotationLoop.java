@@ -11,6 +11,9 @@ import io.discovery.os.Enforcement;
 import io.discovery.os.FileFailure;
 import io.discovery.os.PrivateFile;
 import io.discovery.raft.ReadConsistency;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.Threads;
 import io.discovery.serf.Gossip;
 import io.discovery.serf.GossipAccess;
 import io.discovery.serf.GossipEncryption;
@@ -20,10 +23,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -33,8 +35,8 @@ import java.util.function.Supplier;
 public final class KeyRotationLoop implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.members");
 
-  /** Interval between two steps, ms: a fraction of the shortest phase of a rotation. */
-  private static final long STEP_MILLIS = 250;
+  /** Interval between two steps: a fraction of the shortest phase of a rotation. */
+  private static final Duration STEP = Duration.ofMillis(250);
 
   /**
    * Time without a leader after which client agents are sent to other servers, ns: longer than an
@@ -53,7 +55,7 @@ public final class KeyRotationLoop implements AutoCloseable {
   private final Supplier<String> revoked;
   private final Path file;
   private final KeyRotation rotation;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final Loop loop = Scheduler.SYSTEM.loop("gossip-keys", this::run);
 
   /** The revocations at the time when this server last began a rotation, and those in the file. */
   private volatile String handled;
@@ -91,24 +93,17 @@ public final class KeyRotationLoop implements AutoCloseable {
 
   /** Starts the thread. */
   public void start() {
-    Thread.ofPlatform().name("gossip-keys").daemon().start(this::run);
+    loop.wake();
   }
 
-  private void run() {
+  private Duration run() {
     try {
-      do {
-        try {
-          step(System.nanoTime());
-          store();
-        } catch (IOException | RuntimeException e) {
-          warn(
-              "a step of the gossip key's rotation has failed and is repeated: "
-                  + FileFailure.why(e));
-        }
-      } while (!closed.await(STEP_MILLIS, TimeUnit.MILLISECONDS));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      step(System.nanoTime());
+      store();
+    } catch (IOException | RuntimeException e) {
+      warn("a step of the gossip key's rotation has failed and is repeated: " + FileFailure.why(e));
     }
+    return STEP;
   }
 
   private void step(long now) {
@@ -144,7 +139,8 @@ public final class KeyRotationLoop implements AutoCloseable {
                   () ->
                       gossip
                           .encryption()
-                          .replace(used, catalog.published().snapshot().gossipKeys()))
+                          .replace(used, catalog.published().snapshot().gossipKeys()),
+                  Threads.SHARED)
               .toCompletableFuture();
       return;
     }
@@ -201,6 +197,6 @@ public final class KeyRotationLoop implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
+    loop.close();
   }
 }

@@ -9,6 +9,7 @@ import io.discovery.catalog.Check;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Node;
 import io.discovery.raft.log.DataDirectory;
+import io.discovery.runtime.Scheduler;
 import io.discovery.serf.Gossip;
 import io.discovery.serf.Pool;
 import io.discovery.serf.Tags;
@@ -81,7 +82,7 @@ class ReconcilerTest {
             Node.ofAgent("m1", "id1", "127.0.0.1"),
             "home",
             Duration.ofDays(3),
-            () -> System.nanoTime() + ahead.get());
+            () -> Scheduler.SYSTEM.nanos() + ahead.get());
   }
 
   @AfterEach

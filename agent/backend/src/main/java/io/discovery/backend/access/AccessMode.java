@@ -1,5 +1,6 @@
 package io.discovery.backend.access;
 
+import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ public final class AccessMode {
   public void adopt(boolean enforcing) {
     if (enforcing != ofCluster) {
       ofCluster = enforcing;
-      Thread.ofVirtual().name(FILE).start(this::store);
+      Threads.startVirtual(FILE, this::store);
     }
   }
 

@@ -6,6 +6,8 @@ import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.catalog.Command;
 import io.discovery.os.FileFailure;
+import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.Threads;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
@@ -75,9 +77,8 @@ public final class AuditLog implements MetricValues.Source, AutoCloseable {
       return;
     }
     if (pending.isEmpty()) {
-      CompletableFuture.delayedExecutor(
-              BATCH_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
-          .execute(this::flush);
+      Scheduler.SYSTEM.after(
+          Duration.ofMillis(BATCH_MILLIS), () -> Threads.startVirtual("audit-log", this::flush));
     }
     pending.add(event);
     pendingBytes += EVENT_BYTES + event.characters();
@@ -130,7 +131,7 @@ public final class AuditLog implements MetricValues.Source, AutoCloseable {
           new CommandFailure(
               CommandFailure.Kind.BUSY, "other clients are searching the audit log"));
     }
-    return CompletableFuture.supplyAsync(() -> search(key, index), Thread::startVirtualThread);
+    return CompletableFuture.supplyAsync(() -> search(key, index), Threads.virtual("audit-search"));
   }
 
   private Optional<AuditEvent> search(String key, long index) {

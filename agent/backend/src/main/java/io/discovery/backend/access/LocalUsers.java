@@ -3,6 +3,7 @@ package io.discovery.backend.access;
 import io.discovery.acl.Caller;
 import io.discovery.os.SocketOwners;
 import io.discovery.os.UserDatabase;
+import io.discovery.runtime.Threads;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.nio.NioChannelOption;
 import java.io.IOException;
@@ -12,8 +13,6 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import jdk.net.ExtendedSocketOptions;
@@ -34,15 +33,7 @@ public final class LocalUsers {
   private static final int OWN_GROUP = ofProcess("unix:gid");
 
   /** The user database may be on the network, so no event loop asks it. */
-  private static final Executor LOOKUPS =
-      new ThreadPoolExecutor(
-          0,
-          1,
-          TIMEOUT_SECONDS,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(MAX_WAITING),
-          Thread.ofPlatform().name("users").daemon().factory(),
-          new ThreadPoolExecutor.DiscardPolicy());
+  private static final Executor LOOKUPS = Threads.droppingPool("users", MAX_WAITING);
 
   private LocalUsers() {}
 

@@ -1,13 +1,12 @@
 package io.discovery.backend.clientrpc;
 
 import io.discovery.backend.forwarding.ResponsePart;
+import io.discovery.runtime.Scheduler;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,9 +41,7 @@ final class PendingResponses {
       }
     }
     drop(dropped);
-    Executor later =
-        CompletableFuture.delayedExecutor(KEPT_SECONDS, TimeUnit.SECONDS, Runnable::run);
-    later.execute(() -> drop(take(ticket)));
+    Scheduler.SYSTEM.after(Duration.ofSeconds(KEPT_SECONDS), () -> drop(take(ticket)));
     return ticket;
   }
 

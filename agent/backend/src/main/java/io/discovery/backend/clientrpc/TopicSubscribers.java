@@ -9,10 +9,10 @@ import io.discovery.backend.forwarding.TopicUpdate;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
+import io.discovery.runtime.Threads;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls of client agents that wait for a change of a topic. Any thread. */
 final class TopicSubscribers {
-  /** Time after which the thread ends if no agent has requested a topic, s. */
-  private static final long IDLE_SECONDS = 10;
 
   /**
    * After each response this thread pauses for one nanosecond per byte. A change of a topic that a
@@ -42,14 +40,7 @@ final class TopicSubscribers {
   private long owedNanos;
 
   /** Extracts and encodes topics. Its queue is bounded by the number of calls in progress. */
-  private final ThreadPoolExecutor thread =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          IDLE_SECONDS,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          Thread.ofPlatform().name("topics").daemon().factory());
+  private final Executor thread = Threads.pool("topics", 1, Threads.UNBOUNDED);
 
   /**
    * @param cluster returns the cluster of the catalog, or null
@@ -57,7 +48,6 @@ final class TopicSubscribers {
   TopicSubscribers(CatalogAccess catalog, Supplier<@Nullable UUID> cluster) {
     this.catalog = catalog;
     this.cluster = cluster;
-    thread.allowCoreThreadTimeOut(true);
   }
 
   /**

@@ -2,7 +2,9 @@ package io.discovery.backend.sessions;
 
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
+import io.discovery.backend.Leadership;
 import io.discovery.backend.PublishedState;
+import io.discovery.backend.TopicWakeup;
 import io.discovery.catalog.Session;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
@@ -10,47 +12,52 @@ import io.discovery.catalog.leader.SessionTimers;
 import io.discovery.catalog.leader.SessionTimers.Answer;
 import io.discovery.catalog.leader.SessionTimers.Expiry;
 import io.discovery.catalog.leader.SessionTimers.Input;
-import io.vertx.core.Context;
-import io.vertx.core.Vertx;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the timers of sessions. All their events are processed on one event-loop context in the
- * order of arrival, so a renewal comes either before or after the decision to end its session.
- * Public methods may be called from any thread and return at once.
+ * Runs the timers of sessions. All their events are processed by one loop in the order of arrival,
+ * so a renewal comes either before or after the decision to end its session. Public methods may be
+ * called from any thread and return at once.
  */
 public final class SessionKeeper implements Renewals {
   private static final Logger LOG = System.getLogger("io.discovery.sessions");
-  private static final long NANOS_PER_MILLI = 1_000_000;
   private static final CommandFailure.Kind NO_LEADER = CommandFailure.Kind.NO_LEADER;
   private static final String NO_LEADER_TEXT = "No cluster leader";
 
   /** Maximum number of waiting renewals of all sessions. */
   private static final int MAX_WAITING = 4096;
 
-  private final Context context;
+  private final Scheduler scheduler;
   private final CatalogAccess catalog;
   private final Leadership leadership;
-  private final LongSupplier clock;
+  private final Loop loop;
+  private final List<TopicWakeup> topics;
+
+  /** Bounded by the requests of clients and by the number of sessions. */
+  private final Queue<Runnable> events = new ConcurrentLinkedQueue<>();
+
   private final SessionTimers timers = new SessionTimers();
 
-  // The following fields are used on the context only.
+  // The following fields are used by the loop only.
   private final Map<Long, Waiting> waiting = new HashMap<>();
-  private final Map<Topic, CatalogAccess.Watch> watches = new HashMap<>();
+
   private long tickets;
-  private long timer = -1;
-  private long timerAt = SessionTimers.NEVER;
+  private long wakeAt = SessionTimers.NEVER;
   private boolean failing;
-  private boolean stopped;
 
   /** A renewal that waits for its result. */
   private record Waiting(String id, CompletableFuture<Optional<Versioned<Session>>> answer) {
@@ -60,52 +67,34 @@ public final class SessionKeeper implements Renewals {
   }
 
   /** Creates a keeper that is not started yet. */
-  public SessionKeeper(Vertx vertx, CatalogAccess catalog, Leadership leadership) {
-    this(vertx, catalog, leadership, sinceNow());
-  }
-
-  /**
-   * Creates a keeper with another clock.
-   *
-   * @param clock a monotonic clock, ns
-   */
-  public SessionKeeper(
-      Vertx vertx, CatalogAccess catalog, Leadership leadership, LongSupplier clock) {
-    this.context = vertx.getOrCreateContext();
+  public SessionKeeper(Scheduler scheduler, CatalogAccess catalog, Leadership leadership) {
+    this.scheduler = scheduler;
     this.catalog = catalog;
     this.leadership = leadership;
-    this.clock = clock;
-  }
-
-  private static LongSupplier sinceNow() {
-    long origin = System.nanoTime();
-    return () -> System.nanoTime() - origin;
+    loop = scheduler.loop("sessions", this::run);
+    topics =
+        List.of(
+            new TopicWakeup(catalog, new Topic.AllSessions(), loop),
+            new TopicWakeup(catalog, new Topic.Leader(), loop));
   }
 
   /** Starts the timers. */
   public void start() {
-    onLoop(
-        () -> {
-          watch(new Topic.AllSessions());
-          watch(new Topic.Leader());
-          step(new Input.TimePassed());
-        });
+    loop.wake();
   }
 
   /** Stops; completes when no timer and no watch is left. */
   public CompletionStage<Void> stop() {
-    CompletableFuture<Void> done = new CompletableFuture<>();
-    context.runOnContext(
-        _ -> {
-          stopped = true;
-          watches.values().forEach(CatalogAccess.Watch::cancel);
-          watches.clear();
-          context.owner().cancelTimer(timer);
-          waiting.values().forEach(each -> each.fail(NO_LEADER, NO_LEADER_TEXT));
-          waiting.clear();
-          done.complete(null);
-        });
-    return done;
+    loop.close();
+    return loop.ended().thenRun(this::failAll);
+  }
+
+  private synchronized void failAll() {
+    for (Runnable next = events.poll(); next != null; next = events.poll()) {
+      next.run();
+    }
+    waiting.values().forEach(each -> each.fail(NO_LEADER, NO_LEADER_TEXT));
+    waiting.clear();
   }
 
   @Override
@@ -115,15 +104,13 @@ public final class SessionKeeper implements Renewals {
         .thenCompose(
             _ -> {
               Waiting renewal = new Waiting(id, new CompletableFuture<>());
-              context.runOnContext(_ -> renew(renewal));
+              post(() -> renew(renewal));
               return renewal.answer();
             });
   }
 
   private void renew(Waiting renewal) {
-    if (stopped) {
-      renewal.fail(NO_LEADER, NO_LEADER_TEXT);
-    } else if (waiting.size() >= MAX_WAITING) {
+    if (waiting.size() >= MAX_WAITING) {
       renewal.fail(CommandFailure.Kind.BUSY, "too many renewals are waiting");
     } else {
       long ticket = tickets++;
@@ -132,20 +119,21 @@ public final class SessionKeeper implements Renewals {
     }
   }
 
-  private void watch(Topic topic) {
-    long index = catalog.published().snapshot().indexOf(topic);
-    watches.put(topic, catalog.watch(topic, index, () -> onLoop(() -> topicChanged(topic))));
-  }
-
-  /** Registers the next watch before it reads the state, so that no change is missed. */
-  private void topicChanged(Topic topic) {
-    watch(topic);
+  private Duration run() {
+    topics.forEach(TopicWakeup::renew);
+    for (Runnable next = events.poll(); next != null; next = events.poll()) {
+      next.run();
+    }
     step(new Input.TimePassed());
+    return scheduler.until(wakeAt);
   }
 
   private void step(Input input) {
+    if (loop.ended().isDone()) {
+      return;
+    }
     PublishedState published = catalog.published();
-    long now = clock.getAsLong();
+    long now = scheduler.nanos();
     execute(timers.step(now, new Input.Seen(leadership.leads(published), published.snapshot())));
     execute(timers.step(now, input));
   }
@@ -157,7 +145,7 @@ public final class SessionKeeper implements Renewals {
     for (Expiry expiry : output.expiries()) {
       propose(expiry);
     }
-    wakeAt(output.wakeAt());
+    wakeAt = output.wakeAt();
   }
 
   private void answer(Answer answer) {
@@ -181,7 +169,7 @@ public final class SessionKeeper implements Renewals {
     var _ =
         catalog
             .submit(expiry.command())
-            .whenComplete((_, failure) -> onLoop(() -> ended(expiry, failure)));
+            .whenComplete((_, failure) -> post(() -> ended(expiry, failure)));
   }
 
   private void ended(Expiry expiry, @Nullable Throwable failure) {
@@ -210,29 +198,11 @@ public final class SessionKeeper implements Renewals {
     };
   }
 
-  private void wakeAt(long at) {
-    if (at == timerAt) {
-      return;
+  private void post(Runnable event) {
+    events.add(event);
+    loop.wake();
+    if (loop.ended().isDone()) {
+      failAll();
     }
-    context.owner().cancelTimer(timer);
-    timerAt = at;
-    if (at != SessionTimers.NEVER) {
-      long millis = (at - clock.getAsLong() + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI;
-      timer = context.owner().setTimer(Math.max(1, millis), _ -> onLoop(this::timeReached));
-    }
-  }
-
-  private void timeReached() {
-    timerAt = SessionTimers.NEVER;
-    step(new Input.TimePassed());
-  }
-
-  private void onLoop(Runnable task) {
-    context.runOnContext(
-        _ -> {
-          if (!stopped) {
-            task.run();
-          }
-        });
   }
 }

@@ -4,8 +4,8 @@
  * the expirations that it returns.
  *
  * <p>Clients renew sessions through {@link io.discovery.backend.sessions.Renewals}; {@link
- * io.discovery.backend.sessions.Leadership} tells whether this server is the leader. Both are
- * asynchronous, because they may need a request to another server.
+ * io.discovery.backend.Leadership} tells whether this server is the leader. Both are asynchronous,
+ * because they may need a request to another server.
  */
 @NullMarked
 package io.discovery.backend.sessions;

@@ -1,5 +1,6 @@
 package io.discovery.os;
 
+import io.discovery.runtime.Threads;
 import io.netty.util.NetUtil;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -7,11 +8,8 @@ import io.vertx.core.Promise;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves host names with the system's resolver (hosts file, name service switch), which blocks.
@@ -28,14 +26,10 @@ public final class Resolver {
    */
   private static final int MAX_WAITING = 256;
 
-  /** Time after which an idle thread ends, s. */
-  private static final long IDLE_SECONDS = 5;
-
   /** Maximum number of addresses returned for one name. */
   private static final int MAX_ADDRESSES = 8;
 
-  private final String name;
-  private @Nullable ThreadPoolExecutor threads;
+  private final ExecutorService threads;
 
   /**
    * Starts its threads with the first look-up.
@@ -43,7 +37,7 @@ public final class Resolver {
    * @param name name of the threads
    */
   public Resolver(String name) {
-    this.name = name;
+    threads = Threads.pool(name, THREADS, MAX_WAITING);
   }
 
   /**
@@ -62,7 +56,7 @@ public final class Resolver {
       if (literal != null) {
         return Future.succeededFuture(List.of(InetAddress.getByAddress(literal)));
       }
-      threads().execute(() -> lookUp(host, context, promise));
+      threads.execute(() -> lookUp(host, context, promise));
     } catch (UnknownHostException | RejectedExecutionException e) {
       promise.fail(e);
     }
@@ -79,27 +73,8 @@ public final class Resolver {
     }
   }
 
-  private synchronized ThreadPoolExecutor threads() {
-    ThreadPoolExecutor made = threads;
-    if (made == null) {
-      made =
-          new ThreadPoolExecutor(
-              THREADS,
-              THREADS,
-              IDLE_SECONDS,
-              TimeUnit.SECONDS,
-              new LinkedBlockingQueue<>(MAX_WAITING),
-              task -> Thread.ofPlatform().daemon().name(name).unstarted(task));
-      made.allowCoreThreadTimeOut(true);
-      threads = made;
-    }
-    return made;
-  }
-
   /** Stops the threads without waiting for their look-ups. */
-  public synchronized void close() {
-    if (threads != null) {
-      threads.shutdownNow();
-    }
+  public void close() {
+    var _ = threads.shutdownNow();
   }
 }

@@ -1,8 +1,9 @@
 package io.discovery.os;
 
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
 import java.io.IOException;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -17,7 +18,7 @@ public final class ServiceManager {
   private static final System.Logger LOG = System.getLogger("io.discovery.host");
   private static final String VARIABLE = "NOTIFY_SOCKET";
 
-  /** Minimum time between two status messages, ms: operators read them. */
+  /** Time for which changes of the status are collected, ms: operators read them. */
   private static final long INTERVAL_MILLIS = 3_000;
 
   /** Time after which a message to a full queue is sent again, ms. */
@@ -33,8 +34,15 @@ public final class ServiceManager {
   private final Supplier<String> status;
   private final ReentrantLock sending = new ReentrantLock();
 
-  /** Has an element if the status may have changed. */
-  private final BlockingQueue<Boolean> changes = new ArrayBlockingQueue<>(1);
+  private final Loop loop = Scheduler.SYSTEM.loop("sd-notify", this::step);
+  private volatile boolean ready;
+
+  /**
+   * The last status that was sent; null before the first. Used by the loop, like the next field.
+   */
+  private @Nullable String sent;
+
+  private int attempts;
 
   private volatile boolean stopped;
 
@@ -63,32 +71,28 @@ public final class ServiceManager {
 
   /** Reports once that the agent is ready, with its first status. Must be called only once. */
   public void ready() {
-    Thread.ofPlatform().name("notify").daemon().start(this::run);
+    ready = true;
+    loop.wake();
   }
 
   /** Signals that the status may have changed. */
   public void changed() {
-    boolean _ = changes.offer(true);
+    if (ready) {
+      loop.wakeWithin(Duration.ofMillis(INTERVAL_MILLIS));
+    }
   }
 
-  private void run() {
+  private Duration step() {
     try {
-      String sent = status.get();
-      if (!sendWithRetries("READY=1\nSTATUS=" + sent)) {
-        return;
+      String next = status.get();
+      if (next.equals(sent) || send((sent == null ? "READY=1\nSTATUS=" : "STATUS=") + next)) {
+        sent = next;
+        attempts = 0;
+      } else if (++attempts < MAX_ATTEMPTS) {
+        return Duration.ofMillis(RETRY_MILLIS);
       }
-      while (!stopped) {
-        // Wait before the first update, because the status changes often right after the start.
-        TimeUnit.MILLISECONDS.sleep(INTERVAL_MILLIS);
-        boolean _ = changes.take();
-        String next = status.get();
-        if (!next.equals(sent) && send("STATUS=" + next)) {
-          sent = next;
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     } catch (IOException | RuntimeException e) {
+      loop.close();
       LOG.log(
           System.Logger.Level.WARNING,
           "service manager not notified socket="
@@ -97,17 +101,7 @@ public final class ServiceManager {
               + e.getMessage()
               + "; set Type=notify in the systemd unit, or unset NOTIFY_SOCKET");
     }
-  }
-
-  /** Sends a message, repeatedly if necessary, and returns whether it was sent. */
-  private boolean sendWithRetries(String text) throws IOException, InterruptedException {
-    for (int i = 0; i < MAX_ATTEMPTS && !stopped; i++) {
-      if (send(text)) {
-        return true;
-      }
-      TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
-    }
-    return false;
+    return Loop.UNTIL_WOKEN;
   }
 
   private boolean send(String text) throws IOException {
@@ -131,6 +125,7 @@ public final class ServiceManager {
    */
   public void stopping() {
     stopped = true;
+    loop.close();
     try {
       if (sending.tryLock(STOPPING_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
         try {

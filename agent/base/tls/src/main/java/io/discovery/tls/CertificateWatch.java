@@ -1,5 +1,6 @@
 package io.discovery.tls;
 
+import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.nio.file.ClosedWatchServiceException;
 import java.nio.file.FileSystems;
@@ -56,7 +57,7 @@ public final class CertificateWatch implements AutoCloseable {
     CertificateWatch watch = new CertificateWatch(service(), ports);
     ports.forEach(CertificateWatch::logInEffect);
     watch.register();
-    Thread.ofPlatform().name("certificates").daemon().start(watch::run);
+    Threads.start("certificates", watch::run);
     return watch;
   }
 

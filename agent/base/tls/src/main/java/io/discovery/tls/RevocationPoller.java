@@ -1,18 +1,19 @@
 package io.discovery.tls;
 
 import io.discovery.os.PrivateFile;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ public final class RevocationPoller implements AutoCloseable {
   private final List<RevocationSource> sources;
   private final List<Tls> ports;
   private final Path file;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final Loop loop = Scheduler.SYSTEM.loop("revocations", this::pollAndLog);
 
   /** The last logged problem of each address that has one. */
   private final Map<RevocationSource, String> problems = new HashMap<>();
@@ -90,20 +91,10 @@ public final class RevocationPoller implements AutoCloseable {
           System.Logger.Level.INFO,
           "revocation lists are downloaded crl_url=" + sources + ": " + INFRA_CRL);
     }
-    Thread.ofPlatform().name("revocations").daemon().start(this::run);
+    loop.wake();
   }
 
-  private void run() {
-    try {
-      do {
-        pollAndLog();
-      } while (!closed.await(INTERVAL_SECONDS, TimeUnit.SECONDS));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private void pollAndLog() {
+  private Duration pollAndLog() {
     try {
       poll();
       if (!failure.isEmpty()) {
@@ -121,6 +112,7 @@ public final class RevocationPoller implements AutoCloseable {
       }
       failure = why;
     }
+    return Duration.ofSeconds(INTERVAL_SECONDS);
   }
 
   /**
@@ -230,6 +222,6 @@ public final class RevocationPoller implements AutoCloseable {
 
   @Override
   public void close() {
-    closed.countDown();
+    loop.close();
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.tls;
 
+import io.discovery.runtime.Threads;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
@@ -20,9 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -43,18 +42,7 @@ public final class Tls {
    * connections, so that a client that opens connections all day uses no more than this thread, and
    * never an event loop. The queue is bounded because the connections are.
    */
-  private static final ThreadPoolExecutor HANDSHAKES =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          10,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          Thread.ofPlatform().name("handshakes").daemon().factory());
-
-  static {
-    HANDSHAKES.allowCoreThreadTimeOut(true);
-  }
+  private static final Executor HANDSHAKES = Threads.pool("handshakes", 1, Threads.UNBOUNDED);
 
   /** Marks the connections of {@link #secureForAnyName}. */
   private static final AttributeKey<Boolean> ANY_NAME = AttributeKey.valueOf("anyName");

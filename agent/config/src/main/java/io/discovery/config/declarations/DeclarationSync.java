@@ -5,14 +5,14 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.Threads;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,7 @@ final class DeclarationSync {
   private final CatalogAccess catalog;
   private final Topic topic;
   private final String kind;
-  private final Scheduler scheduler;
+  private final Executors executors;
   private final System.Logger log;
 
   /** Null until the files have been read: an empty declaration would remove everything. */
@@ -60,12 +60,13 @@ final class DeclarationSync {
    * @param soon runs a task at once, outside the catalog's thread
    * @param later runs a task after the delay of a retry
    */
-  record Scheduler(Executor soon, Executor later) {
-    static Scheduler ofCommonPool() {
-      return new Scheduler(
-          ForkJoinPool.commonPool(),
-          CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS));
-    }
+  record Executors(Executor soon, Executor later) {
+    static final Executors SHARED =
+        new Executors(
+            Threads.SHARED,
+            task ->
+                Scheduler.SYSTEM.after(
+                    Duration.ofMillis(RETRY_MILLIS), () -> Threads.SHARED.execute(task)));
   }
 
   /**
@@ -75,12 +76,12 @@ final class DeclarationSync {
    * @param kind what is declared, in the plural, for the log
    */
   DeclarationSync(
-      CatalogAccess catalog, Topic topic, String kind, System.Logger log, Scheduler scheduler) {
+      CatalogAccess catalog, Topic topic, String kind, System.Logger log, Executors executors) {
     this.catalog = catalog;
     this.topic = topic;
     this.kind = kind;
     this.log = log;
-    this.scheduler = scheduler;
+    this.executors = executors;
   }
 
   /** Whether a file, or the directory that contains it, is among the broken paths. */
@@ -109,7 +110,7 @@ final class DeclarationSync {
     Snapshot state = catalog.published().snapshot();
     cancelWatch();
     watch =
-        catalog.watch(topic, state.indexOf(topic), () -> scheduler.soon().execute(this::compare));
+        catalog.watch(topic, state.indexOf(topic), () -> executors.soon().execute(this::compare));
     Declaration declaration = declared.apply(state);
     Command command = declaration.command();
     if (declaration.stored()) {
@@ -123,7 +124,7 @@ final class DeclarationSync {
           catalog
               .submit(command)
               .whenCompleteAsync(
-                  (result, failure) -> completed(declaration, result, failure), scheduler.soon());
+                  (result, failure) -> completed(declaration, result, failure), executors.soon());
     }
   }
 
@@ -149,7 +150,7 @@ final class DeclarationSync {
   private void retry(String why) {
     warn("change of " + kind + " delayed why=" + why);
     pending = true;
-    scheduler.later().execute(this::resume);
+    executors.later().execute(this::resume);
   }
 
   private synchronized void resume() {

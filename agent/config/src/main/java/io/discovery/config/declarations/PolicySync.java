@@ -7,7 +7,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.config.PolicyFiles;
 import io.discovery.config.declarations.DeclarationSync.Declaration;
-import io.discovery.config.declarations.DeclarationSync.Scheduler;
+import io.discovery.config.declarations.DeclarationSync.Executors;
 import java.lang.System.Logger.Level;
 import java.util.HashSet;
 import java.util.List;
@@ -29,11 +29,11 @@ public final class PolicySync implements AutoCloseable {
    * @param server false on a client agent, which only logs that it ignores policies
    */
   public PolicySync(CatalogAccess catalog, String node, boolean server) {
-    this(catalog, node, server, Scheduler.ofCommonPool());
+    this(catalog, node, server, Executors.SHARED);
   }
 
-  PolicySync(CatalogAccess catalog, String node, boolean server, Scheduler scheduler) {
-    this.sync = new DeclarationSync(catalog, new Topic.Acls(), "policies", LOG, scheduler);
+  PolicySync(CatalogAccess catalog, String node, boolean server, Executors executors) {
+    this.sync = new DeclarationSync(catalog, new Topic.Acls(), "policies", LOG, executors);
     this.node = node;
     this.server = server;
   }

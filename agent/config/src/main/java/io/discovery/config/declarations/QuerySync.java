@@ -8,7 +8,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
 import io.discovery.config.declarations.DeclarationSync.Declaration;
-import io.discovery.config.declarations.DeclarationSync.Scheduler;
+import io.discovery.config.declarations.DeclarationSync.Executors;
 import io.discovery.config.files.ConfigDirectories;
 import java.lang.System.Logger.Level;
 import java.util.HashSet;
@@ -29,8 +29,7 @@ public final class QuerySync implements AutoCloseable {
    * @param server false on a client agent, which declares nothing
    */
   public QuerySync(CatalogAccess catalog, String node, boolean server) {
-    this.sync =
-        new DeclarationSync(catalog, new Topic.Queries(), "queries", LOG, Scheduler.ofCommonPool());
+    this.sync = new DeclarationSync(catalog, new Topic.Queries(), "queries", LOG, Executors.SHARED);
     this.node = node;
     this.server = server;
   }

@@ -7,6 +7,7 @@ import io.discovery.config.WatchFiles;
 import io.discovery.document.Problem;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.DefinitionSet;
+import io.discovery.runtime.Threads;
 import io.discovery.watches.Watch;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -167,7 +168,7 @@ public final class ConfigDirectories implements AutoCloseable {
             puppetRuns,
             listener);
     directories.adopt(lastGood);
-    Thread.ofPlatform().name("files").daemon().start(directories::run);
+    Threads.start("files", directories::run);
     return directories;
   }
 

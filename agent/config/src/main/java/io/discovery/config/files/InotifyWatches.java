@@ -1,5 +1,6 @@
 package io.discovery.config.files;
 
+import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -68,7 +69,7 @@ final class InotifyWatches implements AutoCloseable {
   static @Nullable InotifyWatches open(List<WatchedPath> roots, Consumer<WatchKey> signalled) {
     try {
       WatchService service = FileSystems.getDefault().newWatchService();
-      Thread.ofPlatform().name("files-watch").daemon().start(() -> forwardKeys(service, signalled));
+      Threads.start("files-watch", () -> forwardKeys(service, signalled));
       return new InotifyWatches(service, roots);
     } catch (IOException e) {
       LOG.log(

@@ -38,7 +38,7 @@ class PolicySyncTest implements CatalogAccess {
   private int submitted;
 
   private PolicySync start(boolean server) {
-    return new PolicySync(this, "a", server, new DeclarationSync.Scheduler(soon::add, later::add));
+    return new PolicySync(this, "a", server, new DeclarationSync.Executors(soon::add, later::add));
   }
 
   @Override

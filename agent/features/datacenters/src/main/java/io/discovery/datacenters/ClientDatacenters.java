@@ -8,6 +8,7 @@ import io.discovery.federation.Reachability;
 import io.discovery.federation.Update;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.SerialExecutor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The other datacenters of a client agent, which reads them through its own servers. */
 public final class ClientDatacenters implements Datacenters, AutoCloseable {
-  private final DatacenterThread thread = new DatacenterThread();
+  private final SerialExecutor thread = new SerialExecutor("datacenters");
   private final Function<Call, CompletableFuture<Reply>> servers;
   private final Duration maxStale;
   private final Map<String, FollowedCatalog> catalogs = new ConcurrentHashMap<>();

@@ -7,6 +7,7 @@ import io.discovery.federation.DatacenterSettings;
 import io.discovery.federation.Directory;
 import io.discovery.os.HostPort;
 import io.discovery.rpc.DatacenterHandler;
+import io.discovery.runtime.Threads;
 import io.discovery.tls.CertificateWatch;
 import io.discovery.tls.Tls;
 import io.discovery.tls.TlsFiles;
@@ -106,7 +107,7 @@ final class DatacenterPolicy {
     if (literal != null) {
       resolved.put(host, Set.of(literal));
     } else if (resolving.add(host)) {
-      var _ = Thread.ofPlatform().daemon().name("datacenter-names").start(() -> lookUp(host));
+      Threads.start("datacenter-names", () -> lookUp(host));
     }
   }
 

@@ -4,6 +4,7 @@ import io.discovery.federation.Directory;
 import io.discovery.os.Failures;
 import io.discovery.rpc.DatacenterConnection;
 import io.discovery.rpc.DatacenterPort;
+import io.discovery.runtime.SerialExecutor;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Connects to the addresses of the {@link Directory}, again and again, unless there is a connection
- * to the server at an address. Belongs to the {@link DatacenterThread}.
+ * to the server at an address. Belongs to the {@code datacenters}.
  */
 final class Dialer {
   private static final System.Logger LOG = System.getLogger("io.discovery.datacenters");
@@ -38,13 +39,13 @@ final class Dialer {
     String logged = "";
   }
 
-  private final DatacenterThread thread;
+  private final SerialExecutor thread;
   private final DatacenterPort port;
   private final Function<String, @Nullable RemoteDatacenter> datacenters;
   private final Map<String, Attempts> byAddress = new HashMap<>();
 
   Dialer(
-      DatacenterThread thread,
+      SerialExecutor thread,
       DatacenterPort port,
       Function<String, @Nullable RemoteDatacenter> datacenters) {
     this.thread = thread;

@@ -14,6 +14,8 @@ import io.discovery.federation.TopicCache;
 import io.discovery.federation.Update;
 import io.discovery.os.Failures;
 import io.discovery.raft.ReadConsistency;
+import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.SerialExecutor;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -24,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The topics of one other datacenter that this agent has in memory: a {@link TopicCache} with its
  * calls and timers. Public methods may be called from any thread; the others belong to the {@link
- * DatacenterThread}.
+ * SerialExecutor}.
  */
 final class FollowedCatalog implements CatalogAccess {
   /** Timeout of a poll, ms. The largest answer takes so long at 1 Mbit/s. */
@@ -50,7 +51,7 @@ final class FollowedCatalog implements CatalogAccess {
     CompletableFuture<List<Update>> send(Poll poll);
   }
 
-  private final DatacenterThread thread;
+  private final SerialExecutor thread;
   private final Sender sender;
   private final Supplier<Reachability> reach;
   private final Duration maxStale;
@@ -67,13 +68,13 @@ final class FollowedCatalog implements CatalogAccess {
   private final Set<Consumer<TopicCache.Outcome>> listeners = new LinkedHashSet<>();
 
   private @Nullable CompletableFuture<List<Update>> call;
-  private @Nullable ScheduledFuture<?> pollTimer;
-  private @Nullable ScheduledFuture<?> evictTimer;
+  private Scheduler.@Nullable Timer pollTimer;
+  private Scheduler.@Nullable Timer evictTimer;
   private volatile long oldestCurrentAt = System.nanoTime();
   private boolean closed;
 
   FollowedCatalog(
-      DatacenterThread thread, Sender sender, Supplier<Reachability> reach, Duration maxStale) {
+      SerialExecutor thread, Sender sender, Supplier<Reachability> reach, Duration maxStale) {
     this.thread = thread;
     this.sender = sender;
     this.reach = reach;
@@ -181,7 +182,7 @@ final class FollowedCatalog implements CatalogAccess {
       evict();
     }
     if (evictTimer == null) {
-      evictTimer = thread.every(EVICT_MILLIS, this::evict);
+      evictTimer = thread.every(Duration.ofMillis(EVICT_MILLIS), this::evict);
     }
     cache.add(topic, System.nanoTime());
     // Later, so that one poll names all topics that are being added.
@@ -198,11 +199,14 @@ final class FollowedCatalog implements CatalogAccess {
 
   private void schedule() {
     if (pollTimer != null) {
-      pollTimer.cancel(false);
+      pollTimer.cancel();
     }
     long now = System.nanoTime();
     long at = cache.wakeAt(now);
-    pollTimer = closed || at == Long.MAX_VALUE ? null : thread.after(at - now, this::poll);
+    pollTimer =
+        closed || at == Long.MAX_VALUE
+            ? null
+            : thread.after(Duration.ofNanos(at - now), this::poll);
   }
 
   private void poll() {
@@ -322,7 +326,7 @@ final class FollowedCatalog implements CatalogAccess {
     cancelCall();
     schedule();
     if (evictTimer != null) {
-      evictTimer.cancel(false);
+      evictTimer.cancel();
     }
     for (Topic topic : List.copyOf(waiters.keySet())) {
       waitersOf(topic).forEach(each -> fail(each, "the datacenter was removed"));

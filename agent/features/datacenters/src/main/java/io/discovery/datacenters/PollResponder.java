@@ -17,11 +17,13 @@ import io.discovery.federation.Update;
 import io.discovery.federation.Version;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.SerialExecutor;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -50,7 +52,7 @@ final class PollResponder {
           new Topic.Acls(),
           new Topic.Queries());
 
-  private final DatacenterThread thread;
+  private final SerialExecutor thread;
   private final CatalogAccess catalog;
   private final IdentitySource identities;
   private final Supplier<@Nullable UUID> cluster;
@@ -63,7 +65,7 @@ final class PollResponder {
   private CompletableFuture<?> confirmation = CompletableFuture.completedFuture(null);
 
   PollResponder(
-      DatacenterThread thread,
+      SerialExecutor thread,
       CatalogAccess catalog,
       IdentitySource identities,
       Supplier<@Nullable UUID> cluster) {
@@ -91,8 +93,8 @@ final class PollResponder {
   }
 
   private void hold(CompletableFuture<Reply> reply, Runnable atEnd) {
-    ScheduledFuture<?> end = thread.after(HOLD_NANOS, atEnd);
-    var _ = reply.whenComplete((_, _) -> end.cancel(false));
+    Scheduler.Timer end = thread.after(Duration.ofNanos(HOLD_NANOS), atEnd);
+    var _ = reply.whenComplete((_, _) -> end.cancel());
   }
 
   /** Runs the step when the leader has confirmed the state, or after a short time without that. */
@@ -165,7 +167,7 @@ final class PollResponder {
             woken -> {
               watches.forEach(CatalogAccess.Watch::cancel);
               if (woken) {
-                var _ = thread.after(checkedAt + RECHECK_NANOS - System.nanoTime(), step);
+                thread.after(Duration.ofNanos(checkedAt + RECHECK_NANOS - System.nanoTime()), step);
               }
             },
             thread);

@@ -15,6 +15,7 @@ import io.discovery.rpc.Call;
 import io.discovery.rpc.CallFailure;
 import io.discovery.rpc.DatacenterConnection;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.SerialExecutor;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -32,7 +33,7 @@ import java.util.function.Supplier;
 
 /**
  * Another datacenter of a server: the connections to it, and the calls over them. Belongs to the
- * {@link DatacenterThread}, except where stated.
+ * {@code datacenters}, except where stated.
  */
 final class RemoteDatacenter {
   private static final System.Logger LOG = System.getLogger("io.discovery.datacenters");
@@ -57,14 +58,14 @@ final class RemoteDatacenter {
   /** The addresses at which it has answered. */
   final Set<String> dialed = new HashSet<>();
 
-  private final DatacenterThread thread;
+  private final SerialExecutor thread;
   private final ConnectionOrder<DatacenterConnection> connections = new ConnectionOrder<>();
   private final Map<DatacenterConnection, String> leaders = new HashMap<>();
   private final Deque<Long> roundTrips = new ArrayDeque<>();
   private String problem = "none of its servers has answered since this server started";
 
   RemoteDatacenter(
-      String name, DatacenterThread thread, Supplier<Reachability> reach, Duration maxStale) {
+      String name, SerialExecutor thread, Supplier<Reachability> reach, Duration maxStale) {
     this.name = name;
     this.thread = thread;
     catalog = new FollowedCatalog(thread, this::poll, reach, maxStale);

@@ -21,6 +21,7 @@ import io.discovery.rpc.DatacenterPort;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.PeerIdentity;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.SerialExecutor;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.discovery.tls.Tls;
 import io.vertx.core.Vertx;
@@ -36,14 +37,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The other datacenters of a server. Public methods may be called from any thread and return at
- * once; the state changes on the {@link DatacenterThread}.
+ * once; the state changes on the {@code datacenters}.
  */
 public final class ServerDatacenters
     implements Datacenters,
@@ -81,7 +81,7 @@ public final class ServerDatacenters
   private final Settings settings;
   private final CatalogAccess catalog;
   private final PeerConnections ownServers;
-  private final DatacenterThread thread = new DatacenterThread();
+  private final SerialExecutor thread = new SerialExecutor("datacenters");
   private final KnownDatacenters known = new KnownDatacenters();
   private final Map<String, RemoteDatacenter> byName = new ConcurrentHashMap<>();
   private final Set<DatacenterConnection> open = new HashSet<>();
@@ -168,8 +168,8 @@ public final class ServerDatacenters
     publish();
     if (!running) {
       running = true;
-      var _ = thread.every(DIAL_MILLIS, this::dial);
-      var _ = thread.every(UPDATE_MILLIS, () -> policy.update(directory));
+      thread.every(Duration.ofMillis(DIAL_MILLIS), this::dial);
+      thread.every(Duration.ofMillis(UPDATE_MILLIS), () -> policy.update(directory));
     }
   }
 
@@ -250,9 +250,7 @@ public final class ServerDatacenters
         publish();
       }
     }
-    var _ =
-        thread.after(
-            TimeUnit.MILLISECONDS.toNanos(ANNOUNCE_MILLIS), () -> askForAnnouncement(connection));
+    var _ = thread.after(Duration.ofMillis(ANNOUNCE_MILLIS), () -> askForAnnouncement(connection));
   }
 
   private void disconnected(DatacenterConnection connection, String why) {

@@ -13,6 +13,7 @@ import io.discovery.federation.Poll;
 import io.discovery.federation.Reachability;
 import io.discovery.federation.Update;
 import io.discovery.federation.Version;
+import io.discovery.runtime.SerialExecutor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,19 +64,19 @@ class ManyRemoteSubscribersTest {
         }
       };
 
-  private record Server(DatacenterThread thread, PollResponder polls, FollowedCatalog copy) {}
+  private record Server(SerialExecutor thread, PollResponder polls, FollowedCatalog copy) {}
 
   private final LargeCatalog catalog = new LargeCatalog();
-  private final List<DatacenterThread> threads =
-      Stream.generate(DatacenterThread::new).limit(4).toList();
+  private final List<SerialExecutor> threads =
+      Stream.generate(() -> new SerialExecutor("datacenters")).limit(4).toList();
   private final PollResponder paris = responder(threads.getLast());
   private final List<Server> rome = threads.subList(0, 3).stream().map(this::server).toList();
 
-  private PollResponder responder(DatacenterThread thread) {
+  private PollResponder responder(SerialExecutor thread) {
     return new PollResponder(thread, catalog, WITHOUT_ACLS, () -> new UUID(1, 1));
   }
 
-  private Server server(DatacenterThread thread) {
+  private Server server(SerialExecutor thread) {
     return new Server(
         thread,
         responder(thread),
@@ -85,7 +86,7 @@ class ManyRemoteSubscribersTest {
 
   @AfterEach
   void stop() {
-    threads.forEach(DatacenterThread::close);
+    threads.forEach(SerialExecutor::close);
   }
 
   /** Polls until there is another version. */

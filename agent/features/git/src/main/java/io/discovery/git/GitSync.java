@@ -2,7 +2,7 @@ package io.discovery.git;
 
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
-import io.discovery.backend.sessions.Leadership;
+import io.discovery.backend.Leadership;
 import io.discovery.catalog.GitProblem;
 import io.discovery.catalog.Snapshot;
 import io.discovery.telemetry.metrics.Metric;

@@ -2,22 +2,24 @@ package io.discovery.git;
 
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
+import io.discovery.backend.LeaderTask;
+import io.discovery.backend.Leadership;
 import io.discovery.backend.PublishedState;
-import io.discovery.backend.sessions.Leadership;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.GitSource;
 import io.discovery.os.FileFailure;
 import io.discovery.os.TemporaryDirectory;
+import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +28,11 @@ import org.jspecify.annotations.Nullable;
  * not answer holds up no other. It works only while this server leads. Methods may be called from
  * any thread and return at once; their results fail with {@link CommandFailure}.
  */
-final class SourceLoop {
+final class SourceLoop implements LeaderTask.Work {
   private static final System.Logger LOG = System.getLogger("io.discovery.git");
 
-  /** Time between two looks at the published state, ms. */
-  private static final long TICK_MILLIS = 500;
+  /** Time between two looks at the published state. */
+  private static final Duration TICK = Duration.ofMillis(500);
 
   /** Most requests that wait. All requests for a plain synchronisation count as one. */
   private static final int MAX_REQUESTS = 16;
@@ -56,8 +58,8 @@ final class SourceLoop {
   private final AtomicReference<@Nullable CompletableFuture<Boolean>> nextSync =
       new AtomicReference<>();
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
-  private volatile boolean stopped;
-  private volatile boolean removesClone;
+  private final LeaderTask loop;
+  private volatile CompletableFuture<?> predecessor = new CompletableFuture<>();
   private volatile long syncedAtMillis;
   private @Nullable GitRepository clone;
   private String warning = "";
@@ -78,6 +80,7 @@ final class SourceLoop {
     this.directory = directory;
     synchronizer = new Synchronizer(settings, catalog);
     schedule = new PollSchedule(settings);
+    loop = new LeaderTask("git-" + settings.name(), catalog, leadership, this);
   }
 
   GitSettings settings() {
@@ -90,17 +93,27 @@ final class SourceLoop {
   }
 
   /** Starts the thread once the previous user of the directory has ended. */
-  void startAfter(CompletableFuture<?> predecessor) {
-    var _ =
-        predecessor.thenRun(
-            () -> Thread.ofPlatform().name("git-" + settings.name()).daemon().start(this::run));
+  void startAfter(CompletableFuture<?> previous) {
+    predecessor = previous;
+    var _ = previous.thenRun(loop::wake);
   }
 
   /** Completes when the thread has ended, which may have to wait for a fetch. */
   CompletableFuture<?> stop(boolean removeClone) {
-    removesClone = removeClone;
-    stopped = true;
+    loop.close();
+    var _ =
+        CompletableFuture.allOf(predecessor, loop.ended())
+            .thenRunAsync(() -> end(removeClone), Threads.perTask("git-" + settings.name()));
     return ended;
+  }
+
+  private void end(boolean removeClone) {
+    try {
+      closeClone(removeClone);
+    } finally {
+      ended.complete(true);
+      rejectRequests();
+    }
   }
 
   /** Completes after a synchronisation that began after this call, with whether it succeeded. */
@@ -152,25 +165,31 @@ final class SourceLoop {
     }
     if (ended.isDone()) {
       rejectRequests();
+    } else if (predecessor.isDone()) {
+      loop.wake();
     }
     return result;
   }
 
-  private void run() {
-    try {
-      while (!stopped) {
-        tick();
-        Request<?> request = requests.poll(TICK_MILLIS, TimeUnit.MILLISECONDS);
-        if (request != null) {
-          answer(request);
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      closeClone(removesClone);
-      ended.complete(true);
-      rejectRequests();
+  @Override
+  public Duration lead(PublishedState published) {
+    if (published.snapshot().featureLevel() > 0) {
+      tick(published);
+    }
+    Request<?> request = requests.poll();
+    if (request == null) {
+      return TICK;
+    }
+    answer(request);
+    return Duration.ZERO;
+  }
+
+  @Override
+  public void follow() {
+    syncedAtMillis = 0;
+    closeClone(false);
+    for (Request<?> each = requests.poll(); each != null; each = requests.poll()) {
+      answer(each);
     }
   }
 
@@ -183,13 +202,7 @@ final class SourceLoop {
     }
   }
 
-  private void tick() {
-    PublishedState published = catalog.published();
-    if (!leadership.leads(published) || published.snapshot().featureLevel() == 0) {
-      syncedAtMillis = 0;
-      closeClone(false);
-      return;
-    }
+  private void tick(PublishedState published) {
     try {
       if (schedule.isPollDue(System.nanoTime(), published.term(), source())) {
         boolean _ = sync(confirmed(), "");

@@ -1,14 +1,14 @@
 package io.discovery.migration;
 
 import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.LeaderTask;
+import io.discovery.backend.Leadership;
 import io.discovery.backend.PublishedState;
-import io.discovery.backend.sessions.Leadership;
 import io.discovery.catalog.mirror.Mirror;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * takes part, too: as the leader, it has to record that mirrored entries are no longer updated. Any
  * thread; all methods return at once.
  */
-public final class ConsulMirror implements MetricValues.Source, AutoCloseable {
+public final class ConsulMirror implements LeaderTask.Work, MetricValues.Source, AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.mirror");
 
-  /** Time between two looks at who leads. */
+  /** Time between two looks at whether this server still leads. */
   private static final Duration TICK = Duration.ofMillis(500);
 
   /** Time between two rounds that only mark or remove entries. */
@@ -28,10 +28,10 @@ public final class ConsulMirror implements MetricValues.Source, AutoCloseable {
   private final CatalogAccess catalog;
   private final Leadership leadership;
   private final String datacenter;
+  private final LeaderTask task;
   private volatile @Nullable MirrorSettings settings;
   private volatile @Nullable MirrorTerm term;
   private volatile boolean closed;
-  private boolean started;
 
   /** Of the thread: the term and settings of the last round, and when the next one is due, ns. */
   private long termNumber;
@@ -43,37 +43,37 @@ public final class ConsulMirror implements MetricValues.Source, AutoCloseable {
     this.catalog = catalog;
     this.leadership = leadership;
     this.datacenter = datacenter;
+    task = new LeaderTask("consul-mirror", catalog, leadership, this);
   }
 
-  /** Sets what the files say; null if none has the key. The first call starts the thread. */
-  public synchronized void use(@Nullable MirrorSettings configured) {
+  /** Sets what the files say; null if none has the key. The first call starts the task. */
+  public void use(@Nullable MirrorSettings configured) {
     settings = configured;
-    if (!started) {
-      started = true;
-      Thread.ofPlatform().name("consul-mirror").daemon().start(this::run);
-    }
+    task.wake();
   }
 
-  private void run() {
-    while (!closed) {
-      LockSupport.parkNanos(TICK.toNanos());
-      try {
-        tick();
-      } catch (CompletionException e) {
-        LOG.log(System.Logger.Level.DEBUG, "mirror of Consul waits for an election", e);
-      } catch (RuntimeException e) {
-        LOG.log(System.Logger.Level.ERROR, "mirror of Consul has failed, and is repeated", e);
-        LockSupport.parkNanos(IDLE.toNanos());
-      }
+  @Override
+  public Duration lead(PublishedState published) {
+    try {
+      tick(published);
+    } catch (CompletionException e) {
+      LOG.log(System.Logger.Level.DEBUG, "mirror of Consul waits for an election", e);
+    } catch (RuntimeException e) {
+      LOG.log(System.Logger.Level.ERROR, "mirror of Consul has failed, and is repeated", e);
+      return IDLE;
     }
+    return TICK;
+  }
+
+  @Override
+  public void follow() {
+    term = null;
   }
 
   @SuppressWarnings("ReferenceEquality") // an unchanged file yields the same object
-  private void tick() {
-    PublishedState published = catalog.published();
+  private void tick(PublishedState published) {
     MirrorSettings configured = settings;
-    if (!leadership.leads(published) || published.snapshot().featureLevel() == 0) {
-      term = null;
+    if (published.snapshot().featureLevel() == 0) {
       return;
     }
     if (published.term() == termNumber && configured == used && System.nanoTime() - due < 0) {
@@ -130,5 +130,6 @@ public final class ConsulMirror implements MetricValues.Source, AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    task.close();
   }
 }

@@ -5,6 +5,7 @@ import io.discovery.catalog.AlertMessage;
 import io.discovery.catalog.AlertState;
 import io.discovery.document.LogText;
 import io.discovery.notify.core.Outbox;
+import io.discovery.runtime.Threads;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -93,7 +94,7 @@ final class Deliveries {
   }
 
   private void launch(String contact, Outbox.@Nullable Delivery delivery, Attempt attempt) {
-    Thread.ofVirtual().name("notify-delivery").start(() -> run(contact, delivery, attempt));
+    Threads.startVirtual("notify-delivery", () -> run(contact, delivery, attempt));
   }
 
   private void run(String contact, Outbox.@Nullable Delivery delivery, Attempt attempt) {

@@ -2,12 +2,13 @@ package io.discovery.notify;
 
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
+import io.discovery.backend.Leadership;
 import io.discovery.backend.forwarding.RequestForwarder;
-import io.discovery.backend.sessions.Leadership;
 import io.discovery.catalog.AlertMessage;
 import io.discovery.catalog.AlertState;
 import io.discovery.catalog.Contacts;
 import io.discovery.checks.CheckRunners;
+import io.discovery.runtime.Threads;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.vertx.core.Vertx;
@@ -29,8 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class Notifications implements MetricValues.Source, AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.notify");
 
-  private static final Executor TEST_THREADS =
-      task -> Thread.ofVirtual().name("notify-test").start(task);
+  private static final Executor TEST_THREADS = Threads.virtual("notify-test");
 
   /**
    * The server.

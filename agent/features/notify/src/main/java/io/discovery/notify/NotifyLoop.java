@@ -20,7 +20,11 @@ import io.discovery.notify.core.Notifier;
 import io.discovery.notify.core.RemovedContacts;
 import io.discovery.notify.core.Timing;
 import io.discovery.notify.core.UnreportedWatch;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.Threads;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -30,7 +34,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +57,7 @@ final class NotifyLoop {
   private final Notifications.Server server;
   private final Channels channels;
   private final Findings findings;
-  private final Semaphore wake = new Semaphore(0);
+  private final Loop loop = Scheduler.SYSTEM.loop("notify", this::run);
   private final Deliveries deliveries;
   private final LeaderWatch leaderWatch;
   private final UnreportedWatch unreportedWatch;
@@ -71,7 +74,10 @@ final class NotifyLoop {
 
   private Notifier notifier = new Notifier();
   private volatile NotifySettings settings;
-  private volatile boolean stopped;
+
+  /** The settings of the last step. */
+  private NotifySettings used;
+
   private long clockOffset = System.currentTimeMillis() - monotonicMillis();
   private long heartbeatAt;
   private long repetitionAt;
@@ -84,13 +90,14 @@ final class NotifyLoop {
     this.channels = channels;
     this.findings = findings;
     this.settings = settings;
-    deliveries = new Deliveries(channels, wake::release);
+    used = settings;
+    deliveries = new Deliveries(channels, loop::wake);
     leaderWatch = new LeaderWatch(server.node());
     unreportedWatch = new UnreportedWatch(server.node());
   }
 
   void start() {
-    Thread.ofPlatform().name("notify").daemon().start(this::run);
+    loop.wake();
   }
 
   void use(NotifySettings changed) {
@@ -104,36 +111,26 @@ final class NotifyLoop {
   /** Ends the recorded failure of a contact that a test message has reached. Any thread. */
   void tested(String contact) {
     tested.add(contact);
-    wake.release();
+    loop.wake();
   }
 
   void stop() {
-    stopped = true;
-    wake.release();
+    loop.close();
   }
 
-  private void run() {
-    try {
-      NotifySettings present = settings;
-      while (!stopped) {
-        NotifySettings before = present;
-        present = settings;
-        if (!present.equals(before)) {
-          deliveries.resume();
-        }
-        try {
-          step(now(), present);
-          warning = "";
-        } catch (RuntimeException e) {
-          warn(e instanceof CompletionException && e.getCause() != null ? e.getCause() : e);
-        }
-        long pause = Math.min(STEP_MILLIS, present.timing().hold() / STEPS_PER_HOLD);
-        boolean _ = wake.tryAcquire(pause, TimeUnit.MILLISECONDS);
-        int _ = wake.drainPermits();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  private Duration run() {
+    NotifySettings present = settings;
+    if (!present.equals(used)) {
+      used = present;
+      deliveries.resume();
     }
+    try {
+      step(now(), present);
+      warning = "";
+    } catch (RuntimeException e) {
+      warn(e instanceof CompletionException && e.getCause() != null ? e.getCause() : e);
+    }
+    return Duration.ofMillis(Math.min(STEP_MILLIS, present.timing().hold() / STEPS_PER_HOLD));
   }
 
   /** Ms since the epoch. If the wall clock was set, all hold times begin again. */
@@ -338,7 +335,7 @@ final class NotifyLoop {
   }
 
   private void startHeartbeat(HttpUrl url) {
-    Thread.ofVirtual().name("notify-heartbeat").start(() -> sendHeartbeat(url));
+    Threads.startVirtual("notify-heartbeat", () -> sendHeartbeat(url));
   }
 
   private void sendHeartbeat(HttpUrl url) {

@@ -2,6 +2,8 @@ package io.discovery.snapshots;
 
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
 import io.discovery.snapshots.archive.ArchiveWriter;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
@@ -9,9 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -60,8 +60,7 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
   /** Start of the run in progress, ms since the epoch, or {@link #NEVER}. */
   private volatile long runningSince = NEVER;
 
-  private @Nullable CompletableFuture<@Nullable Void> timer;
-  private boolean closed;
+  private final Loop loop = Scheduler.SYSTEM.loop("snapshots", () -> Duration.ofMillis(run()));
 
   /**
    * The cluster whose state is saved.
@@ -121,19 +120,7 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
   /** Schedules the first run. */
   public void start() {
     long first = FIRST_RUN_MILLIS + ThreadLocalRandom.current().nextLong(SPREAD_MILLIS);
-    schedule(Math.min(first, every.toMillis()));
-  }
-
-  private synchronized void schedule(long millis) {
-    if (!closed) {
-      CompletableFuture<@Nullable Void> next = new CompletableFuture<>();
-      timer = next;
-      var _ =
-          next.completeOnTimeout(null, millis, TimeUnit.MILLISECONDS)
-              .thenRunAsync(
-                  () -> schedule(run()),
-                  task -> Thread.ofPlatform().daemon().name("snapshots").start(task));
-    }
+    loop.wakeWithin(Duration.ofMillis(Math.min(first, every.toMillis())));
   }
 
   /** Takes and removes snapshots as needed; returns the delay until the next run, ms. */
@@ -242,10 +229,7 @@ public final class AutomaticSnapshots implements MetricValues.Source, AutoClosea
   }
 
   @Override
-  public synchronized void close() {
-    closed = true;
-    if (timer != null) {
-      timer.cancel(false);
-    }
+  public void close() {
+    loop.close();
   }
 }

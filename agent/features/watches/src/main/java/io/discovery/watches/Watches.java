@@ -2,6 +2,7 @@ package io.discovery.watches;
 
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.checks.CheckRunners;
+import io.discovery.runtime.Threads;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.time.Duration;
@@ -71,7 +72,7 @@ public final class Watches implements MetricValues.Source, AutoCloseable {
 
   private Running run(Watch watch, LocalApi started) {
     WatchLoop loop = new WatchLoop(watch, started.with(watch.token()), handlers);
-    return new Running(loop, Thread.ofVirtual().name("watch").start(loop));
+    return new Running(loop, Threads.startVirtual("watch", loop));
   }
 
   @Override

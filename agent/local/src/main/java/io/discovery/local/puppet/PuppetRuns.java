@@ -1,5 +1,7 @@
 package io.discovery.local.puppet;
 
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.System.Logger;
@@ -8,8 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +40,8 @@ public final class PuppetRuns {
   private final Path processes;
   private final AtomicBoolean unreadable = new AtomicBoolean();
 
-  /** Ends the current watch; null if there is none. */
-  private @Nullable CountDownLatch end;
+  /** Null while nothing is reported. */
+  private @Nullable Loop reports;
 
   /**
    * Reads nothing yet.
@@ -117,29 +118,22 @@ public final class PuppetRuns {
    *     #pause}
    */
   public void watch(Consumer<Boolean> listener) {
-    if (end != null) {
-      return;
+    if (reports == null) {
+      reports = Scheduler.SYSTEM.loop("puppet-runs", () -> report(listener));
+      reports.wake();
     }
-    CountDownLatch stopped = new CountDownLatch(1);
-    end = stopped;
-    Thread.ofPlatform().name("puppet-runs").daemon().start(() -> report(listener, stopped));
   }
 
-  private void report(Consumer<Boolean> listener, CountDownLatch stopped) {
-    try {
-      do {
-        listener.accept(live());
-      } while (!stopped.await(INTERVAL, TimeUnit.MILLISECONDS));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+  private Duration report(Consumer<Boolean> listener) {
+    listener.accept(live());
+    return Duration.ofMillis(INTERVAL);
   }
 
   /** Stops the reports. */
   public void pause() {
-    if (end != null) {
-      end.countDown();
-      end = null;
+    if (reports != null) {
+      reports.close();
+      reports = null;
     }
   }
 }

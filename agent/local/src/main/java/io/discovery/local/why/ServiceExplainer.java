@@ -20,6 +20,7 @@ import io.discovery.localstate.explanation.Explanation;
 import io.discovery.localstate.explanation.ExplanationInput;
 import io.discovery.localstate.explanation.ExplanationRequest;
 import io.discovery.localstate.explanation.ExplanationStep;
+import io.discovery.runtime.Threads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -129,7 +130,7 @@ public final class ServiceExplainer {
                               System.currentTimeMillis(),
                               showsSecrets))));
             },
-            task -> Thread.ofVirtual().start(task))
+            Threads.virtual("why"))
         .toCompletableFuture();
   }
 

@@ -15,7 +15,10 @@ import io.discovery.raft.log.LogStore;
 import io.discovery.raft.log.LogWriter;
 import io.discovery.raft.log.ServerIdentity;
 import io.discovery.raft.log.StoredSnapshot;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
 import io.discovery.telemetry.metrics.DurationHistogram;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -37,33 +40,44 @@ import org.jspecify.annotations.Nullable;
 public final class Consensus<R> implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.consensus");
 
-  /** Maximum time for which {@link #close} waits for the disk, for each of the two threads, ms. */
-  private static final long CLOSE_MILLIS = 5_000;
+  /** Maximum time for which {@link #close} waits for the disk, for each of the two threads. */
+  private static final Duration CLOSE = Duration.ofSeconds(5);
 
-  private final DataDirectory directory;
+  private final Closeable directory;
   private final ServerIdentity identity;
+  private final Scheduler scheduler;
+  private final long start;
   private final RaftInputQueue<R> inputQueue;
-  private final RaftInputQueue.Clock clock;
   private final LogWriter writer;
   private final RaftThread<R> raft;
-  private final Thread thread;
+  private final Loop raftLoop;
+  private final Loop writerLoop;
 
   private Consensus(
-      DataDirectory directory,
-      ServerIdentity identity,
-      RaftInputQueue<R> inputQueue,
-      RaftInputQueue.Clock clock,
-      LogWriter writer,
-      RaftThread<R> raft,
-      Consumer<String> fatal) {
+      Scheduler scheduler,
+      Closeable directory,
+      LogStore store,
+      RaftCore core,
+      StateMachine<R> stateMachine,
+      Transport transport) {
+    this.scheduler = scheduler;
     this.directory = directory;
-    this.identity = identity;
-    this.inputQueue = inputQueue;
-    this.clock = clock;
-    this.writer = writer;
-    this.raft = raft;
-    thread = new Thread(() -> run(raft, fatal), "raft");
-    thread.setDaemon(true);
+    start = scheduler.nanos();
+    identity = store.identity();
+    raftLoop = scheduler.loop("raft", this::runRaft);
+    writerLoop = scheduler.loop("raft-log", this::runWriter);
+    inputQueue = new RaftInputQueue<>(raftLoop::wake);
+    PendingWrites pendingWrites = new PendingWrites(transport, inputQueue::post, this::now);
+    writer =
+        new LogWriter(
+            store,
+            snapshot -> receive(snapshot, stateMachine),
+            pendingWrites::completed,
+            inputQueue::fail,
+            writerLoop::wake);
+    raft =
+        new RaftThread<>(
+            core, writer, pendingWrites, stateMachine, transport, inputQueue, this::now);
   }
 
   /**
@@ -124,51 +138,72 @@ public final class Consensus<R> implements AutoCloseable {
       Transport transport,
       Consumer<String> fatal)
       throws IOException {
-    RaftInputQueue.Clock clock = new RaftInputQueue.Clock();
+    long began = Scheduler.SYSTEM.nanos();
     LogStore store = LogStore.open(directory.disk(), initialState.ifNew());
     for (String notice : store.notices()) {
       LOG.log(System.Logger.Level.WARNING, notice);
     }
     ServerIdentity identity = store.identity();
-    RaftInputQueue<R> inputQueue = new RaftInputQueue<>();
-    LogWriter writer = null;
+    RestoredState restored = store.takeRestored();
+    int entries = restored.entries().size();
+    RaftCore core;
     try {
       restore(store.snapshot(), stateMachine);
-      RestoredState restored = store.takeRestored();
-      int entries = restored.entries().size();
-      RaftCore core = new RaftCore(settings(identity, initialState), restored);
-      PendingWrites pendingWrites = new PendingWrites(transport, inputQueue::post, clock::now);
-      writer =
-          LogWriter.start(
-              store,
-              snapshot -> receive(snapshot, stateMachine),
-              pendingWrites::completed,
-              inputQueue::fail);
-      RaftThread<R> raft =
-          new RaftThread<>(core, writer, pendingWrites, stateMachine, transport, inputQueue, clock);
-      raft.begin();
-      LOG.log(
-          System.Logger.Level.INFO,
-          "log opened server="
-              + identity.server()
-              + " cluster="
-              + identity.cluster()
-              + " entries="
-              + entries
-              + " ms="
-              + clock.now() / 1_000_000);
-      Consensus<R> consensus =
-          new Consensus<>(directory, identity, inputQueue, clock, writer, raft, fatal);
-      consensus.thread.start();
-      return consensus;
+      core = new RaftCore(settings(identity, initialState), restored);
     } catch (IOException | RuntimeException e) {
-      if (writer == null) {
-        store.close();
-      } else {
-        end(writer);
-      }
+      store.close();
       throw e;
     }
+    Consensus<R> consensus =
+        new Consensus<>(Scheduler.SYSTEM, directory::close, store, core, stateMachine, transport);
+    consensus.begin(fatal);
+    LOG.log(
+        System.Logger.Level.INFO,
+        "log opened server=%s cluster=%s entries=%d ms=%d"
+            .formatted(
+                identity.server(),
+                identity.cluster(),
+                entries,
+                (Scheduler.SYSTEM.nanos() - began) / 1_000_000));
+    return consensus;
+  }
+
+  private void begin(Consumer<String> fatal) {
+    try {
+      raft.begin();
+    } catch (RuntimeException e) {
+      boolean _ = closeWriter();
+      throw e;
+    }
+    // After the end of the loop, because the callback may close this log.
+    var _ = raftLoop.ended().thenRun(() -> Optional.ofNullable(raft.failure()).ifPresent(fatal));
+    raftLoop.wake();
+  }
+
+  /** The time of the core, ns since it was created. */
+  private long now() {
+    return scheduler.nanos() - start;
+  }
+
+  private Duration runRaft() {
+    Duration pause = raft.run();
+    if (raft.hasStopped()) {
+      raftLoop.close();
+    }
+    return pause;
+  }
+
+  private Duration runWriter() {
+    boolean more = writer.step();
+    if (writer.isClosed()) {
+      writerLoop.close();
+    }
+    return more ? Duration.ZERO : Loop.UNTIL_WOKEN;
+  }
+
+  private boolean closeWriter() {
+    writer.close();
+    return writerLoop.awaitEnd(CLOSE);
   }
 
   private static Settings settings(ServerIdentity identity, InitialState initialState) {
@@ -187,29 +222,12 @@ public final class Consensus<R> implements AutoCloseable {
     }
   }
 
-  private static void end(LogWriter writer) {
-    try {
-      if (!writer.close(CLOSE_MILLIS)) {
-        LOG.log(System.Logger.Level.WARNING, "log not closed in time; check the disk");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
   private static void restore(@Nullable StoredSnapshot snapshot, StateMachine<?> stateMachine)
       throws IOException {
     if (snapshot != null) {
       try (InputStream in = snapshot.open()) {
         stateMachine.restore(snapshot.index(), snapshot.term(), in);
       }
-    }
-  }
-
-  private static void run(RaftThread<?> raft, Consumer<String> fatal) {
-    String why = raft.run();
-    if (why != null) {
-      fatal.accept(why);
     }
   }
 
@@ -246,7 +264,7 @@ public final class Consensus<R> implements AutoCloseable {
    * leader, ns.
    */
   public long sinceLeaderContactNanos() {
-    return clock.now() - raft.leaderContactAt();
+    return now() - raft.leaderContactAt();
   }
 
   /**
@@ -330,7 +348,7 @@ public final class Consensus<R> implements AutoCloseable {
   public void close() {
     inputQueue.close();
     try {
-      if (awaitRaftThread() && writer.close(CLOSE_MILLIS)) {
+      if (raftLoop.awaitEnd(CLOSE) && closeWriter()) {
         directory.close();
         return;
       }
@@ -338,15 +356,9 @@ public final class Consensus<R> implements AutoCloseable {
           System.Logger.Level.WARNING,
           "log not closed in time; acknowledged writes are safe; check the disk if this happens"
               + " again");
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+
     } catch (IOException e) {
       LOG.log(System.Logger.Level.DEBUG, "lock file not closed; the lock ends with the process", e);
     }
-  }
-
-  private boolean awaitRaftThread() throws InterruptedException {
-    // The callback for fatal failures may call close() on the thread raft itself.
-    return thread == Thread.currentThread() || thread.join(Duration.ofMillis(CLOSE_MILLIS));
   }
 }

@@ -5,7 +5,6 @@ import io.discovery.raft.Input;
 import io.discovery.raft.MemberChange;
 import io.discovery.raft.Message;
 import io.discovery.raft.Outcome;
-import io.discovery.raft.Output;
 import io.discovery.raft.ReadConsistency;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,6 +83,7 @@ final class RaftInputQueue<R> {
     CLOSED
   }
 
+  private final Runnable wake;
   private final Object lock = new Object();
   private List<Input> inputs = new ArrayList<>();
   private List<Request<R>> requests = new ArrayList<>();
@@ -97,6 +97,16 @@ final class RaftInputQueue<R> {
   private int proposals;
 
   private Delays delays = Delays.NONE;
+
+  /** Whether the thread waits. Otherwise it looks at the queue before it does. */
+  private boolean asleep;
+
+  /**
+   * @param wake asks for a step of the thread
+   */
+  RaftInputQueue(Runnable wake) {
+    this.wake = wake;
+  }
 
   PostResult post(Request<R> request) {
     int size = request instanceof Request.Write<R> write ? write.payload().length : 0;
@@ -114,7 +124,7 @@ final class RaftInputQueue<R> {
       proposals += request instanceof Request.Write<R> ? 1 : 0;
       requests.add(request);
       if (hasDueRequests()) {
-        lock.notifyAll();
+        wakeUp();
       }
       return PostResult.ACCEPTED;
     }
@@ -129,7 +139,7 @@ final class RaftInputQueue<R> {
     synchronized (lock) {
       inputs.add(input);
       if (!(input instanceof Input.Persisted && delays.persisted())) {
-        lock.notifyAll();
+        wakeUp();
       }
     }
   }
@@ -141,7 +151,7 @@ final class RaftInputQueue<R> {
       if (receivedBytes + size <= MAX_RECEIVED_BYTES && failure == null) {
         receivedBytes += size;
         inputs.add(new Input.Received(message));
-        lock.notifyAll();
+        wakeUp();
       }
     }
   }
@@ -161,7 +171,7 @@ final class RaftInputQueue<R> {
   void fail(String why) {
     synchronized (lock) {
       failure = failure == null ? why : failure;
-      lock.notifyAll();
+      wakeUp();
     }
   }
 
@@ -169,38 +179,28 @@ final class RaftInputQueue<R> {
   void close() {
     synchronized (lock) {
       closing = true;
-      lock.notifyAll();
+      wakeUp();
     }
   }
 
   /**
-   * Removes and returns the content as soon as there is an input or the time is reached.
+   * Returns false if the thread has more to do. Otherwise the next input that is due wakes it.
    *
-   * @param clock returns nanoseconds
-   * @param wakeAt time of that clock, or {@link Output#NEVER}
    * @param seenClosing whether the caller already knows that the queue is closed
-   * @param delayed inputs that do not end the wait
    */
-  Contents<R> take(Clock clock, long wakeAt, boolean seenClosing, Delays delayed)
-      throws InterruptedException {
+  boolean sleep(Delays delayed, boolean seenClosing) {
     synchronized (lock) {
       delays = delayed;
-      while (inputs.isEmpty()
-          && !hasDueRequests()
-          && failure == null
-          && (seenClosing || !closing)) {
-        if (wakeAt == Output.NEVER) {
-          lock.wait();
-          continue;
-        }
-        long left = wakeAt - clock.now();
-        if (left <= 0) {
-          break;
-        }
-        // Rounded up, because waking too early would mean waking twice.
-        lock.wait(left / 1_000_000 + 1);
-      }
-      return drain();
+      asleep =
+          inputs.isEmpty() && !hasDueRequests() && failure == null && (seenClosing || !closing);
+      return asleep;
+    }
+  }
+
+  private void wakeUp() {
+    if (asleep) {
+      asleep = false;
+      wake.run();
     }
   }
 
@@ -208,6 +208,7 @@ final class RaftInputQueue<R> {
   Contents<R> drain() {
     synchronized (lock) {
       Contents<R> contents = new Contents<>(inputs, requests, failure, closing);
+      asleep = false;
       inputs = new ArrayList<>();
       requests = new ArrayList<>();
       writes = 0;
@@ -215,15 +216,6 @@ final class RaftInputQueue<R> {
       bytes = 0;
       receivedBytes = 0;
       return contents;
-    }
-  }
-
-  /** A monotonic clock that returns nanoseconds since its creation. */
-  static final class Clock {
-    private final long start = System.nanoTime();
-
-    long now() {
-      return System.nanoTime() - start;
     }
   }
 }

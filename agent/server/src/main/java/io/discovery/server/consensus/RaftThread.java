@@ -12,11 +12,14 @@ import io.discovery.raft.Role;
 import io.discovery.raft.Status;
 import io.discovery.raft.UnsupportedFeatureLevel;
 import io.discovery.raft.log.LogWriter;
+import io.discovery.runtime.Loop;
 import io.discovery.telemetry.metrics.DurationHistogram;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +35,7 @@ final class RaftThread<R> {
   private final StateMachine<R> stateMachine;
   private final Transport transport;
   private final RaftInputQueue<R> inputQueue;
-  private final RaftInputQueue.Clock clock;
+  private final LongSupplier clock;
   private final PendingRequests<R> requests = new PendingRequests<>();
   private final PendingWrites pendingWrites;
 
@@ -58,6 +61,8 @@ final class RaftThread<R> {
 
   private long wakeAt = Output.NEVER;
   private boolean closing;
+  private boolean stopped;
+  private @Nullable String failure;
 
   RaftThread(
       RaftCore core,
@@ -66,7 +71,7 @@ final class RaftThread<R> {
       StateMachine<R> stateMachine,
       Transport transport,
       RaftInputQueue<R> inputQueue,
-      RaftInputQueue.Clock clock) {
+      LongSupplier clock) {
     this.core = core;
     this.writer = writer;
     this.pendingWrites = pendingWrites;
@@ -117,42 +122,52 @@ final class RaftThread<R> {
   boolean holdsLease() {
     // Read the time first: a lease that ends early is withdrawn before another server can become
     // leader.
-    long now = clock.now();
+    long now = clock.getAsLong();
     return now < leaseUntil;
   }
 
-  /**
-   * Runs until the queue is closed and all requests are completed.
-   *
-   * @return why the process must stop, or null after an orderly end
-   */
-  @Nullable String run() {
+  /** Returns whether the queue is closed and all requests are completed, or the log has failed. */
+  boolean hasStopped() {
+    return stopped;
+  }
+
+  /** Returns why the process must stop, or null. */
+  @Nullable String failure() {
+    return failure;
+  }
+
+  /** Handles the waiting inputs, and returns the longest pause before the next call. */
+  Duration run() {
     try {
-      while (!(closing && requests.isEmpty())) {
-        var delays = new RaftInputQueue.Delays(core.delaysProposals(), core.delaysPersisted());
-        RaftInputQueue.Contents<R> taken = inputQueue.take(clock, wakeAt, closing, delays);
-        List<Input> requestInputs = requests.register(taken.requests());
-        if (taken.failure() != null) {
-          return fail(taken.failure());
-        }
-        closing = taken.closing();
-        handle(taken.inputs(), requestInputs);
+      RaftInputQueue.Contents<R> taken = inputQueue.drain();
+      List<Input> requestInputs = requests.register(taken.requests());
+      if (taken.failure() != null) {
+        fail(taken.failure());
+        return Loop.UNTIL_WOKEN;
       }
-      return null;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return fail("the thread raft was interrupted; restart the agent");
+      closing = taken.closing();
+      handle(taken.inputs(), requestInputs);
+      stopped = closing && requests.isEmpty();
     } catch (UnsupportedFeatureLevel e) {
-      return fail(String.valueOf(e.getMessage()));
+      fail(String.valueOf(e.getMessage()));
     } catch (RuntimeException | Error e) {
-      // Errors are caught too: if the thread ended silently, all writers would wait for ever.
+      // Errors are caught too: otherwise all writers would wait for ever.
       LOG.log(System.Logger.Level.ERROR, "raft stopped", e);
-      return fail(
+      fail(
           "the replicated log cannot be applied any further: "
               + e
               + "; acknowledged writes are safe; restart the agent, and report this if it happens"
               + " again");
     }
+    return pause();
+  }
+
+  private Duration pause() {
+    var delays = new RaftInputQueue.Delays(core.delaysProposals(), core.delaysPersisted());
+    if (!inputQueue.sleep(delays, closing)) {
+      return Duration.ZERO;
+    }
+    return wakeAt == Output.NEVER ? Loop.UNTIL_WOKEN : Duration.ofNanos(wakeAt - clock.getAsLong());
   }
 
   private void handle(List<Input> inputs, List<Input> requestInputs) {
@@ -180,13 +195,13 @@ final class RaftThread<R> {
 
   private void recordLeaderContact(Message message) {
     if (message.from().equals(status.leader())) {
-      leaderContactAt = clock.now();
+      leaderContactAt = clock.getAsLong();
     }
   }
 
   private void step(Input input) {
     pendingWrites.release(input);
-    Output output = core.step(clock.now(), input);
+    Output output = core.step(clock.getAsLong(), input);
     wakeAt = output.wakeAt();
     if (indexes.last() != core.lastIndex() || indexes.committed() != core.commitIndex()) {
       indexes = new LogIndexes(core.lastIndex(), core.commitIndex());
@@ -208,7 +223,7 @@ final class RaftThread<R> {
       if (status.leads() && !output.status().leads()) {
         // Until now the state of this server was current, so the time of the previous leader's last
         // message does not count.
-        leaderContactAt = clock.now();
+        leaderContactAt = clock.getAsLong();
       }
       log(status, output.status(), input);
       status = output.status();
@@ -279,13 +294,14 @@ final class RaftThread<R> {
     }
   }
 
-  /** Fails all requests and returns the reason. */
-  private String fail(String why) {
+  /** Stops, and fails all requests. */
+  private void fail(String why) {
+    stopped = true;
+    failure = why;
     inputQueue.fail(why);
     var _ = requests.register(inputQueue.drain().requests());
     requests.failAll(
         new Outcome.Indeterminate("it is not known whether the write took place: " + why));
-    return why;
   }
 
   private static void log(Status before, Status now, Input input) {

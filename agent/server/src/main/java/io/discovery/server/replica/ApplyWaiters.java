@@ -1,5 +1,7 @@
 package io.discovery.server.replica;
 
+import io.discovery.runtime.Scheduler;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -7,7 +9,6 @@ import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Writes that wait until this server has applied their entry too. The next read at this server must
@@ -40,11 +41,8 @@ final class ApplyWaiters {
   private long sweeps;
   private boolean sweepScheduled;
 
-  ApplyWaiters() {
-    this(
-        task ->
-            CompletableFuture.delayedExecutor(SWEEP_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-                .execute(task));
+  ApplyWaiters(Scheduler scheduler) {
+    this((Executor) task -> scheduler.after(Duration.ofMillis(SWEEP_MILLIS), task));
   }
 
   /**

@@ -17,12 +17,14 @@ import io.discovery.catalog.Topic;
 import io.discovery.raft.Outcome;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.Status;
+import io.discovery.runtime.Scheduler;
 import io.discovery.server.consensus.Consensus;
 import io.discovery.server.consensus.ProposalResult;
 import io.discovery.server.consensus.StateMachine;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -45,9 +47,10 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   private static final long CATCH_UP_PAUSE_MILLIS = 100;
 
   private final TopicWatches watches = new TopicWatches();
-  private final ApplyWaiters applyWaiters = new ApplyWaiters();
+  private final Scheduler scheduler;
+  private final ApplyWaiters applyWaiters;
   private final LongAdder confirmations = new LongAdder();
-  private final LeaderRetry retry = new LeaderRetry();
+  private final LeaderRetry retry;
   private final CatalogStateMachine stateMachine = new CatalogStateMachine(this::publish);
   private final Function<Status, String> leaderAddress;
   private final LeaderConnection leaderConnection;
@@ -77,7 +80,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   /** Creates a catalog without a size limit. */
   public ReplicatedCatalog(
       Function<Status, String> leaderAddress, LeaderConnection leaderConnection) {
-    this(leaderAddress, leaderConnection, StateSizeLimit.NONE);
+    this(Scheduler.SYSTEM, leaderAddress, leaderConnection, StateSizeLimit.NONE);
   }
 
   /**
@@ -86,9 +89,13 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
    * @param sizeLimit limit for commands that are proposed on this server
    */
   public ReplicatedCatalog(
+      Scheduler scheduler,
       Function<Status, String> leaderAddress,
       LeaderConnection leaderConnection,
       StateSizeLimit sizeLimit) {
+    this.scheduler = scheduler;
+    applyWaiters = new ApplyWaiters(scheduler);
+    retry = new LeaderRetry(scheduler);
     this.leaderAddress = leaderAddress;
     this.leaderConnection = leaderConnection;
     this.sizeLimit = sizeLimit;
@@ -163,9 +170,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
                   if (failure == null) {
                     done.complete(null);
                   } else if (!retry.isOver()) {
-                    CompletableFuture.delayedExecutor(
-                            CATCH_UP_PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-                        .execute(() -> catchUp(done));
+                    scheduler.after(Duration.ofMillis(CATCH_UP_PAUSE_MILLIS), () -> catchUp(done));
                   }
                 });
   }
@@ -287,7 +292,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   private CompletionStage<Applied> stampAndPropose(
       Consensus<Command.Result> log, byte[] unstamped) {
     ClusterClock now = clock;
-    long stamp = (now == null ? initialClock() : now).stamp(System.nanoTime());
+    long stamp = (now == null ? initialClock() : now).stamp(scheduler.nanos());
     return log.propose(CommandCodec.stamp(unstamped, stamp))
         .thenCompose(ReplicatedCatalog::outcome);
   }
@@ -299,7 +304,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   private synchronized ClusterClock initialClock() {
     ClusterClock first = initialClock;
     if (first == null) {
-      first = new ClusterClock(System.currentTimeMillis(), System.nanoTime());
+      first = new ClusterClock(scheduler.millis(), scheduler.nanos());
       initialClock = first;
     }
     return first;
@@ -361,7 +366,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   private void publish(
       Snapshot snapshot, long term, Status status, Set<Topic> changed, boolean replaced) {
     boolean own = status.leads() && appliedTerm == status.term();
-    updateClock(snapshot.clusterTime(), System.nanoTime(), own);
+    updateClock(snapshot.clusterTime(), scheduler.nanos(), own);
     appliedTerm = term;
     knowsAllStamps =
         (status.leads() && term == status.term()) || (knowsAllStamps && hasNoOtherLeader(status));

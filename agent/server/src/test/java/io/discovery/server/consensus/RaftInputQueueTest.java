@@ -1,25 +1,21 @@
 package io.discovery.server.consensus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.raft.Input;
-import io.discovery.raft.Output;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.server.consensus.RaftInputQueue.Delays;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-/** A {@code take} that waits although it should not ends in the timeout. */
-@Timeout(60)
+/** Which inputs wake the thread. */
 class RaftInputQueueTest {
-  private final RaftInputQueue<String> queue = new RaftInputQueue<>();
-  private final RaftInputQueue.Clock clock = new RaftInputQueue.Clock();
+  private static final Delays PROPOSALS = new Delays(true, false);
+
+  private int wakes;
+  private final RaftInputQueue<String> queue = new RaftInputQueue<>(() -> wakes++);
 
   private void propose(int count, int bytes) {
     for (int i = 0; i < count; i++) {
@@ -27,72 +23,57 @@ class RaftInputQueueTest {
     }
   }
 
-  private int taken(long wakeAt, boolean delaying) throws InterruptedException {
-    return queue.take(clock, wakeAt, false, new Delays(delaying, false)).requests().size();
+  private boolean wakes(Delays delays, Runnable post) {
+    var _ = queue.drain();
+    assertTrue(queue.sleep(delays, false));
+    wakes = 0;
+    post.run();
+    return wakes > 0;
   }
 
   @Test
-  void aProposalIsTakenAtOnceUnlessTheCoreDelaysIt() throws InterruptedException {
-    propose(1, 1);
-    assertEquals(1, taken(Output.NEVER, false));
-    propose(1, 1);
-    long wakeAt = clock.now() + TimeUnit.MILLISECONDS.toNanos(50);
-    assertEquals(1, taken(wakeAt, true));
-    assertTrue(clock.now() >= wakeAt);
+  void aProposalWakesTheThreadUnlessTheCoreDelaysIt() {
+    assertTrue(wakes(Delays.NONE, () -> propose(1, 1)));
+    assertFalse(wakes(PROPOSALS, () -> propose(1, 1)));
   }
 
   @Test
-  void delayedProposalsAreTakenWithAnyOtherInput() throws InterruptedException {
-    propose(2, 1);
-    queue.post(new Input.TimePassed());
-    assertEquals(2, taken(Output.NEVER, true));
-    propose(2, 1);
-    queue.post(
-        new RaftInputQueue.Request.Read<>(ReadConsistency.QUORUM, new CompletableFuture<>()));
-    assertEquals(3, taken(Output.NEVER, true));
-    propose(2, 1);
+  void delayedProposalsAreTakenWithAnyOtherInput() {
+    var read =
+        new RaftInputQueue.Request.Read<String>(ReadConsistency.QUORUM, new CompletableFuture<>());
+    assertTrue(wakes(PROPOSALS, () -> queue.post(read)));
+    assertFalse(wakes(PROPOSALS, () -> propose(2, 1)));
     queue.close();
-    assertEquals(2, taken(Output.NEVER, true));
-  }
-
-  /** Starts a {@code take} on another thread, and returns once that thread waits. */
-  private FutureTask<List<Input>> waiting(long wakeAt, Delays delays) {
-    var taken = new FutureTask<>(() -> queue.take(clock, wakeAt, false, delays).inputs());
-    Thread thread = Thread.ofPlatform().daemon().start(taken);
-    while (thread.getState() == Thread.State.RUNNABLE) {
-      Thread.onSpinWait();
-    }
-    return taken;
+    assertEquals(1, wakes);
+    assertEquals(2, queue.drain().requests().size());
   }
 
   @Test
-  void aCompletedWriteWakesTheThreadUnlessTheCoreDelaysIt()
-      throws InterruptedException, ExecutionException {
+  void aCompletedWriteWakesTheThreadUnlessTheCoreDelaysIt() {
     Input persisted = new Input.Persisted(1, 1);
-    FutureTask<List<Input>> taken = waiting(Output.NEVER, new Delays(true, false));
-    queue.post(persisted);
-    assertEquals(List.of(persisted), taken.get());
-
-    long wakeAt = clock.now() + TimeUnit.MILLISECONDS.toNanos(500);
-    taken = waiting(wakeAt, new Delays(false, true));
-    queue.post(persisted);
-    var _ = taken.get();
-    assertTrue(clock.now() >= wakeAt);
+    assertTrue(wakes(PROPOSALS, () -> queue.post(persisted)));
+    assertFalse(wakes(new Delays(false, true), () -> queue.post(persisted)));
   }
 
   @Test
-  void aRefusedWriteIsNeverDelayed() throws InterruptedException, ExecutionException {
-    Input refused = new Input.NotPersisted(1, "the disk is full");
-    FutureTask<List<Input>> taken = waiting(Output.NEVER, new Delays(true, true));
-    queue.post(refused);
-    assertEquals(List.of(refused), taken.get());
+  void aRefusedWriteIsNeverDelayed() {
+    assertTrue(
+        wakes(
+            new Delays(true, true),
+            () -> queue.post(new Input.NotPersisted(1, "the disk is full"))));
   }
 
   @Test
-  void manyOrLargeProposalsAreNotDelayed() throws InterruptedException {
-    propose(256, 1);
-    assertEquals(256, taken(Output.NEVER, true));
-    propose(1, 256 << 10);
-    assertEquals(1, taken(Output.NEVER, true));
+  void manyOrLargeProposalsAreNotDelayed() {
+    assertTrue(wakes(PROPOSALS, () -> propose(256, 1)));
+    assertTrue(wakes(PROPOSALS, () -> propose(1, 256 << 10)));
+  }
+
+  @Test
+  void inputsDuringAStepKeepTheThreadAwake() {
+    propose(1, 1);
+    assertEquals(0, wakes);
+    assertTrue(queue.sleep(PROPOSALS, false));
+    assertFalse(queue.sleep(Delays.NONE, false));
   }
 }

@@ -11,6 +11,7 @@ import io.discovery.catalog.StateSizeLimit;
 import io.discovery.raft.RaftCore;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.log.ServerIdentity;
+import io.discovery.runtime.Scheduler;
 import io.discovery.server.consensus.Consensus;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,7 +56,8 @@ class RefusedCommandsTest {
   @Test
   void aCommandThatExceedsTheStateLimitIsNotProposed(@TempDir Path directory) throws IOException {
     try (ReplicatedCatalog catalog =
-        new ReplicatedCatalog(_ -> "", LeaderConnection.NONE, new StateSizeLimit(0))) {
+        new ReplicatedCatalog(
+            Scheduler.SYSTEM, _ -> "", LeaderConnection.NONE, new StateSizeLimit(0))) {
       open(catalog, directory);
       Object _ =
           catalog

@@ -14,8 +14,8 @@ import io.discovery.catalog.Session;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
 import io.discovery.raft.log.ServerIdentity;
+import io.discovery.runtime.Scheduler;
 import io.discovery.server.consensus.Consensus;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +41,7 @@ class SessionKeeperTest {
       new ServerIdentity(UUID.randomUUID(), UUID.randomUUID());
 
   @TempDir Path directory;
-  private final Vertx vertx = Vertx.vertx();
+
   private ReplicatedCatalog catalog = open();
   private volatile String self = LEADER;
   private SessionKeeper keeper = keeper();
@@ -51,7 +51,7 @@ class SessionKeeperTest {
   }
 
   private SessionKeeper keeper() {
-    return new SessionKeeper(vertx, catalog, now -> now.leader().equals(self));
+    return new SessionKeeper(Scheduler.SYSTEM, catalog, now -> now.leader().equals(self));
   }
 
   @BeforeEach
@@ -73,7 +73,6 @@ class SessionKeeperTest {
   void stop() {
     get(keeper.stop());
     catalog.close();
-    get(vertx.close().toCompletionStage());
   }
 
   private static <T> T get(CompletionStage<T> stage) {

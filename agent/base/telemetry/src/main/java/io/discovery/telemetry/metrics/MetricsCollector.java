@@ -1,5 +1,6 @@
 package io.discovery.telemetry.metrics;
 
+import io.discovery.runtime.Threads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,9 +23,7 @@ public final class MetricsCollector {
   /** Collects the current metrics. The result does not change any more. */
   public synchronized CompletionStage<MetricValues> take() {
     if (current.isDone()) {
-      current =
-          CompletableFuture.supplyAsync(
-              this::collect, task -> Thread.ofPlatform().daemon().name("metrics").start(task));
+      current = CompletableFuture.supplyAsync(this::collect, Threads.perTask("metrics"));
     }
     return current;
   }

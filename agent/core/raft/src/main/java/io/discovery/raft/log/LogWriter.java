@@ -4,7 +4,6 @@ import io.discovery.raft.Input;
 import io.discovery.raft.Output;
 import io.discovery.raft.Persist;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -12,50 +11,53 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The thread that writes the log. It passes all waiting jobs to {@link LogTasks}; the next group
- * collects meanwhile.
+ * Collects jobs for the log and passes them to {@link LogTasks} in groups: the next group collects
+ * while one is written.
  *
- * <p>Its methods may be called from any thread and return at once. The answers are passed to {@code
- * inputs} on the writer's thread, as described at each {@link LogTasks.Job}. It waits while there
- * are no jobs.
+ * <p>One thread calls {@link #step}. The other methods may be called from any thread and return at
+ * once.
  */
 public final class LogWriter {
   private static final System.Logger LOG = System.getLogger("io.discovery.raft");
 
   private final LogTasks tasks;
   private final Consumer<String> fatal;
-  private final Thread thread;
+  private final Runnable wake;
 
   private final Object lock = new Object();
   private final Deque<LogTasks.Job> jobs = new ArrayDeque<>();
   private boolean closing;
 
-  private LogWriter(LogTasks tasks, Consumer<String> fatal) {
-    this.tasks = tasks;
-    this.fatal = fatal;
-    this.thread = new Thread(this::run, "raft-log");
-    this.thread.setDaemon(true);
-  }
+  /** Whether a step is due or runs. */
+  private boolean busy;
+
+  /** The group that is written next. Used by {@link #step} only, like the next field. */
+  private final List<LogTasks.Job> group = new ArrayList<>();
+
+  private boolean closed;
 
   /**
-   * Starts the thread.
-   *
    * @param store used only by the writer from now on, which closes it
-   * @param restorer called on the writer's thread
-   * @param inputs receives the answer to each request; must not block
+   * @param restorer called by a step
+   * @param inputs receives the answer to each job, as described at {@link LogTasks.Job}; must not
+   *     block
    * @param fatal receives, once and as the last call, why the process must stop
+   * @param wake asks for a step
    */
-  public static LogWriter start(
-      LogStore store, LogTasks.Restorer restorer, Consumer<Input> inputs, Consumer<String> fatal) {
-    LogTasks tasks =
+  public LogWriter(
+      LogStore store,
+      LogTasks.Restorer restorer,
+      Consumer<Input> inputs,
+      Consumer<String> fatal,
+      Runnable wake) {
+    tasks =
         new LogTasks(
             store,
             restorer,
             inputs,
             (what, why) -> LOG.log(System.Logger.Level.WARNING, what, why));
-    LogWriter writer = new LogWriter(tasks, fatal);
-    writer.thread.start();
-    return writer;
+    this.fatal = fatal;
+    this.wake = wake;
   }
 
   /** Makes the state durable. */
@@ -86,31 +88,49 @@ public final class LogWriter {
   private void add(LogTasks.Job job) {
     synchronized (lock) {
       jobs.add(job);
-      lock.notifyAll();
+      if (busy) {
+        return;
+      }
+      busy = true;
     }
+    wake.run();
   }
 
   /**
-   * Carries out the waiting jobs, drops a snapshot in progress, and closes the log.
-   *
-   * @param millis how long to wait for that
-   * @return whether it is done
+   * Has the next steps carry out the waiting jobs, drop a snapshot in progress, and close the log.
    */
-  public boolean close(long millis) throws InterruptedException {
+  public void close() {
     synchronized (lock) {
       closing = true;
-      lock.notifyAll();
     }
-    return thread.join(Duration.ofMillis(millis));
+    wake.run();
   }
 
-  private void run() {
+  /** Returns whether the log is closed or has failed. For the thread that makes the steps. */
+  public boolean isClosed() {
+    return closed;
+  }
+
+  /**
+   * Writes the group that the previous step took, and takes the next one. Blocks.
+   *
+   * @return whether another step is due
+   */
+  public boolean step() {
+    if (closed) {
+      return false;
+    }
     try {
-      List<LogTasks.Job> taken = new ArrayList<>();
-      while (take(taken)) {
-        tasks.execute(taken);
-        taken.clear();
-        tasks.continueSnapshot();
+      tasks.execute(group);
+      group.clear();
+      tasks.continueSnapshot();
+      synchronized (lock) {
+        group.addAll(jobs);
+        jobs.clear();
+        busy = !group.isEmpty() || tasks.isSaving();
+        if (!closing || !group.isEmpty()) {
+          return busy;
+        }
       }
       tasks.close();
     } catch (IOException | RuntimeException | Error e) {
@@ -120,23 +140,7 @@ public final class LogWriter {
               + e
               + "; acknowledged writes are safe; check the disk and start again");
     }
-  }
-
-  /** Takes all waiting jobs; false at the end. */
-  private boolean take(List<LogTasks.Job> into) {
-    synchronized (lock) {
-      while (jobs.isEmpty() && !closing && !tasks.isSaving()) {
-        try {
-          lock.wait();
-        } catch (InterruptedException e) {
-          // No code interrupts this thread; it ends by close().
-          Thread.currentThread().interrupt();
-          closing = true;
-        }
-      }
-      into.addAll(jobs);
-      jobs.clear();
-      return !into.isEmpty() || !closing;
-    }
+    closed = true;
+    return false;
   }
 }

@@ -59,7 +59,7 @@ class FullDiskTest {
   }
 
   /** The test itself, in the process that has the disk. */
-  public static void main(String[] args) throws IOException, InterruptedException {
+  public static void main(String[] args) throws IOException {
     Path ballast = Path.of(args[0], "ballast");
     Files.write(ballast, new byte[BALLAST_BYTES]);
     Path files = Path.of(args[0], "raft");
@@ -91,7 +91,7 @@ class FullDiskTest {
     }
   }
 
-  private static Input next(TestLog log, long acknowledged) throws InterruptedException {
+  private static Input next(TestLog log, long acknowledged) {
     log.persist(acknowledged + 1, ENTRY_BYTES);
     return log.answer();
   }

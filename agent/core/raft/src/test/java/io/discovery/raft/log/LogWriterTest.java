@@ -17,11 +17,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The log thread with real files. */
+/** The log writer with real files. */
 class LogWriterTest {
   private static final byte[] STATE = "state".repeat(30_000).getBytes(StandardCharsets.UTF_8);
   private static final Configuration TWO =
@@ -30,8 +29,7 @@ class LogWriterTest {
   @TempDir Path directory;
 
   @Test
-  void acknowledgedEntriesAndSnapshotsAreFoundAtTheNextStart()
-      throws IOException, InterruptedException {
+  void acknowledgedEntriesAndSnapshotsAreFoundAtTheNextStart() throws IOException {
     TestLog log = new TestLog(FileDisk.at(directory));
     for (int index = 1; index <= 200; index++) {
       log.persist(index, 100);
@@ -60,7 +58,7 @@ class LogWriterTest {
   }
 
   @Test
-  void aSnapshotIsCopiedFromTheLeadersFilesToAFollowers() throws IOException, InterruptedException {
+  void aSnapshotIsCopiedFromTheLeadersFilesToAFollowers() throws IOException {
     TestLog leader = new TestLog(FileDisk.at(directory.resolve("leader")));
     leader.persist(1, 100);
     leader.expect(new Input.Persisted(1, 1));
@@ -94,7 +92,7 @@ class LogWriterTest {
   }
 
   @Test
-  void aLogThatCannotBeWrittenIsReportedAsFatal() throws IOException, InterruptedException {
+  void aLogThatCannotBeWrittenIsReportedAsFatal() throws IOException {
     TestLog log = new TestLog(FileDisk.at(directory));
     try (var files = Files.list(directory)) {
       for (Path each : files.toList()) {
@@ -103,7 +101,8 @@ class LogWriterTest {
     }
     Files.delete(directory);
     log.persist(1, 100);
-    String why = log.fatal.poll(60, TimeUnit.SECONDS);
+    log.finish();
+    String why = log.fatal.poll();
     assertNotNull(why);
     assertTrue(why.contains("the log cannot be written any more"), why);
   }

@@ -1,7 +1,7 @@
 package io.discovery.raft.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.raft.Entry;
@@ -9,31 +9,30 @@ import io.discovery.raft.HardState;
 import io.discovery.raft.Input;
 import io.discovery.raft.Persist;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.UUID;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 
 /** A log in real files with its thread, which records all answers. */
 final class TestLog {
   static final ServerIdentity IDENTITY = new ServerIdentity(new UUID(1, 2), new UUID(3, 4));
-  private static final long DEADLINE_SECONDS = 60;
   private static final long TERM = 1;
 
-  final BlockingQueue<Input> answers = new LinkedBlockingQueue<>();
-  final BlockingQueue<String> fatal = new LinkedBlockingQueue<>();
+  final Queue<Input> answers = new ArrayDeque<>();
+  final Queue<String> fatal = new ArrayDeque<>();
   final List<byte[]> restored = new ArrayList<>();
   final LogWriter writer;
 
   TestLog(Disk disk) throws IOException {
     writer =
-        LogWriter.start(
+        new LogWriter(
             LogStore.open(disk, IDENTITY),
             snapshot -> restored.add(snapshot.open().readAllBytes()),
             answers::add,
-            fatal::add);
+            fatal::add,
+            () -> {});
   }
 
   static Entry entry(long index, int bytes) {
@@ -48,18 +47,28 @@ final class TestLog {
     writer.persist(new Persist(TERM, index, state, List.of(entry(index, bytes))));
   }
 
-  Input answer() throws InterruptedException {
-    Input answer = answers.poll(DEADLINE_SECONDS, TimeUnit.SECONDS);
-    assertNotNull(answer, "an answer in time");
-    return answer;
+  Input answer() {
+    while (answers.isEmpty() && writer.step()) {
+      assertEquals(List.of(), List.copyOf(fatal));
+    }
+    return answers.remove();
   }
 
-  void expect(Input expected) throws InterruptedException {
+  /** Makes all steps that are due. */
+  void finish() {
+    while (writer.step()) {
+      assertFalse(writer.isClosed());
+    }
+  }
+
+  void expect(Input expected) {
     assertEquals(expected, answer());
   }
 
-  void close() throws InterruptedException {
-    assertTrue(writer.close(TimeUnit.SECONDS.toMillis(DEADLINE_SECONDS)));
+  void close() {
+    writer.close();
+    finish();
+    assertTrue(writer.isClosed());
     assertEquals(List.of(), List.copyOf(fatal));
   }
 }

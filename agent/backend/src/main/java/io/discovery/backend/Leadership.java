@@ -1,7 +1,5 @@
-package io.discovery.backend.sessions;
+package io.discovery.backend;
 
-import io.discovery.backend.CommandFailure;
-import io.discovery.backend.PublishedState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;

@@ -1,0 +1,98 @@
+package io.discovery.runtime;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.RejectedExecutionHandler;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** Threads for work that blocks. Work that repeats belongs in a {@link Loop}. */
+public final class Threads {
+  private static final System.Logger LOG = System.getLogger("io.discovery.agent");
+
+  /** For short tasks that only have to leave the calling thread. */
+  public static final Executor SHARED = ForkJoinPool.commonPool();
+
+  /** The length of a queue that something else bounds. */
+  public static final int UNBOUNDED = Integer.MAX_VALUE;
+
+  /** Time after which an idle thread of a pool ends, s. */
+  private static final long IDLE_SECONDS = 10;
+
+  private Threads() {}
+
+  /** Starts a thread. For native calls, name lookups, and tasks that last as long as a socket. */
+  public static Thread start(String name, Runnable task) {
+    Thread thread = factory(name).newThread(task);
+    thread.start();
+    return thread;
+  }
+
+  /** Starts a virtual thread. For tasks of which many may wait at a time. */
+  public static Thread startVirtual(String name, Runnable task) {
+    return Thread.ofVirtual().name(name).start(task);
+  }
+
+  /** Runs each task with {@link #start}. The caller limits their number. */
+  public static Executor perTask(String name) {
+    return task -> start(name, task);
+  }
+
+  /** Runs each task with {@link #startVirtual}. The caller limits their number. */
+  public static Executor virtual(String name) {
+    return task -> startVirtual(name, task);
+  }
+
+  /**
+   * Returns a pool that throws {@link RejectedExecutionException} if it is full or shut down.
+   *
+   * @param waiting the length of its queue
+   */
+  public static ExecutorService pool(String name, int threads, int waiting) {
+    return pool(name, threads, waiting, new ThreadPoolExecutor.AbortPolicy());
+  }
+
+  private static ExecutorService pool(
+      String name, int threads, int waiting, RejectedExecutionHandler ifFull) {
+    ThreadPoolExecutor pool =
+        new ThreadPoolExecutor(
+            threads,
+            threads,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(waiting),
+            factory(name),
+            ifFull);
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
+  }
+
+  /** Returns a pool of one thread that drops the tasks for which its queue has no room. */
+  public static ExecutorService droppingPool(String name, int waiting) {
+    return pool(name, 1, waiting, new ThreadPoolExecutor.DiscardPolicy());
+  }
+
+  /** Runs a task when the process ends, also after SIGTERM or SIGINT. */
+  public static void atExit(Runnable task) {
+    Runtime.getRuntime().addShutdownHook(new Thread(task, "shutdown"));
+  }
+
+  static ThreadFactory factory(String name) {
+    return Thread.ofPlatform().name(name).daemon().factory();
+  }
+
+  /** Wraps a task whose failure a future would hide. */
+  static Runnable logged(String name, Runnable task) {
+    return () -> {
+      try {
+        task.run();
+      } catch (RuntimeException | Error e) {
+        LOG.log(System.Logger.Level.ERROR, "task failed name=" + name + "; report this bug", e);
+      }
+    };
+  }
+}

@@ -1,0 +1,114 @@
+package io.discovery.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A step that does not come ends in the timeout. */
+@Timeout(60)
+class ThreadLoopTest {
+  private static final Duration LONG = Duration.ofMinutes(5);
+
+  private final BlockingQueue<Thread> steps = new LinkedBlockingQueue<>();
+  private final Semaphore proceed = new Semaphore(0);
+
+  private Loop loop(Duration idle, Loop.Step step) {
+    return new ThreadLoop(
+        "test",
+        () -> {
+          steps.add(Thread.currentThread());
+          return step.run();
+        },
+        Scheduler.SYSTEM,
+        idle);
+  }
+
+  private Duration block() {
+    proceed.acquireUninterruptibly();
+    return Loop.UNTIL_WOKEN;
+  }
+
+  @Test
+  void wakesDuringAStepCauseOneMoreStep() throws InterruptedException {
+    Loop loop = loop(Duration.ZERO, this::block);
+    loop.wake();
+    Thread thread = steps.take();
+    loop.wake();
+    loop.wake();
+    proceed.release(3);
+    thread.join();
+    assertEquals(1, steps.size());
+  }
+
+  @Test
+  void theEarliestWakeCounts() throws InterruptedException {
+    try (Loop loop = loop(LONG, () -> LONG)) {
+      loop.wakeWithin(LONG);
+      loop.wakeWithin(Duration.ofMillis(1));
+      loop.wakeWithin(Loop.UNTIL_WOKEN);
+      Thread first = steps.take();
+      loop.wake();
+      assertEquals(first, steps.take());
+    }
+  }
+
+  @Test
+  void aTimerReplacesTheThreadDuringALongPause() throws InterruptedException {
+    try (Loop loop = loop(Duration.ZERO, () -> Duration.ofMillis(50))) {
+      loop.wake();
+      steps.take().join();
+      steps.clear();
+      assertEquals("test", steps.take().getName());
+    }
+  }
+
+  @Test
+  void aStepThatThrowsIsRepeated() {
+    AtomicInteger calls = new AtomicInteger();
+    try (Loop loop =
+        loop(
+            LONG,
+            () -> {
+              if (calls.incrementAndGet() == 1) {
+                throw new IllegalStateException("planted");
+              }
+              proceed.release();
+              return Loop.UNTIL_WOKEN;
+            })) {
+      loop.wake();
+      proceed.acquireUninterruptibly();
+      assertEquals(2, calls.get());
+    }
+  }
+
+  @Test
+  void aClosedLoopEndsAfterItsStepAndBeginsNoOther() throws InterruptedException {
+    Loop loop = loop(LONG, this::block);
+    loop.wake();
+    Thread thread = steps.take();
+    loop.wake();
+    loop.close();
+    assertFalse(loop.awaitEnd(Duration.ZERO));
+    proceed.release();
+    assertTrue(loop.awaitEnd(LONG));
+    thread.join();
+    loop.wake();
+    assertTrue(steps.isEmpty());
+  }
+
+  @Test
+  void aLoopWithoutAThreadEndsAtOnce() {
+    Loop loop = loop(LONG, this::block);
+    loop.wakeWithin(LONG);
+    loop.close();
+    assertTrue(loop.ended().isDone());
+  }
+}
