@@ -47,6 +47,7 @@ import io.discovery.server.ServerCluster;
 import io.discovery.server.ServerMember;
 import io.discovery.server.ServerStatusReporter;
 import io.discovery.server.SessionRenewals;
+import io.discovery.server.replica.Applier;
 import io.discovery.server.replica.ReplicatedCatalog;
 import io.discovery.snapshots.AutomaticSnapshots;
 import io.discovery.telemetry.metrics.MetricsCollector;
@@ -103,7 +104,11 @@ final class ServerBackend implements AgentBackend {
     this.cluster = cluster;
     catalog =
         new ReplicatedCatalog(
-            Scheduler.SYSTEM, cluster.leader()::address, cluster.leader(), stateLimit(config));
+            Scheduler.SYSTEM,
+            cluster.leader()::address,
+            cluster.leader(),
+            stateLimit(config),
+            Applier.STANDARD);
     leadership = new ConfirmedLeadership(catalog, SelfInfo.serverAddress(config));
     peers = new PeerInfo(cluster, catalog);
     ServerIdentities identities =
@@ -258,7 +263,8 @@ final class ServerBackend implements AgentBackend {
     cluster.renewWith(sessions);
     sessions.start();
     parts.started(() -> ShutdownStack.await(sessions.stop()));
-    return new SessionRenewals(cluster, catalog, sessions, new LeaderRetry(Scheduler.SYSTEM));
+    return new SessionRenewals(
+        cluster.leader(), catalog, sessions, new LeaderRetry(Scheduler.SYSTEM));
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.discovery.backend;
 
-
 import io.discovery.catalog.Topic;
 import io.discovery.runtime.Loop;
 import org.jspecify.annotations.Nullable;

@@ -4,11 +4,14 @@ import io.discovery.raft.Configuration;
 import io.discovery.raft.Member;
 import io.discovery.raft.Status;
 import io.discovery.raft.Timing;
+import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerConnections;
+import io.discovery.rpc.Reply;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * is used. If a server has moved, the members of the datacenter know its new address before the log
  * does, because a log entry needs a majority that can communicate.
  */
-final class ClusterPeers {
+final class ClusterPeers implements LeaderProxy.Peers {
   private static final System.Logger LOG = System.getLogger("io.discovery.cluster");
 
   private final UUID self;
@@ -101,5 +104,15 @@ final class ClusterPeers {
   private Member withCurrentAddress(Member member) {
     String address = gossipAddresses.getOrDefault(member.id(), member.address());
     return new Member(member.id(), address, member.suffrage());
+  }
+
+  @Override
+  public String address(UUID server) {
+    return connections.address(server);
+  }
+
+  @Override
+  public CompletionStage<Reply> call(String address, Call call) {
+    return connections.call(address, call);
   }
 }

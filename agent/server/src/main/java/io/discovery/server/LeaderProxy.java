@@ -6,9 +6,9 @@ import io.discovery.backend.clientrpc.LeaderCalls;
 import io.discovery.raft.Member;
 import io.discovery.raft.Status;
 import io.discovery.rpc.Call;
-import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
 import io.discovery.runtime.Scheduler;
+import io.discovery.server.consensus.Consensus;
 import io.discovery.server.replica.LeaderConnection;
 import java.time.Duration;
 import java.util.List;
@@ -30,15 +30,36 @@ public final class LeaderProxy implements LeaderConnection {
 
   private static final long POLL_MILLIS = 20;
 
+  /** The connections to other servers. */
+  public interface Peers {
+    /** Returns the address of a server, or an empty string. */
+    String address(UUID server);
+
+    /** Calls a server; fails if no reply arrives in time. */
+    CompletionStage<Reply> call(String address, Call call);
+  }
+
+  private final Scheduler scheduler;
   private final UUID self;
   private final String ownAddress;
-  private final PeerConnections connections;
+  private final Peers connections;
+  private volatile @Nullable Consensus<?> log;
   private volatile @Nullable LeaderOperations operations;
 
-  LeaderProxy(UUID self, String ownAddress, PeerConnections connections) {
+  public LeaderProxy(Scheduler scheduler, UUID self, String ownAddress, Peers connections) {
+    this.scheduler = scheduler;
     this.self = self;
     this.ownAddress = ownAddress;
     this.connections = connections;
+  }
+
+  /** Sets the log whose status names the leader. */
+  public void follow(Consensus<?> opened) {
+    log = opened;
+  }
+
+  UUID self() {
+    return self;
   }
 
   /**
@@ -50,7 +71,7 @@ public final class LeaderProxy implements LeaderConnection {
 
   /** Returns the status of this server, or null if it has no cluster yet. */
   @Nullable Status status() {
-    LeaderOperations opened = operations;
+    Consensus<?> opened = log;
     return opened == null ? null : opened.status();
   }
 
@@ -124,7 +145,7 @@ public final class LeaderProxy implements LeaderConnection {
    */
   public CompletionStage<String> transfer(@Nullable UUID to) {
     return operate(new RpcBodies.OperatorRequest.Transfer(to))
-        .thenCompose(reply -> awaitLeader(reply.text(), System.nanoTime() + TRANSFER_NANOS));
+        .thenCompose(reply -> awaitLeader(reply.text(), scheduler.nanos() + TRANSFER_NANOS));
   }
 
   /** The leader answers when the transfer begins, and abandons it without notice. */
@@ -132,14 +153,14 @@ public final class LeaderProxy implements LeaderConnection {
     if (wanted.equals(String.valueOf(id()))) {
       return CompletableFuture.completedStage(wanted);
     }
-    if (System.nanoTime() - end > 0) {
+    if (scheduler.nanos() - end > 0) {
       return CompletableFuture.failedStage(
           new CommandFailure(
               CommandFailure.Kind.REFUSED,
               "server %s has not become the leader; check that it runs and has caught up"
                   .formatted(wanted)));
     }
-    return Scheduler.SYSTEM
+    return scheduler
         .delay(Duration.ofMillis(POLL_MILLIS))
         .thenCompose(_ -> awaitLeader(wanted, end));
   }

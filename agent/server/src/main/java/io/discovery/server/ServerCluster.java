@@ -22,6 +22,7 @@ import io.discovery.raft.log.ServerIdentity;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.PeerIdentity;
 import io.discovery.rpc.RpcServer;
+import io.discovery.runtime.Scheduler;
 import io.discovery.server.consensus.Consensus;
 import io.discovery.server.consensus.InitialState;
 import io.discovery.server.consensus.LogIndexes;
@@ -109,7 +110,7 @@ public final class ServerCluster
     peers = new ClusterPeers(self, directory.path(), connections, policy, settings.timing());
     agents = new ConnectedAgents(settings, connections, () -> server);
     this.rpc = rpc;
-    leader = new LeaderProxy(self, settings.address(), connections);
+    leader = new LeaderProxy(Scheduler.SYSTEM, self, settings.address(), peers);
     joinRequest =
         new JoinRequest(
             self,
@@ -299,6 +300,7 @@ public final class ServerCluster
     AutopilotLoop loop =
         new AutopilotLoop(opened, opening, connections, serverMembers, joinRequest, settings);
     autopilot = loop;
+    leader.follow(opened);
     leader.operateWith(new LeaderOperations(opened, connections, loop, bootstrap));
     log = opened;
     statusChanged(opened.status());

@@ -25,7 +25,7 @@ public final class SessionRenewals implements Renewals {
   private static final String RENEWED = "renewed";
   private static final String GONE = "gone";
 
-  private final ServerCluster cluster;
+  private final LeaderProxy proxy;
   private final CatalogAccess catalog;
   private final Renewals local;
   private final LeaderRetry retry;
@@ -35,8 +35,8 @@ public final class SessionRenewals implements Renewals {
    * @param retry retries while there is no leader
    */
   public SessionRenewals(
-      ServerCluster cluster, CatalogAccess catalog, Renewals local, LeaderRetry retry) {
-    this.cluster = cluster;
+      LeaderProxy proxy, CatalogAccess catalog, Renewals local, LeaderRetry retry) {
+    this.proxy = proxy;
     this.catalog = catalog;
     this.local = local;
     this.retry = retry;
@@ -48,17 +48,16 @@ public final class SessionRenewals implements Renewals {
   }
 
   private CompletionStage<Optional<Versioned<Session>>> attempt(String id, int timeoutMillis) {
-    UUID leader = cluster.leader().id();
+    UUID leader = proxy.id();
     if (leader == null) {
       return CompletableFuture.failedStage(
           new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader"));
     }
-    if (leader.equals(cluster.self())) {
+    if (leader.equals(proxy.self())) {
       return local.renew(id);
     }
     Call call = new Call(Call.Method.RENEW, "", timeoutMillis, id.getBytes(StandardCharsets.UTF_8));
-    return cluster
-        .leader()
+    return proxy
         .call(leader, call)
         .handle(LeaderCalls::answered)
         .thenCompose(answer -> answer)
@@ -77,7 +76,7 @@ public final class SessionRenewals implements Renewals {
   }
 
   /** Renews a session for another server, which takes this server for the leader. */
-  static CompletionStage<Reply> renewed(@Nullable Renewals local, byte[] id) {
+  public static CompletionStage<Reply> renewed(@Nullable Renewals local, byte[] id) {
     if (local == null) {
       return CompletableFuture.completedStage(
           Reply.of(Reply.Status.NOT_LEADER, "No cluster leader"));

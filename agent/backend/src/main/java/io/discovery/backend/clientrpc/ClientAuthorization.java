@@ -23,6 +23,7 @@ import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerIdentity;
+import io.discovery.runtime.Threads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -189,7 +190,8 @@ public final class ClientAuthorization {
                             catalog.published().snapshot().indexOf(acls),
                             access.settings(),
                             identity(peer, call.token()),
-                            token(peer, follow.dns().secret()))));
+                            token(peer, follow.dns().secret()))),
+                Threads.SHARED);
     var _ =
         answer.whenComplete(
             (_, _) -> {

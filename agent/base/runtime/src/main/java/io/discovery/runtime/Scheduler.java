@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Time, randomness and background work. Any thread; all methods return at once. */
 public interface Scheduler {
   /** The clocks and threads of this process. */
+  @SuppressWarnings("ClassInitializationDeadlock") // nothing else refers to that class
   Scheduler SYSTEM = new SystemScheduler();
 
   /** A time that is never reached. The cores use the same value. */

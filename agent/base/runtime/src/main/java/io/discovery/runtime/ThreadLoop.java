@@ -99,7 +99,11 @@ final class ThreadLoop implements Loop {
     try {
       long now = scheduler.nanos();
       for (long end = now + idleNanos; !closed && now < Math.min(due, end); ) {
-        await(Math.min(due, end) - now);
+        try {
+          long _ = changed.awaitNanos(Math.min(due, end) - now);
+        } catch (InterruptedException e) {
+          // A step has left the flag set. Only close() ends a loop.
+        }
         now = scheduler.nanos();
       }
       if (!closed && now >= due) {
@@ -116,14 +120,6 @@ final class ThreadLoop implements Loop {
     }
     ended.complete(null);
     return false;
-  }
-
-  private void await(long nanos) {
-    try {
-      long _ = changed.awaitNanos(nanos);
-    } catch (InterruptedException e) {
-      // A step has left the flag set. Only close() ends a loop.
-    }
   }
 
   private Duration runStep() {

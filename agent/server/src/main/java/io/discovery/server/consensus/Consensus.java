@@ -50,6 +50,7 @@ public final class Consensus<R> implements AutoCloseable {
   private final RaftInputQueue<R> inputQueue;
   private final LogWriter writer;
   private final RaftThread<R> raft;
+  private final ConsensusObserver observer;
   private final Loop raftLoop;
   private final Loop writerLoop;
 
@@ -59,7 +60,9 @@ public final class Consensus<R> implements AutoCloseable {
       LogStore store,
       RaftCore core,
       StateMachine<R> stateMachine,
-      Transport transport) {
+      Transport transport,
+      ConsensusObserver observer) {
+    this.observer = observer;
     this.scheduler = scheduler;
     this.directory = directory;
     start = scheduler.nanos();
@@ -72,12 +75,15 @@ public final class Consensus<R> implements AutoCloseable {
         new LogWriter(
             store,
             snapshot -> receive(snapshot, stateMachine),
-            pendingWrites::completed,
-            inputQueue::fail,
+            result -> {
+              observer.logged(result);
+              pendingWrites.completed(result);
+            },
+            this::writerFailed,
             writerLoop::wake);
     raft =
         new RaftThread<>(
-            core, writer, pendingWrites, stateMachine, transport, inputQueue, this::now);
+            core, writer, pendingWrites, stateMachine, transport, inputQueue, this::now, observer);
   }
 
   /**
@@ -155,7 +161,14 @@ public final class Consensus<R> implements AutoCloseable {
       throw e;
     }
     Consensus<R> consensus =
-        new Consensus<>(Scheduler.SYSTEM, directory::close, store, core, stateMachine, transport);
+        new Consensus<>(
+            Scheduler.SYSTEM,
+            directory,
+            store,
+            core,
+            stateMachine,
+            transport,
+            ConsensusObserver.NONE);
     consensus.begin(fatal);
     LOG.log(
         System.Logger.Level.INFO,
@@ -166,6 +179,32 @@ public final class Consensus<R> implements AutoCloseable {
                 entries,
                 (Scheduler.SYSTEM.nanos() - began) / 1_000_000));
     return consensus;
+  }
+
+  /** Starts a core on a log that is open, as {@link #open} does. For the simulator. */
+  public static <R> Consensus<R> start(
+      Scheduler scheduler,
+      LogStore store,
+      RaftCore core,
+      StateMachine<R> stateMachine,
+      Transport transport,
+      ConsensusObserver observer,
+      Consumer<String> fatal)
+      throws IOException {
+    restore(store.snapshot(), stateMachine);
+    Consensus<R> consensus =
+        new Consensus<>(scheduler, () -> {}, store, core, stateMachine, transport, observer);
+    consensus.begin(fatal);
+    return consensus;
+  }
+
+  private void writerFailed(Throwable why) {
+    observer.failed(why);
+    LOG.log(System.Logger.Level.ERROR, "log cannot be written", why);
+    inputQueue.fail(
+        "the log cannot be written any more: "
+            + why
+            + "; acknowledged writes are safe; check the disk and start again");
   }
 
   private void begin(Consumer<String> fatal) {
@@ -296,6 +335,7 @@ public final class Consensus<R> implements AutoCloseable {
     if (payload.length == 0) {
       throw new IllegalArgumentException("the payload of an entry must not be empty");
     }
+    observer.proposed(payload);
     CompletableFuture<ProposalResult<R>> answer = new CompletableFuture<>();
     Outcome.Failure refusal = post(new RaftInputQueue.Request.Write<>(payload, answer), "write");
     if (refusal != null) {

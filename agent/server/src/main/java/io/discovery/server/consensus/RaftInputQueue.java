@@ -99,7 +99,7 @@ final class RaftInputQueue<R> {
   private Delays delays = Delays.NONE;
 
   /** Whether the thread waits. Otherwise it looks at the queue before it does. */
-  private boolean asleep;
+  private boolean suspended;
 
   /**
    * @param wake asks for a step of the thread
@@ -188,18 +188,18 @@ final class RaftInputQueue<R> {
    *
    * @param seenClosing whether the caller already knows that the queue is closed
    */
-  boolean sleep(Delays delayed, boolean seenClosing) {
+  boolean suspend(Delays delayed, boolean seenClosing) {
     synchronized (lock) {
       delays = delayed;
-      asleep =
+      suspended =
           inputs.isEmpty() && !hasDueRequests() && failure == null && (seenClosing || !closing);
-      return asleep;
+      return suspended;
     }
   }
 
   private void wakeUp() {
-    if (asleep) {
-      asleep = false;
+    if (suspended) {
+      suspended = false;
       wake.run();
     }
   }
@@ -208,7 +208,7 @@ final class RaftInputQueue<R> {
   Contents<R> drain() {
     synchronized (lock) {
       Contents<R> contents = new Contents<>(inputs, requests, failure, closing);
-      asleep = false;
+      suspended = false;
       inputs = new ArrayList<>();
       requests = new ArrayList<>();
       writes = 0;

@@ -36,6 +36,7 @@ final class RaftThread<R> {
   private final Transport transport;
   private final RaftInputQueue<R> inputQueue;
   private final LongSupplier clock;
+  private final ConsensusObserver observer;
   private final PendingRequests<R> requests = new PendingRequests<>();
   private final PendingWrites pendingWrites;
 
@@ -71,7 +72,9 @@ final class RaftThread<R> {
       StateMachine<R> stateMachine,
       Transport transport,
       RaftInputQueue<R> inputQueue,
-      LongSupplier clock) {
+      LongSupplier clock,
+      ConsensusObserver observer) {
+    this.observer = observer;
     this.core = core;
     this.writer = writer;
     this.pendingWrites = pendingWrites;
@@ -149,9 +152,11 @@ final class RaftThread<R> {
       handle(taken.inputs(), requestInputs);
       stopped = closing && requests.isEmpty();
     } catch (UnsupportedFeatureLevel e) {
+      observer.failed(e);
       fail(String.valueOf(e.getMessage()));
     } catch (RuntimeException | Error e) {
       // Errors are caught too: otherwise all writers would wait for ever.
+      observer.failed(e);
       LOG.log(System.Logger.Level.ERROR, "raft stopped", e);
       fail(
           "the replicated log cannot be applied any further: "
@@ -164,7 +169,7 @@ final class RaftThread<R> {
 
   private Duration pause() {
     var delays = new RaftInputQueue.Delays(core.delaysProposals(), core.delaysPersisted());
-    if (!inputQueue.sleep(delays, closing)) {
+    if (!inputQueue.suspend(delays, closing)) {
       return Duration.ZERO;
     }
     return wakeAt == Output.NEVER ? Loop.UNTIL_WOKEN : Duration.ofNanos(wakeAt - clock.getAsLong());
@@ -201,7 +206,9 @@ final class RaftThread<R> {
 
   private void step(Input input) {
     pendingWrites.release(input);
+    observer.stepping(clock.getAsLong(), input);
     Output output = core.step(clock.getAsLong(), input);
+    observer.stepped(input, output);
     wakeAt = output.wakeAt();
     if (indexes.last() != core.lastIndex() || indexes.committed() != core.commitIndex()) {
       indexes = new LogIndexes(core.lastIndex(), core.commitIndex());

@@ -14,12 +14,10 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateSize;
 import io.discovery.catalog.StateSizeLimit;
 import io.discovery.catalog.Topic;
-import io.discovery.raft.Outcome;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.Status;
 import io.discovery.runtime.Scheduler;
 import io.discovery.server.consensus.Consensus;
-import io.discovery.server.consensus.ProposalResult;
 import io.discovery.server.consensus.StateMachine;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
@@ -51,7 +49,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   private final ApplyWaiters applyWaiters;
   private final LongAdder confirmations = new LongAdder();
   private final LeaderRetry retry;
-  private final CatalogStateMachine stateMachine = new CatalogStateMachine(this::publish);
+  private final CatalogStateMachine stateMachine;
   private final Function<Status, String> leaderAddress;
   private final LeaderConnection leaderConnection;
   private final StateSizeLimit sizeLimit;
@@ -80,7 +78,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   /** Creates a catalog without a size limit. */
   public ReplicatedCatalog(
       Function<Status, String> leaderAddress, LeaderConnection leaderConnection) {
-    this(Scheduler.SYSTEM, leaderAddress, leaderConnection, StateSizeLimit.NONE);
+    this(Scheduler.SYSTEM, leaderAddress, leaderConnection, StateSizeLimit.NONE, Applier.STANDARD);
   }
 
   /**
@@ -92,7 +90,9 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
       Scheduler scheduler,
       Function<Status, String> leaderAddress,
       LeaderConnection leaderConnection,
-      StateSizeLimit sizeLimit) {
+      StateSizeLimit sizeLimit,
+      Applier applier) {
+    stateMachine = new CatalogStateMachine(applier, this::publish);
     this.scheduler = scheduler;
     applyWaiters = new ApplyWaiters(scheduler);
     retry = new LeaderRetry(scheduler);
@@ -178,14 +178,14 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   private CompletionStage<@Nullable Void> currentNow(ReadConsistency guarantee) {
     Consensus<Command.Result> log = consensus;
     if (log == null) {
-      return CompletableFuture.failedStage(noLeader());
+      return CompletableFuture.failedStage(RaftOutcomes.noLeader());
     }
     confirmations.increment();
     return log.read(guarantee)
         .thenCompose(
             failure -> {
               if (failure.isPresent()) {
-                return CompletableFuture.failedStage(failure(failure.get()));
+                return CompletableFuture.failedStage(RaftOutcomes.failure(failure.get()));
               }
               confirmed = true;
               return CompletableFuture.completedStage(null);
@@ -216,14 +216,14 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   private CompletionStage<Applied> submit(Command command, byte[] unstamped, int timeoutMillis) {
     Consensus<Command.Result> log = consensus;
     if (log == null) {
-      return CompletableFuture.failedStage(noLeader());
+      return CompletableFuture.failedStage(RaftOutcomes.noLeader());
     }
     UUID leader = log.status().leader();
     if (isSoleVoter(log) || log.identity().server().equals(leader)) {
       return propose(log, command, unstamped);
     }
     return leader == null
-        ? CompletableFuture.failedStage(noLeader())
+        ? CompletableFuture.failedStage(RaftOutcomes.noLeader())
         : leaderConnection
             .submit(leader, unstamped, timeoutMillis)
             .thenCompose(done -> applyWaiters.await(done.index()).thenApply(_ -> done));
@@ -237,7 +237,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   public CompletionStage<Applied> proposeFor(byte[] unstamped) {
     Consensus<Command.Result> log = consensus;
     if (log == null || !log.status().leads()) {
-      return CompletableFuture.failedStage(noLeader());
+      return CompletableFuture.failedStage(RaftOutcomes.noLeader());
     }
     Command command;
     try {
@@ -286,15 +286,14 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
             _ ->
                 knowsAllStamps
                     ? stampAndPropose(log, unstamped)
-                    : CompletableFuture.failedStage(noLeader()));
+                    : CompletableFuture.failedStage(RaftOutcomes.noLeader()));
   }
 
   private CompletionStage<Applied> stampAndPropose(
       Consensus<Command.Result> log, byte[] unstamped) {
     ClusterClock now = clock;
     long stamp = (now == null ? initialClock() : now).stamp(scheduler.nanos());
-    return log.propose(CommandCodec.stamp(unstamped, stamp))
-        .thenCompose(ReplicatedCatalog::outcome);
+    return log.propose(CommandCodec.stamp(unstamped, stamp)).thenCompose(RaftOutcomes::outcome);
   }
 
   /**
@@ -308,37 +307,6 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
       initialClock = first;
     }
     return first;
-  }
-
-  private static CompletionStage<Applied> outcome(ProposalResult<Command.Result> answer) {
-    return switch (answer) {
-      case ProposalResult.Applied<Command.Result> a ->
-          CompletableFuture.completedStage(new Applied(a.index(), a.result()));
-      case ProposalResult.Failed<Command.Result> f ->
-          CompletableFuture.failedStage(failure(f.why()));
-    };
-  }
-
-  private static CommandFailure noLeader() {
-    return new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader");
-  }
-
-  private static CommandFailure failure(Outcome.Failure why) {
-    return switch (why) {
-      case Outcome.NotLeader _ -> noLeader();
-      case Outcome.Indeterminate i ->
-          new CommandFailure(CommandFailure.Kind.INDETERMINATE, i.why());
-      case Outcome.Rejected r -> new CommandFailure(kind(r.reason()), r.why());
-    };
-  }
-
-  private static CommandFailure.Kind kind(Outcome.Reason reason) {
-    return switch (reason) {
-      case BUSY -> CommandFailure.Kind.BUSY;
-      case STORAGE_FULL -> CommandFailure.Kind.STORAGE_FULL;
-      case TOO_LARGE -> CommandFailure.Kind.TOO_LARGE;
-      case MEMBERS -> throw new IllegalStateException("a command changes no members");
-    };
   }
 
   @Override

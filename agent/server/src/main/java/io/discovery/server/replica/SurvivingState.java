@@ -15,7 +15,8 @@ import java.io.InputStream;
  * applied, because no server is left that could tell which ones were committed. Used by one thread.
  */
 public final class SurvivingState {
-  private final CatalogStateMachine stateMachine = new CatalogStateMachine((_, _, _, _, _) -> {});
+  private final CatalogStateMachine stateMachine =
+      new CatalogStateMachine(Applier.STANDARD, (_, _, _, _, _) -> {});
 
   /**
    * Applies the log.

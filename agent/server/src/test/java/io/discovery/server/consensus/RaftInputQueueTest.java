@@ -25,7 +25,7 @@ class RaftInputQueueTest {
 
   private boolean wakes(Delays delays, Runnable post) {
     var _ = queue.drain();
-    assertTrue(queue.sleep(delays, false));
+    assertTrue(queue.suspend(delays, false));
     wakes = 0;
     post.run();
     return wakes > 0;
@@ -73,7 +73,7 @@ class RaftInputQueueTest {
   void inputsDuringAStepKeepTheThreadAwake() {
     propose(1, 1);
     assertEquals(0, wakes);
-    assertTrue(queue.sleep(PROPOSALS, false));
-    assertFalse(queue.sleep(Delays.NONE, false));
+    assertTrue(queue.suspend(PROPOSALS, false));
+    assertFalse(queue.suspend(Delays.NONE, false));
   }
 }

@@ -57,7 +57,11 @@ class RefusedCommandsTest {
   void aCommandThatExceedsTheStateLimitIsNotProposed(@TempDir Path directory) throws IOException {
     try (ReplicatedCatalog catalog =
         new ReplicatedCatalog(
-            Scheduler.SYSTEM, _ -> "", LeaderConnection.NONE, new StateSizeLimit(0))) {
+            Scheduler.SYSTEM,
+            _ -> "",
+            LeaderConnection.NONE,
+            new StateSizeLimit(0),
+            Applier.STANDARD)) {
       open(catalog, directory);
       Object _ =
           catalog

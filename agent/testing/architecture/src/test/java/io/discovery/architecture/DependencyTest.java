@@ -84,9 +84,13 @@ class DependencyTest {
   }
 
   @Test
-  void theSimulatorDependsOnlyOnCoresAndHistory() {
+  void theSimulatorDependsOnlyOnCoresTheServersShellAndHistory() {
     dependsOnlyOn(
         ModuleClasses.SIMULATOR,
+        "io.discovery.runtime..",
+        "io.discovery.rpc..",
+        "io.discovery.backend..",
+        "io.discovery.server..",
         ModuleClasses.RAFT,
         ModuleClasses.LOCALSTATE,
         ModuleClasses.DOCUMENT,

@@ -96,7 +96,13 @@ final class AgentServerConnection implements ServerConnection {
                     : new CommandOutcome.Done(applied.index());
             case Call.Refused no -> new CommandOutcome.Failed(no.why());
             case Call.Unknown _ -> new CommandOutcome.Failed("outcome unknown");
-            case Call.Read _, Call.Write _, Call.Renew _, Call.Shown _, Call.Renewed _ ->
+            case Call.Forwarded _,
+                Call.Replied _,
+                Call.Read _,
+                Call.Write _,
+                Call.Renew _,
+                Call.Shown _,
+                Call.Renewed _ ->
                 throw new IllegalStateException("not an answer to an agent: " + answer);
           });
     }

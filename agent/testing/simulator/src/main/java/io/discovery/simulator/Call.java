@@ -2,6 +2,7 @@ package io.discovery.simulator;
 
 import io.discovery.catalog.Command;
 import io.discovery.raft.ReadConsistency;
+import io.discovery.rpc.Reply;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -47,17 +48,14 @@ sealed interface Call {
   /** The request may or may not have been applied. */
   record Unknown(long number) implements Call {}
 
-  /** The same message with another number, for a server that forwards it. */
-  default Call numbered(long another) {
-    return switch (this) {
-      case Read c -> new Read(another, c.key(), c.guarantee());
-      case Write c -> new Write(another, c.command());
-      case Renew c -> new Renew(another, c.session());
-      case Shown c -> new Shown(another, c.register());
-      case Applied c -> new Applied(another, c.index(), c.result());
-      case Renewed c -> new Renewed(another, c.exists());
-      case Refused c -> new Refused(another, c.why(), c.hint());
-      case Unknown _ -> new Unknown(another);
-    };
+  /** A call of one server to another. */
+  record Forwarded(long number, io.discovery.rpc.Call call) implements Call {}
+
+  /** The reply of that server. */
+  record Replied(long number, Reply reply) implements Call {
+    @Override
+    public String toString() {
+      return "Replied[number=%d, %s]".formatted(number, reply.status());
+    }
   }
 }

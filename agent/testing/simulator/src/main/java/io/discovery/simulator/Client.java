@@ -313,7 +313,12 @@ final class Client {
         return;
       }
       case Call.Unknown _ -> calls().forEach(history::abandon);
-      case Call.Read _, Call.Write _, Call.Renew _, Call.Renewed _ ->
+      case Call.Forwarded _,
+          Call.Replied _,
+          Call.Read _,
+          Call.Write _,
+          Call.Renew _,
+          Call.Renewed _ ->
           throw new IllegalStateException("not an answer to a client: " + message);
     }
     if (world.now() >= workloadUntil) {

@@ -382,7 +382,7 @@ final class Cluster implements CommittedHistory.Watcher {
       if (server.checker().isTailCut()) {
         return "s%d has not caught up after its log was cut".formatted(server.slot());
       }
-      long behind = leading.state().index() - process.state().index();
+      long behind = leading.published().index() - process.published().index();
       if (behind > MAX_BEHIND) {
         return "s%d is %d entries behind".formatted(server.slot(), behind);
       }

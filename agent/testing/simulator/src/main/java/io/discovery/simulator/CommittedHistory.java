@@ -5,19 +5,17 @@ import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.CommandCodec;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.SnapshotCodec;
 import io.discovery.catalog.Topic;
 import io.discovery.raft.Configuration;
 import io.discovery.raft.Entry;
 import io.discovery.simulator.locks.LockChecker;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
+import java.util.zip.CRC32C;
 
 /**
  * The committed entries and the state after each. The first server that applies an entry records
@@ -50,8 +48,15 @@ final class CommittedHistory {
    *
    * @param seenInTerm the term of the first server that applied it
    */
-  record AppliedEntry(
-      Entry entry, Snapshot before, Snapshot after, Command.Result result, long seenInTerm) {}
+  record AppliedEntry(Entry entry, Snapshot before, ApplyResult outcome, long seenInTerm) {
+    Snapshot after() {
+      return outcome.next();
+    }
+
+    Command.Result result() {
+      return outcome.result();
+    }
+  }
 
   /** Receives the committed changes. */
   interface Watcher {
@@ -66,11 +71,6 @@ final class CommittedHistory {
   private final Watcher watcher;
   private final LongSupplier now;
   private final List<AppliedEntry> appliedEntries = new ArrayList<>();
-
-  /**
-   * The bytes of the snapshots that were read, by last entry, so that equal bytes are decoded once.
-   */
-  private final Map<Long, byte[]> decoded = new HashMap<>();
 
   /** The committed configurations, by index. */
   private final TreeMap<Long, Configuration> configurations = new TreeMap<>();
@@ -197,7 +197,7 @@ final class CommittedHistory {
   private AppliedEntry append(long term, Snapshot state, Entry entry) {
     ApplyResult applied = apply(state, entry);
     Snapshot next = applied.next();
-    AppliedEntry recorded = new AppliedEntry(entry, state, next, applied.result(), term);
+    AppliedEntry recorded = new AppliedEntry(entry, state, applied, term);
     appliedEntries.add(recorded);
     time(state.clusterTime(), next.clusterTime());
     for (Topic topic : TOPICS) {
@@ -262,25 +262,15 @@ final class CommittedHistory {
     return index == 0 ? Snapshot.EMPTY : recorded(index).after();
   }
 
-  /** The state after an entry, if these bytes are known to be its snapshot. */
-  @Nullable Snapshot known(long index, byte[] bytes) {
-    return Arrays.equals(decoded.get(index), bytes) ? after(index) : null;
-  }
-
-  /**
-   * A server has read a snapshot. Returns the recorded state.
-   *
-   * @param bytes the content of the snapshot
-   */
-  Snapshot restored(Snapshot found, byte[] bytes) {
+  /** Checks a state that a server has published or read from a snapshot. */
+  void check(Snapshot found) {
     long index = found.index();
     Violation.unless(
         index <= appliedEntries.size(),
-        () -> "there is a snapshot of index %d, which was never applied".formatted(index));
-    Snapshot known = after(index);
-    checkEqual(known, found);
-    decoded.put(index, bytes);
-    return known;
+        () -> "there is a state of index %d, which was never applied".formatted(index));
+    if (!isIdentical(after(index), found)) {
+      checkEqual(after(index), found);
+    }
   }
 
   /** Checks that a state equals the recorded one. */
@@ -289,6 +279,12 @@ final class CommittedHistory {
         known.equals(found),
         () ->
             "the state at index %d has hash %08x, but had %08x before"
-                .formatted(found.index(), Catalog.hash(found), Catalog.hash(known)));
+                .formatted(found.index(), hash(found), hash(known)));
+  }
+
+  private static long hash(Snapshot snapshot) {
+    CRC32C crc = new CRC32C();
+    SnapshotCodec.records(snapshot).forEachRemaining(crc::update);
+    return crc.getValue();
   }
 }

@@ -70,7 +70,12 @@ final class LockServerConnection implements LockConnection {
           case Call.Renewed renewed -> renewed.exists() ? Answer.DONE : Answer.REFUSED;
           case Call.Refused _ -> Answer.NOT_NOW;
           case Call.Unknown _ -> Answer.UNKNOWN;
-          case Call.Read _, Call.Write _, Call.Renew _, Call.Shown _ ->
+          case Call.Forwarded _,
+              Call.Replied _,
+              Call.Read _,
+              Call.Write _,
+              Call.Renew _,
+              Call.Shown _ ->
               throw new IllegalStateException("not an answer to a lock client: " + answer);
         });
   }

@@ -22,6 +22,7 @@ import io.discovery.raft.log.StoredSnapshot;
 import io.discovery.raft.log.SurvivingLog;
 import io.discovery.raft.recovery.ClusterRecovery;
 import io.discovery.raft.recovery.SurvivingServer;
+import io.discovery.server.replica.CatalogSnapshots;
 import io.discovery.simulator.disk.SimulatedDisk;
 import io.discovery.simulator.world.RandomSource;
 import java.io.IOException;
@@ -154,7 +155,8 @@ final class RecoveryChecker {
     StoredSnapshot snapshot = log.snapshot();
     if (snapshot != null) {
       try (InputStream in = snapshot.open()) {
-        state = new Catalog(history, 0).read(snapshot.index(), in);
+        state = CatalogSnapshots.read(in);
+        history.check(state);
       }
     }
     for (Entry each : log.entries()) {
@@ -191,7 +193,7 @@ final class RecoveryChecker {
         recovery.term(),
         recovery.index(),
         alone,
-        Catalog.parts(state));
+        CatalogSnapshots.writer(state)::writePart);
     var _ = disk.losePower();
     try (LogStore store = LogStore.open(disk, identity)) {
       StoredSnapshot found = store.snapshot();

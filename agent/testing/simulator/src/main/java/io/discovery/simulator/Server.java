@@ -20,6 +20,11 @@ final class Server {
 
   private static final long MAX_DOWN_NANOS = 1_500_000_000;
 
+  /** Unwinds the step of a process that has ended. */
+  private static final class Ended extends Error {
+    private static final long serialVersionUID = 1L;
+  }
+
   /** Work of a process. */
   @FunctionalInterface
   interface Action {
@@ -180,6 +185,8 @@ final class Server {
   private void attempt(Action action) {
     try {
       action.run();
+    } catch (Ended e) {
+      // It has ended during a pause, and its restart is scheduled.
     } catch (Crash e) {
       coverage().add(Coverage.Counter.CRASHES_IN_AN_EVENT);
       crash(random.nextBoolean());
@@ -230,14 +237,7 @@ final class Server {
     stop();
   }
 
-  /**
-   * The process cannot continue. As in the agent, the outcome of all pending requests is unknown.
-   */
   private void stop() {
-    ServerProcess last = running;
-    if (last != null) {
-      last.lost();
-    }
     disk.killed();
     down();
   }
@@ -370,14 +370,17 @@ final class Server {
     pauseNanos = nanos;
   }
 
-  /** Called between two effects: whether the process is paused now. */
-  boolean pausesHere() {
+  /** Called between two effects. During a pause that begins here, all other events happen. */
+  void mayPause(ServerProcess process) {
     if (effectsToPause < 0 || --effectsToPause >= 0) {
-      return world.now() < pausedUntil;
+      return;
     }
     coverage().add(Coverage.Counter.PAUSES_IN_AN_EVENT);
     pause(pauseNanos);
-    return true;
+    world.runWithinEvent(pausedUntil - 1);
+    if (process != running) {
+      throw new Ended();
+    }
   }
 
   /** Flips a bit in a closed file, and optionally kills the process. */

@@ -1,8 +1,13 @@
 package io.discovery.simulator;
 
+import io.discovery.backend.clientrpc.LeaderCalls;
 import io.discovery.raft.MemberChange;
 import io.discovery.raft.Message;
+import io.discovery.rpc.Reply;
+import io.discovery.server.SessionRenewals;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 
 /** Receives the messages of other servers, clients and the operator for one server. */
 final class ServerEndpoint {
@@ -21,39 +26,61 @@ final class ServerEndpoint {
     ServerProcess process = server.running();
     if (process != null) {
       Message delivered = server.seams().received(message, process.status().term());
-      server.act(process, () -> process.receive(delivered));
+      server.act(process, () -> process.log().received(delivered));
     }
   }
 
   private void called(int from, Call call) {
     ServerProcess process = server.running();
-    if (process != null && call instanceof Call.Read read && process.readAtOnce(from, read)) {
+    if (process == null) {
+      refuse(from, call);
       return;
     }
-    boolean request =
-        call instanceof Call.Read || call instanceof Call.Write || call instanceof Call.Renew;
-    if (process == null) {
-      if (request) {
-        answer(from, new Call.Refused(call.number(), "connection refused", null));
-      }
-    } else if (request
-        && !(call instanceof Call.Read)
-        && cluster.kind().forwards()
-        && !cluster.isServer(from)) {
-      server.act(process, () -> process.clientRequest(from, call));
-    } else {
-      server.act(process, () -> process.called(from, call));
+    ClientRequests requests = new ClientRequests(server, process, from);
+    if (call instanceof Call.Read read && requests.readAtOnce(read)) {
+      return;
+    }
+    server.act(
+        process,
+        () -> {
+          switch (call) {
+            case Call.Read read -> requests.read(read);
+            case Call.Write write -> requests.write(write);
+            case Call.Renew renew -> requests.renew(renew);
+            case Call.Forwarded forwarded -> forwarded(process, from, forwarded);
+            case Call.Replied replied -> process.calls().replied(replied.number(), replied.reply());
+            default -> throw new Violation("a server gets the answer " + call);
+          }
+        });
+  }
+
+  private void refuse(int from, Call call) {
+    String why = "connection refused";
+    if (call instanceof Call.Forwarded) {
+      cluster.call(
+          server.slot(),
+          from,
+          new Call.Replied(call.number(), Reply.of(Reply.Status.NOT_LEADER, why)));
+    } else if (!(call instanceof Call.Replied)) {
+      cluster.call(server.slot(), from, new Call.Refused(call.number(), why, null));
     }
   }
 
-  /** Sends an answer to a client or server, which may be this server itself. */
-  void answer(int receiver, Call call) {
-    ServerProcess process = server.running();
-    if (receiver != server.slot()) {
-      cluster.call(server.slot(), receiver, call);
-    } else if (process != null) {
-      process.called(receiver, call);
-    }
+  private void forwarded(ServerProcess process, int from, Call.Forwarded forwarded) {
+    byte[] body = forwarded.call().body();
+    CompletionStage<Reply> reply =
+        switch (forwarded.call().method()) {
+          case SUBMIT -> process.catalog().proposeFor(body).handle(LeaderCalls::reply);
+          case RENEW -> SessionRenewals.renewed(process.sessions(), body);
+          default -> throw new Violation("an unexpected " + forwarded.call());
+        };
+    process.when(
+        reply,
+        (done, _) ->
+            cluster.call(
+                server.slot(),
+                from,
+                new Call.Replied(forwarded.number(), Objects.requireNonNull(done))));
   }
 
   /** The operator requests a membership change; the request is lost if the server is down. */
@@ -65,7 +92,9 @@ final class ServerEndpoint {
           process,
           () -> {
             if (cluster.mayChange(change)) {
-              process.change(change);
+              process.when(
+                  process.log().change(change),
+                  (result, _) -> server.log(() -> change + " ended with " + result));
             }
           });
     }
@@ -78,7 +107,7 @@ final class ServerEndpoint {
       server.log(() -> "transfer requested to " + Trace.of(to));
       server.coverage().add(Coverage.Counter.TRANSFERS);
       server.checks().terms().transferRequested(process.status().term(), to);
-      server.act(process, () -> process.transfer(to));
+      server.act(process, () -> process.log().transfer(to));
     }
   }
 }

@@ -1,75 +1,76 @@
 package io.discovery.simulator;
 
+import io.discovery.backend.LeaderRetry;
+import io.discovery.backend.sessions.SessionKeeper;
+import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.StateSizeLimit;
 import io.discovery.raft.Configuration;
-import io.discovery.raft.Input;
-import io.discovery.raft.MemberChange;
-import io.discovery.raft.Message;
-import io.discovery.raft.Output;
 import io.discovery.raft.RaftCore;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.RestoredState;
-import io.discovery.raft.Role;
 import io.discovery.raft.Settings;
 import io.discovery.raft.Status;
 import io.discovery.raft.log.LogSizes;
 import io.discovery.raft.log.LogStore;
 import io.discovery.raft.log.ServerIdentity;
+import io.discovery.runtime.Scheduler;
+import io.discovery.server.ConfirmedLeadership;
+import io.discovery.server.LeaderProxy;
+import io.discovery.server.SessionRenewals;
+import io.discovery.server.consensus.Consensus;
+import io.discovery.server.replica.ReplicatedCatalog;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
-import java.util.UUID;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One process of a server: core, log and catalog, which are called as the agent's threads call
- * them.
- */
+/** One process of a server: the agent's own classes on a simulated scheduler, disk and network. */
 final class ServerProcess {
   /** So small that a run reaches the end of segments and the limit of the log. */
   private static final LogSizes SIZES = new LogSizes(8 << 10, 1 << 10, 256 << 10, 4 << 10);
 
-  /** The delay between two threads, ns. */
-  private static final long MAX_HANDOVER_NANOS = 200_000;
+  /** The time from a fatal failure to the end of the process, in which it answers, ns. */
+  private static final long EXIT_NANOS = 1_000_000;
+
+  /** The trace takes the place of the agent's log. The field keeps the logger and its level. */
+  private static final Logger AGENT_LOG = Logger.getLogger("io.discovery");
+
+  static {
+    AGENT_LOG.setLevel(Level.OFF);
+  }
 
   private final Server server;
-  private final LocalClock clock;
-  private final PublishedStates publishedStates;
-  private final PendingRequests requests;
-  private final LeaderRouting routing;
-  private final SessionExpiry sessionExpiry;
-  private final EffectExecutor executor;
+  private final Scheduler scheduler;
+  private final LogStore store;
   private final RaftCore core;
+  private final CheckedCatalog checkedCatalog;
+  private final ProcessChecker checker;
+  private final ServerCalls calls;
+  private final LeaderProxy leader;
+  private final ReplicatedCatalog catalog;
+  private final SessionKeeper sessions;
+  private final SessionRenewals renewals;
   private final List<byte[]> ownProposals;
-  private final Deque<Input> inbox = new ArrayDeque<>();
-  private Status status;
-  private long lastIndex;
-  private @Nullable Status lastStatus;
-  private @Nullable StepEffects effects;
-  private boolean working;
-  private long leaseUntil = Output.NO_LEASE;
-  private long wakeAt = Output.NEVER;
-  private long alarmAt = Output.NEVER;
+  private @Nullable Consensus<Command.Result> log;
 
   /** Opens the log. The caller must call {@link #begin} next. */
   ServerProcess(Server server) throws IOException {
     this.server = server;
-    clock = server.newClock();
-    publishedStates = new PublishedStates(server, clock);
-    requests = new PendingRequests(server);
-    routing = new LeaderRouting(server, this, clock);
-    sessionExpiry = new SessionExpiry(server, this, clock, routing);
+    scheduler = new ProcessScheduler(server, this);
     ServerIdentity ifNew = new ServerIdentity(server.id(), server.cluster().identity());
-    LogStore store = LogStore.open(server.seams().disk(server.disk()), ifNew, SIZES);
+    store = LogStore.open(server.seams().disk(server.disk()), ifNew, SIZES);
     boolean torn = false;
     for (String notice : store.notices()) {
       server.log(() -> notice);
       torn |= notice.startsWith("torn tail");
     }
-    executor = new EffectExecutor(server, this, store, publishedStates, requests, this::answered);
     RestoredState found = store.takeRestored();
     server.checker().started(found, server.initial(), torn);
     RestoredState restored = server.seams().restored(found, torn);
@@ -84,246 +85,105 @@ final class ServerProcess {
             server.features(),
             server.seams().rules());
     core = new RaftCore(settings, restored);
-    status = new Status(0, Role.FOLLOWER, null, server.initial(), true);
+    checkedCatalog = new CheckedCatalog(server, this);
+    checker = new ProcessChecker(server, this, core, checkedCatalog);
+    calls = new ServerCalls(server, scheduler);
+    String address = calls.address(server.id());
+    leader = new LeaderProxy(scheduler, server.id(), address, calls);
+    catalog =
+        new ReplicatedCatalog(
+            scheduler, leader::address, leader, StateSizeLimit.NONE, checkedCatalog);
+    sessions = new SessionKeeper(scheduler, catalog, new ConfirmedLeadership(catalog, address));
+    renewals = new SessionRenewals(leader, catalog, sessions, new LeaderRetry(scheduler));
   }
 
-  /** Carries out the first step. */
+  /** Restores the snapshot, makes the first step and starts the loops. */
   void begin() throws IOException {
-    step(new Input.TimePassed());
+    Consumer<String> fatal = why -> server.after(this, EXIT_NANOS, () -> checker.exit(why));
+    Consensus<Command.Result> started =
+        catalog.start(
+            machine ->
+                Consensus.start(
+                    scheduler,
+                    store,
+                    core,
+                    checkedCatalog.around(machine),
+                    checker,
+                    checker,
+                    fatal));
+    leader.follow(started);
+    log = started;
+    if (server.cluster().kind().forwards()) {
+      sessions.start();
+    }
+  }
+
+  /** Called before each effect of the shell: the process may end or pause here. */
+  void effect() {
+    server.disk().countdown().countEffect();
+    if (log != null) {
+      server.mayPause(this);
+    }
+  }
+
+  /** The process has become the leader. */
+  void elected() {
+    for (byte[] each : ownProposals) {
+      server.after(
+          this,
+          0,
+          () -> {
+            var _ = log().propose(each);
+          });
+    }
+    ownProposals.clear();
+  }
+
+  Consensus<Command.Result> log() {
+    return Objects.requireNonNull(log);
+  }
+
+  ReplicatedCatalog catalog() {
+    return catalog;
+  }
+
+  SessionKeeper sessions() {
+    return sessions;
+  }
+
+  SessionRenewals renewals() {
+    return renewals;
+  }
+
+  ServerCalls calls() {
+    return calls;
   }
 
   Status status() {
-    return status;
+    return checker.status();
   }
 
-  Snapshot state() {
-    return executor.state();
-  }
-
-  void receive(Message message) throws IOException {
-    step(new Input.Received(message));
-  }
-
-  /** A client or server sends a request to this process as leader, or an answer. */
-  void called(int from, Call call) {
-    switch (call) {
-      case Call.Read read -> read(from, read);
-      case Call.Write write -> write(from, write);
-      case Call.Renew renew -> sessionExpiry.renew(from, renew);
-      case Call.Shown _, Call.Applied _, Call.Renewed _, Call.Refused _, Call.Unknown _ ->
-          routing.answered(call);
-    }
-  }
-
-  /** A client sends a request that may be forwarded to the leader. */
-  void clientRequest(int client, Call call) {
-    routing.clientRequest(client, call);
-  }
-
-  /** Checks whether the leader of this moment is still the leader. */
-  void confirm(ReadConsistency guarantee, Consumer<Boolean> callback) {
-    if (requests.confirm(guarantee, callback)) {
-      later();
-    }
-  }
-
-  private void read(int client, Call.Read read) {
-    if (requests.read(client, read)) {
-      later();
-    }
-  }
-
-  /**
-   * Answers a read from the lease. In the agent, other threads than the core's do this, even while
-   * that one is paused. Returns whether the read was answered.
-   */
-  boolean readAtOnce(int client, Call.Read read) {
-    long now = clock.now();
-    boolean may = read.guarantee() == ReadConsistency.LEASE && now < leaseUntil;
-    if (may) {
-      Snapshot seen = publishedStates.visible();
-      server.checker().publishedRead(status, seen.index());
-      requests.readAtOnce(client, read, seen);
-    }
-    return may;
-  }
-
-  /**
-   * A new leader waits until it has applied the stamps of its predecessors, as in the agent. Runs
-   * without forwarding have no lock delays, and test the core with proposals in every state.
-   */
-  private void write(int client, Call.Write write) {
-    if (publishedStates.knowsAllStamps(status)) {
-      propose(client, write, true);
-    } else if (!server.cluster().kind().forwards() || !server.seams().awaitsEarlierStamps()) {
-      propose(client, write, publishedStates.hasClock());
-    } else if (status.leads()) {
-      confirm(
-          ReadConsistency.LEASE,
-          led -> propose(client, write, led && publishedStates.knowsAllStamps(status)));
-    } else {
-      propose(client, write, false);
-    }
-  }
-
-  private void propose(int client, Call.Write write, boolean mayStamp) {
-    if (!mayStamp) {
-      server
-          .endpoint()
-          .answer(client, new Call.Refused(write.number(), "not the leader yet", null));
-    } else if (requests.write(client, write, publishedStates.stamp())) {
-      later();
-    }
-  }
-
-  void change(MemberChange change) throws IOException {
-    step(requests.change(change));
-  }
-
-  void transfer(UUID to) throws IOException {
-    step(new Input.Transfer(to));
-  }
-
-  /** Requests that arrive at the same time are combined into one step. */
-  private void later() {
-    server.after(
-        this,
-        server.random().between(0, MAX_HANDOVER_NANOS),
-        () -> {
-          for (Input each : requests.inputs()) {
-            step(each);
-          }
-        });
-  }
-
-  /** The log has finished a task. */
-  private void answered(Input input) {
-    inbox.add(input);
-    try {
-      work();
-    } catch (IOException e) {
-      throw new IllegalStateException("only reading a snapshot can fail like this", e);
-    }
-  }
-
-  private void step(Input input) throws IOException {
-    inbox.add(input);
-    work();
-  }
-
-  /**
-   * Processes one input after the other, each with all its effects; the process may pause between
-   * them.
-   */
-  private void work() throws IOException {
-    if (working) {
-      return;
-    }
-    working = true;
-    try {
-      while (finishEffects()) {
-        Input next = inbox.poll();
-        if (next == null) {
-          return;
-        }
-        effects = effects(next);
-      }
-    } finally {
-      working = false;
-    }
-  }
-
-  /** Carries out the remaining effects of the current step. Returns whether they are finished. */
-  private boolean finishEffects() throws IOException {
-    StepEffects current = effects;
-    while (current != null) {
-      if (server.pausesHere()) {
-        server.after(this, 0, this::work);
-        return false;
-      }
-      if (!current.next()) {
-        leaseUntil = current.leaseUntil();
-        if (current.applied() > 0) {
-          inbox.addFirst(new Input.Applied(current.applied()));
-        }
-        current = null;
-        publishedChanged();
-      }
-      effects = current;
-    }
-    return true;
+  Configuration configuration() {
+    return status().configuration();
   }
 
   /** The state that readers get. */
   Snapshot published() {
-    return publishedStates.visible();
+    return catalog.published().snapshot();
   }
 
-  /** Reports a new published state or another leader to routing and sessions. */
-  private void publishedChanged() {
-    Snapshot now = published();
-    if (server.cluster().kind().forwards()
-        && (now.index() != lastIndex || !status.equals(lastStatus))) {
-      lastIndex = now.index();
-      lastStatus = status;
-      routing.published(now);
-      sessionExpiry.publishedChanged();
-    }
+  /** Checks whether the published state is current. */
+  void confirm(ReadConsistency guarantee, Consumer<Boolean> callback) {
+    when(
+        log().read(guarantee),
+        (failure, _) -> callback.accept(failure != null && failure.isEmpty()));
   }
 
-  private StepEffects effects(Input input) {
-    executor.before(input);
-    boolean delayable =
-        input instanceof Input.Persisted && clock.now() < wakeAt && core.delaysPersisted();
-    Output output = core.step(clock.now(), input);
-    if (delayable) {
-      server.checker().delayable(status, output);
-    }
-    if (server.world().isTraced()) {
-      server.log(() -> Trace.of(input) + " > " + Trace.of(output));
-    }
-    Status before = status;
-    status = output.status();
-    server.checker().stepped(this, input, before, output);
-    executor.status(status);
-    wakeAt(output.wakeAt());
-    if (status.leads() && !before.leads() && !ownProposals.isEmpty()) {
-      inbox.add(requests.own(ownProposals));
-      ownProposals.clear();
-    }
-    StepEffects next = new StepEffects(output, executor);
-    leaseUntil = server.seams().leaseWhileSending(next.applied() > 0, next.leaseUntil());
-    return next;
-  }
-
-  /** An alarm that is too early sets the next one, so there is seldom more than one. */
-  private void wakeAt(long time) {
-    wakeAt = time;
-    if (time < alarmAt) {
-      alarmAt = time;
-      server.after(this, clock.until(time), () -> alarm(time));
-    }
-  }
-
-  private void alarm(long time) throws IOException {
-    if (time != alarmAt) {
-      return;
-    }
-    alarmAt = Output.NEVER;
-    if (clock.now() >= wakeAt) {
-      step(new Input.TimePassed());
-    } else {
-      wakeAt(wakeAt);
-    }
-  }
-
-  /** The configuration in this process. */
-  Configuration configuration() {
-    return status.configuration();
-  }
-
-  /** The log cannot be written any more. */
-  void lost() {
-    requests.lost();
+  /** Continues in another event, as the agent does on an event loop. A stage hides violations. */
+  <T extends @Nullable Object> void when(
+      CompletionStage<T> stage, BiConsumer<@Nullable T, @Nullable Throwable> next) {
+    var _ =
+        stage.whenComplete(
+            (result, failure) -> server.after(this, 0, () -> next.accept(result, failure)));
   }
 }

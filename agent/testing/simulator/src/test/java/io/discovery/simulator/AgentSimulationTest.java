@@ -45,7 +45,7 @@ class AgentSimulationTest {
    */
   @Test
   void aRestoredCheckIsDeregisteredAfterItsServiceHasChanged() {
-    var _ = SimulationRunner.seed(2_013_015_499L, LockBug.STAMPS_BEFORE_EARLIER_STAMPS_ARE_APPLIED);
+    var _ = SimulationRunner.seed(2_013_015_499L);
   }
 
   /**

@@ -10,28 +10,19 @@ import io.discovery.catalog.PendingRestore;
 import io.discovery.catalog.Sessions;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
-import io.discovery.catalog.leader.SessionTimers;
 import io.discovery.raft.Message;
 import io.discovery.raft.recovery.ClusterRecovery;
 import io.discovery.raft.recovery.SurvivingServer;
-import io.discovery.raft.retry.AttemptResult;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import org.pcollections.PSortedMap;
 
 /**
- * Bugs in forwarding, sessions, locks, restores and recoveries. Runs of {@link Kind#LOCKS} must
- * detect them.
+ * Bugs in reads, sessions, locks, restores and recoveries. Runs of {@link Kind#LOCKS} must detect
+ * them.
  */
 enum LockBug implements BugSeams {
-  /** A request without an answer is repeated at the next leader. */
-  REPEATS_UNANSWERED_REQUESTS {
-    @Override
-    public AttemptResult ended(AttemptResult ending) {
-      return ending == AttemptResult.UNKNOWN ? AttemptResult.NO_LEADER : ending;
-    }
-  },
   /**
    * A follower learns the index that a read requires, but does not wait until it has applied it.
    */
@@ -41,28 +32,6 @@ enum LockBug implements BugSeams {
       return message instanceof Message.ReadIndexReply m
           ? new Message.ReadIndexReply(m.from(), m.to(), m.term(), m.ticket(), 1)
           : message;
-    }
-  },
-  /** A deposed leader that was paused continues to renew sessions. */
-  SESSION_RENEWED_BY_A_DEPOSED_LEADER {
-    @Override
-    public boolean confirmsRenewals() {
-      return false;
-    }
-  },
-  /** A new leader continues the session timers that have run since its start. */
-  TIMERS_NOT_RESET_BY_A_NEW_LEADER {
-    @Override
-    public SessionTimers.Input.Seen seen(SessionTimers.Input.Seen seen) {
-      return new SessionTimers.Input.Seen(true, ledSince(seen.snapshot(), 1));
-    }
-
-    @Override
-    public Command expires(Command.SessionExpire command, SessionTimers.Input.Seen seen) {
-      return seen.leads()
-          ? new Command.SessionExpire(
-              command.session(), command.created(), seen.snapshot().termStart())
-          : command;
     }
   },
   /** A session expires because an earlier leader requested it. */
@@ -77,20 +46,6 @@ enum LockBug implements BugSeams {
               applied.next().clusterTime(),
               new Command.SessionDestroy(expire.session()))
           : applied;
-    }
-  },
-  /** A new leader with a fast clock makes the cluster's time jump. */
-  LOCK_DELAY_CUT_SHORT_BY_A_FAST_CLOCK {
-    @Override
-    public boolean followsTime() {
-      return false;
-    }
-  },
-  /** A new leader stamps by its own clock, although a restarted predecessor was far behind it. */
-  STAMPS_BEFORE_EARLIER_STAMPS_ARE_APPLIED {
-    @Override
-    public boolean awaitsEarlierStamps() {
-      return false;
     }
   },
   /** A restore ends the lock delay of earlier holders. */
@@ -203,25 +158,5 @@ enum LockBug implements BugSeams {
             now.upgraded(),
             now.restoring());
     return new ApplyResult(next, applied.result(), applied.changed());
-  }
-
-  private static Snapshot ledSince(Snapshot state, long index) {
-    return new Snapshot(
-        state.index(),
-        state.clusterTime(),
-        state.featureLevel(),
-        index,
-        state.registry(),
-        state.kv(),
-        state.sessions(),
-        state.lockDelays(),
-        state.autopilot(),
-        state.gossipKeys(),
-        state.acl(),
-        state.git(),
-        state.alerts(),
-        state.queries(),
-        state.upgraded(),
-        state.restoring());
   }
 }

@@ -1,7 +1,6 @@
 package io.discovery.simulator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.EnumMap;
@@ -41,17 +40,6 @@ class LockSimulationTest {
             assertTrue(
                 coverage.of(what) * 100 >= count * RUNS,
                 what + ": " + coverage.of(what) + " in " + RUNS + " runs"));
-  }
-
-  @Test
-  void clusterTimeDoesNotJumpAfterTheTermOfARestartedLeader() {
-    long seed = 1_013_000_007L;
-    Violation violation =
-        assertThrows(
-            Violation.class,
-            () -> SimulationRunner.seed(seed, LockBug.STAMPS_BEFORE_EARLIER_STAMPS_ARE_APPLIED));
-    assertTrue(String.valueOf(violation.getMessage()).contains("cluster time jumps"));
-    var _ = SimulationRunner.seed(seed);
   }
 
   @Test

@@ -4,11 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Plants bugs and verifies that the simulation detects each of them. */
 class PlantedBugTest {
@@ -48,9 +55,32 @@ class PlantedBugTest {
     planted.addAll(List.of(ServerBug.values()));
     planted.addAll(List.of(LockBug.values()));
     planted.addAll(List.of(AgentBug.values()));
+    assertDetected(
+        planted,
+        bug -> search(bug, kind(bug), (first, most) -> SimulationRunner.search(bug, first, most)));
+  }
+
+  @Test
+  void everyBugInTheShellIsDetected(@TempDir Path directory) throws InterruptedException {
+    assertDetected(
+        List.of(ShellBug.values()),
+        bug -> {
+          try {
+            PatchedShell shell =
+                new PatchedShell(bug, Files.createDirectory(directory.resolve(bug.name())));
+            return search(bug, bug.kind, shell::search);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
+  }
+
+  private static <T> void assertDetected(
+      List<T> planted, Function<T, SimulationRunner.Found> search) throws InterruptedException {
     SimulationRunner.Found[] found = new SimulationRunner.Found[planted.size()];
-    ParallelRuns.each(planted.size(), i -> () -> found[(int) i] = search(planted.get((int) i)));
-    List<BugSeams> missed = new ArrayList<>();
+    ParallelRuns.each(
+        planted.size(), i -> () -> found[(int) i] = search.apply(planted.get((int) i)));
+    List<T> missed = new ArrayList<>();
     StringBuilder table = new StringBuilder();
     for (int i = 0; i < found.length; i++) {
       table.append(line(planted.get(i), found[i]));
@@ -62,25 +92,31 @@ class PlantedBugTest {
     assertEquals(List.of(), missed, "not detected within " + RUNS + " runs");
   }
 
-  private static SimulationRunner.Found search(BugSeams planted) {
-    Kind kind =
-        switch (planted) {
-          case LockBug _ -> Kind.LOCKS;
-          case AgentBug _ -> Kind.AGENTS;
-          default -> Kind.REGISTERS;
-        };
+  private static Kind kind(BugSeams planted) {
+    return switch (planted) {
+      case LockBug _ -> Kind.LOCKS;
+      case AgentBug _ -> Kind.AGENTS;
+      default -> Kind.REGISTERS;
+    };
+  }
+
+  /**
+   * @param runs tries so many seeds from the first one on
+   */
+  private static SimulationRunner.Found search(
+      Object planted, Kind kind, BiFunction<Long, Integer, SimulationRunner.Found> runs) {
     long first = kind.firstSeed() + FIRST;
     int slot = DETECTED_AT.getOrDefault(name(planted), 0);
     if (slot > 0) {
-      SimulationRunner.Found there = SimulationRunner.search(planted, first + slot - 1, 1);
+      SimulationRunner.Found there = runs.apply(first + slot - 1, 1);
       if (there.seeds() > 0) {
         return new SimulationRunner.Found(slot, there.how());
       }
     }
-    return SimulationRunner.search(planted, first, RUNS);
+    return runs.apply(first, RUNS);
   }
 
-  private static String name(BugSeams bug) {
+  private static String name(Object bug) {
     return bug.toString().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
@@ -89,7 +125,7 @@ class PlantedBugTest {
     ParallelRuns.each(RUNS_WITHOUT_BUG, i -> () -> SimulationRunner.seed(FIRST + i));
   }
 
-  private static String line(BugSeams bug, SimulationRunner.Found found) {
+  private static String line(Object bug, SimulationRunner.Found found) {
     String how = found.how().lines().findFirst().orElse("");
     return "%-40s %5d  %s%n"
         .formatted(name(bug), found.seeds(), how.substring(0, Math.min(how.length(), MAX_SHOWN)));
@@ -98,13 +134,11 @@ class PlantedBugTest {
   @Test
   void aViolationNamesItsSeedAndTheCommandToRepeatIt() {
     Violation violation =
-        assertThrows(
-            Violation.class,
-            () -> SimulationRunner.seed(FIRST, ServerBug.SNAPSHOT_DROPS_LAST_ENTRY));
+        assertThrows(Violation.class, () -> SimulationRunner.seed(FIRST, ServerBug.LOG_NOT_SYNCED));
     String message = String.valueOf(violation.getMessage());
     for (String part :
         List.of(
-            "seed " + FIRST + ": the state at index ",
+            "seed " + FIRST + ": ",
             SimulationRunner.replay(FIRST),
             "the end of the trace:",
             " LEADER leader=",

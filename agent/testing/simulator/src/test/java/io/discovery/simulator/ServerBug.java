@@ -5,48 +5,21 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.KvStore;
 import io.discovery.catalog.PendingRestore;
 import io.discovery.catalog.Snapshot;
-import io.discovery.raft.Configuration;
 import io.discovery.raft.Entry;
 import io.discovery.raft.HardState;
-import io.discovery.raft.Input;
 import io.discovery.raft.Message;
-import io.discovery.raft.Outcome;
-import io.discovery.raft.Output;
-import io.discovery.raft.Persist;
 import io.discovery.raft.RestoredState;
 import io.discovery.raft.log.Disk;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Bugs that systems of this kind have had in the environment of the core: in the log, the disk, or
- * the code that carries out effects. The product has none of them.
+ * Bugs that systems of this kind have had in the environment of the core: in the log, the disk or
+ * the network. The product has none of them.
  */
 enum ServerBug implements BugSeams {
-  /** The log confirms a write when it is requested instead of when it is done. */
-  ACKNOWLEDGED_BEFORE_WRITTEN {
-    @Override
-    public Input beforePersisting(Persist asked) {
-      return new Input.Persisted(asked.term(), asked.index());
-    }
-
-    @Override
-    public @Nullable Input afterPersisting(Input answer, Persist newest) {
-      return answer instanceof Input.Persisted ? null : answer;
-    }
-  },
-  /** The log confirms the last request instead of the last write. */
-  CONFIRMS_THE_LAST_REQUEST {
-    @Override
-    public Input afterPersisting(Input answer, Persist newest) {
-      return answer instanceof Input.Persisted
-          ? new Input.Persisted(newest.term(), newest.index())
-          : answer;
-    }
-  },
   /** Records are written without a sync. */
   LOG_NOT_SYNCED {
     @Override
@@ -87,52 +60,6 @@ enum ServerBug implements BugSeams {
     @Override
     public Disk disk(Disk disk) {
       return new LossyDisk(disk, "log-", Set.of(LossyDisk.Effect.TRUNCATION));
-    }
-  },
-  /** A write that a full disk refused counts as written. */
-  FULL_DISK_ACKNOWLEDGED {
-    @Override
-    public Input afterPersisting(Input answer, Persist newest) {
-      return answer instanceof Input.NotPersisted
-          ? new Input.Persisted(newest.term(), newest.index())
-          : answer;
-    }
-  },
-  /** The server never checks whether a full disk has free space again. */
-  FREE_SPACE_NOT_DETECTED {
-    @Override
-    public boolean probesStorage() {
-      return false;
-    }
-  },
-  /** The snapshot lacks its last entry. */
-  SNAPSHOT_DROPS_LAST_ENTRY {
-    @Override
-    public Snapshot captured(Snapshot beforeLastEntry, Snapshot now) {
-      return new Snapshot(
-          now.index(),
-          now.clusterTime(),
-          now.featureLevel(),
-          now.termStart(),
-          beforeLastEntry.registry(),
-          beforeLastEntry.kv(),
-          beforeLastEntry.sessions(),
-          beforeLastEntry.lockDelays(),
-          beforeLastEntry.autopilot(),
-          beforeLastEntry.gossipKeys(),
-          beforeLastEntry.acl(),
-          beforeLastEntry.git(),
-          beforeLastEntry.alerts(),
-          beforeLastEntry.queries(),
-          beforeLastEntry.upgraded(),
-          beforeLastEntry.restoring());
-    }
-  },
-  /** The snapshot lacks a restore in progress. */
-  SNAPSHOT_LACKS_A_RESTORE {
-    @Override
-    public Snapshot captured(Snapshot beforeLastEntry, Snapshot now) {
-      return now.withoutRestore();
     }
   },
   /** Restored data keeps the indexes of the saved state. */
@@ -287,63 +214,6 @@ enum ServerBug implements BugSeams {
           ? new Message.HeartbeatReply(
               m.from(), m.to(), m.term(), m.round(), Cluster.FIRST_LEVEL + 9)
           : message;
-    }
-  },
-  /** Commands are stamped with the machine's wall clock. */
-  STAMPED_BY_THE_WALL_CLOCK {
-    @Override
-    public long stamp(long cluster, long wall) {
-      return wall;
-    }
-  },
-  /** Readers get the published state while other servers learn of newer entries. */
-  LEASE_VALID_WHILE_SENDING {
-    @Override
-    public long leaseWhileSending(boolean applies, long leaseUntil) {
-      return leaseUntil;
-    }
-  },
-  /** Votes and acknowledgements are sent before the state that they depend on is durable. */
-  SENT_BEFORE_DURABLE {
-    @Override
-    public boolean waits() {
-      return false;
-    }
-  },
-  /** A stored snapshot of the leader lacks the configuration. */
-  SNAPSHOT_WITHOUT_MEMBERS {
-    @Override
-    public Output.ChunkToStore stored(Output.ChunkToStore chunk) {
-      return new Output.ChunkToStore(
-          chunk.index(),
-          chunk.term(),
-          Configuration.NONE,
-          chunk.offset(),
-          chunk.bytes(),
-          chunk.last());
-    }
-  },
-  /** A leader's snapshot is stored, but does not replace the state. */
-  SNAPSHOT_DOES_NOT_REPLACE_THE_STATE {
-    @Override
-    public boolean putsInPlace() {
-      return false;
-    }
-  },
-  /** Writes are answered before they are visible to readers. */
-  ANSWERED_BEFORE_PUBLISHED {
-    @Override
-    public Snapshot published(Snapshot beforeLastBatch, Snapshot now) {
-      return beforeLastBatch;
-    }
-  },
-  /** An unknown outcome is reported as a refusal. */
-  UNKNOWN_REPORTED_AS_REFUSED {
-    @Override
-    public Outcome reported(Outcome outcome) {
-      return outcome instanceof Outcome.Indeterminate unknown
-          ? new Outcome.Rejected(Outcome.Reason.BUSY, unknown.why())
-          : outcome;
     }
   };
 

@@ -21,7 +21,7 @@ public final class LogWriter {
   private static final System.Logger LOG = System.getLogger("io.discovery.raft");
 
   private final LogTasks tasks;
-  private final Consumer<String> fatal;
+  private final Consumer<Throwable> fatal;
   private final Runnable wake;
 
   private final Object lock = new Object();
@@ -48,7 +48,7 @@ public final class LogWriter {
       LogStore store,
       LogTasks.Restorer restorer,
       Consumer<Input> inputs,
-      Consumer<String> fatal,
+      Consumer<Throwable> fatal,
       Runnable wake) {
     tasks =
         new LogTasks(
@@ -134,11 +134,7 @@ public final class LogWriter {
       }
       tasks.close();
     } catch (IOException | RuntimeException | Error e) {
-      LOG.log(System.Logger.Level.ERROR, "log cannot be written", e);
-      fatal.accept(
-          "the log cannot be written any more: "
-              + e
-              + "; acknowledged writes are safe; check the disk and start again");
+      fatal.accept(e);
     }
     closed = true;
     return false;

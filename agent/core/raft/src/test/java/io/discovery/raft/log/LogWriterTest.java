@@ -3,7 +3,6 @@ package io.discovery.raft.log;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.raft.Configuration;
@@ -102,8 +101,7 @@ class LogWriterTest {
     Files.delete(directory);
     log.persist(1, 100);
     log.finish();
-    String why = log.fatal.poll();
-    assertNotNull(why);
-    assertTrue(why.contains("the log cannot be written any more"), why);
+    assertInstanceOf(IOException.class, log.fatal.poll());
+    assertTrue(log.writer.isClosed());
   }
 }

@@ -21,7 +21,7 @@ final class TestLog {
   private static final long TERM = 1;
 
   final Queue<Input> answers = new ArrayDeque<>();
-  final Queue<String> fatal = new ArrayDeque<>();
+  final Queue<Throwable> fatal = new ArrayDeque<>();
   final List<byte[]> restored = new ArrayList<>();
   final LogWriter writer;
 

@@ -25,6 +25,9 @@ public final class World {
   private long now;
   private long happened;
 
+  /** The end of the innermost {@link #runUntil}. */
+  private long limit;
+
   /**
    * Creates a world at time 0.
    *
@@ -63,12 +66,23 @@ public final class World {
 
   /** Carries out all events up to this time, in order. */
   public void runUntil(long end) {
+    long outer = limit;
+    limit = end;
     while (events.size() > 0 && events.nextTime() <= end) {
       now = events.nextTime();
       happened++;
       events.remove().run();
     }
     now = Math.max(now, end);
+    limit = outer;
+  }
+
+  /**
+   * Suspends the current event and carries out the others up to this time, but not beyond the time
+   * at which an event that was suspended before must continue.
+   */
+  public void runWithinEvent(long end) {
+    runUntil(Math.min(end, limit));
   }
 
   /** Whether {@link #log} keeps its lines. */

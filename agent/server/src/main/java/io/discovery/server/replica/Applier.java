@@ -1,0 +1,28 @@
+package io.discovery.server.replica;
+
+import io.discovery.catalog.Apply;
+import io.discovery.catalog.ApplyResult;
+import io.discovery.catalog.CommandCodec;
+import io.discovery.catalog.Snapshot;
+
+/** Computes the state after an entry. The simulator does so once for all its servers. */
+public interface Applier {
+  /** Computes every entry. */
+  Applier STANDARD = new Applier() {};
+
+  /** Applies an entry with a command. */
+  default ApplyResult command(Snapshot before, long index, byte[] payload) {
+    CommandCodec.Stamped stamped = CommandCodec.decode(payload);
+    return Apply.apply(before, index, stamped.clusterTime(), stamped.command());
+  }
+
+  /** Applies the entry with which a leader begins its term. */
+  default Snapshot termStart(Snapshot before, long index) {
+    return Apply.skip(before, index);
+  }
+
+  /** Applies an entry with the members of the cluster. */
+  default Snapshot configuration(Snapshot before, long index, int featureLevel) {
+    return Apply.configured(before, index, featureLevel);
+  }
+}

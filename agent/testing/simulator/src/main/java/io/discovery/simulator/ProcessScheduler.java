@@ -1,0 +1,130 @@
+package io.discovery.simulator;
+
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/** The clocks, timers and threads of one process. Each timer and each step is an event. */
+final class ProcessScheduler implements Scheduler {
+  /** The longest time until a woken thread runs, ns. */
+  private static final long MAX_WAKE_NANOS = 200_000;
+
+  /** The loop whose steps wait for the disk. */
+  private static final String LOG_WRITER = "raft-log";
+
+  private final Server server;
+  private final ServerProcess process;
+  private final LocalClock clock;
+
+  ProcessScheduler(Server server, ServerProcess process) {
+    this.server = server;
+    this.process = process;
+    clock = server.newClock();
+  }
+
+  @Override
+  public long nanos() {
+    return clock.now();
+  }
+
+  @Override
+  public long millis() {
+    return server.wallMillis();
+  }
+
+  @Override
+  public RandomGenerator random() {
+    return () -> server.random().between(Long.MIN_VALUE, Long.MAX_VALUE - 1);
+  }
+
+  @Override
+  public Timer after(Duration delay, Runnable task) {
+    boolean[] cancelled = {false};
+    server.after(
+        process,
+        clock.until(nanos() + delay.toNanos()),
+        () -> {
+          if (!cancelled[0]) {
+            task.run();
+          }
+        });
+    return () -> cancelled[0] = true;
+  }
+
+  @Override
+  public Loop loop(String name, Loop.Step step) {
+    return new EventLoop(step, name.equals(LOG_WRITER));
+  }
+
+  private final class EventLoop implements Loop {
+    private final Step step;
+    private final boolean writes;
+    private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
+
+    /** The time of the next step, and of the next event. An early event sets another one. */
+    private long due = NEVER;
+
+    private long alarmAt = NEVER;
+
+    EventLoop(Step step, boolean writes) {
+      this.step = step;
+      this.writes = writes;
+    }
+
+    @Override
+    public void wake() {
+      if (due > nanos() + MAX_WAKE_NANOS) {
+        stepAt(nanos() + server.random().between(0, MAX_WAKE_NANOS));
+      }
+    }
+
+    @Override
+    public void wakeWithin(Duration delay) {
+      if (!delay.equals(UNTIL_WOKEN)) {
+        stepAt(nanos() + delay.toNanos());
+      }
+    }
+
+    private void stepAt(long time) {
+      due = Math.min(due, time);
+      if (due < alarmAt) {
+        long at = due;
+        alarmAt = at;
+        server.after(process, clock.until(at), () -> alarm(at));
+      }
+    }
+
+    private void alarm(long at) {
+      if (at != alarmAt || ended.isDone()) {
+        return;
+      }
+      alarmAt = NEVER;
+      if (nanos() < due) {
+        stepAt(due);
+        return;
+      }
+      due = NEVER;
+      Duration pause = step.run();
+      // The writer has taken a group, which its next step writes.
+      wakeWithin(writes && pause.isZero() ? Duration.ofNanos(server.writeNanos()) : pause);
+    }
+
+    @Override
+    public void close() {
+      ended.complete(null);
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Void> ended() {
+      return ended;
+    }
+
+    @Override
+    public boolean awaitEnd(Duration timeout) {
+      return ended.isDone();
+    }
+  }
+}

@@ -1,0 +1,186 @@
+package io.discovery.simulator;
+
+import io.discovery.catalog.Snapshot;
+import java.util.List;
+
+/**
+ * Bugs in the shell of a server. Each is an edit of one of the product's source files, which {@link
+ * PatchedShell} compiles and runs.
+ */
+public enum ShellBug {
+  /** A write counts as durable when it is requested, before its sync. */
+  ACKNOWLEDGED_BEFORE_THE_SYNC(
+      Kind.REGISTERS,
+      "server/consensus/RaftThread",
+      "writer.persist(persist);",
+      "writer.persist(persist); pendingWrites.completed(new Input.Persisted(persist.term(),"
+          + " persist.index()));"),
+
+  /** The log confirms the last request instead of the last write. */
+  CONFIRMS_THE_LAST_REQUEST(
+      Kind.REGISTERS,
+      "server/consensus/PendingWrites",
+      "latency.started(persist,",
+      "latency.started(last = persist,",
+      "synchronized void completed(Input result) {",
+      "Persist last; synchronized void completed(Input result) { if (result instanceof"
+          + " Input.Persisted) result = new Input.Persisted(last.term(), last.index());"),
+
+  /** A write that a full disk refused counts as written. */
+  FULL_DISK_ACKNOWLEDGED(
+      Kind.REGISTERS,
+      "server/consensus/PendingWrites",
+      "latency.started(persist,",
+      "latency.started(last = persist,",
+      "synchronized void completed(Input result) {",
+      "Persist last; synchronized void completed(Input result) { if (result instanceof"
+          + " Input.NotPersisted) result = new Input.Persisted(last.term(), last.index());"),
+
+  /** Votes and acknowledgements are sent before the state that they depend on is durable. */
+  SENT_BEFORE_DURABLE(
+      Kind.REGISTERS,
+      "server/consensus/PendingWrites",
+      "waiting.add(output.waiting());",
+      "output.waiting().forEach(each -> transport.send(List.of(each.message())));"),
+
+  /** The server never checks whether a full disk has free space again. */
+  FREE_SPACE_NOT_DETECTED(Kind.REGISTERS, "server/consensus/RaftThread", "writer.probe();", ""),
+
+  /** A snapshot has the state of the moment at which its first part is written. */
+  SNAPSHOT_CAPTURED_LATE(
+      Kind.REGISTERS,
+      "server/replica/CatalogStateMachine",
+      "return CatalogSnapshots.writer(snapshot);",
+      "SnapshotWriter[] late = {null}; return out -> (late[0] == null ? late[0] ="
+          + " CatalogSnapshots.writer(snapshot) : late[0]).writePart(out);"),
+
+  /** A snapshot lacks a restore in progress. */
+  SNAPSHOT_LACKS_A_RESTORE(
+      Kind.REGISTERS,
+      "server/replica/CatalogStateMachine",
+      "writer(snapshot)",
+      "writer(snapshot.withoutRestore())"),
+
+  /** A stored snapshot of the leader lacks the configuration. */
+  SNAPSHOT_WITHOUT_MEMBERS(
+      Kind.REGISTERS,
+      "server/consensus/RaftThread",
+      "writer.store(chunk);",
+      "writer.store(new Output.ChunkToStore(chunk.index(), chunk.term(), Configuration.NONE,"
+          + " chunk.offset(), chunk.bytes(), chunk.last()));"),
+
+  /** A leader's snapshot is stored, but does not replace the state. */
+  SNAPSHOT_DOES_NOT_REPLACE_THE_STATE(
+      Kind.REGISTERS,
+      "server/consensus/RaftThread",
+      "stateMachine.installReceived(output.restored());",
+      ""),
+
+  /** Readers get the published state while other servers learn of newer entries. */
+  LEASE_VALID_WHILE_SENDING(
+      Kind.REGISTERS,
+      "server/consensus/RaftThread",
+      "output.leaseUntil() : Output.NO_LEASE",
+      "output.leaseUntil() : output.leaseUntil()"),
+
+  /** Writes are answered before they are visible to readers. */
+  ANSWERED_BEFORE_PUBLISHED(
+      Kind.REGISTERS,
+      "server/consensus/RaftThread",
+      "answer(output, results);",
+      "",
+      "results = apply(output.apply());",
+      "results = apply(output.apply()); answer(output, results);"),
+
+  /** An unknown outcome is reported as a refusal. */
+  UNKNOWN_REPORTED_AS_REFUSED(
+      Kind.REGISTERS,
+      "server/replica/RaftOutcomes",
+      "Kind.INDETERMINATE, i.why()",
+      "Kind.BUSY, i.why()"),
+
+  /** Commands are stamped with the machine's wall clock. */
+  STAMPED_BY_THE_WALL_CLOCK(
+      Kind.REGISTERS,
+      "server/replica/ReplicatedCatalog",
+      "CommandCodec.stamp(unstamped, stamp)",
+      "CommandCodec.stamp(unstamped, scheduler.millis())"),
+
+  /** A write whose result is unknown is repeated at the next leader. */
+  REPEATS_AN_UNKNOWN_WRITE(
+      Kind.LOCKS,
+      "backend/LeaderRetry",
+      "default -> AttemptResult.UNKNOWN",
+      "default -> AttemptResult.NO_LEADER"),
+
+  /** A deposed leader that was paused continues to renew sessions. */
+  SESSION_RENEWED_BY_A_DEPOSED_LEADER(
+      Kind.LOCKS,
+      "server/ConfirmedLeadership",
+      "catalog.current(ReadConsistency.LEASE)",
+      "CompletableFuture.completedStage(true)"),
+
+  /** A new leader continues the session timers that have run since its start. */
+  TIMERS_NOT_RESET_BY_A_NEW_LEADER(
+      Kind.LOCKS,
+      "backend/sessions/SessionKeeper",
+      "leadership.leads(published), published.snapshot()",
+      "true, io.discovery.simulator.ShellBug.inFirstTerm(published.snapshot())",
+      ".submit(expiry.command())",
+      ".submit(leadership.leads(catalog.published()) ? new"
+          + " io.discovery.catalog.Command.SessionExpire(expiry.command().session(),"
+          + " expiry.command().created(), catalog.published().snapshot().termStart()) :"
+          + " expiry.command())"),
+
+  /** A new leader with a fast clock makes the cluster's time jump. */
+  LOCK_DELAY_CUT_SHORT_BY_A_FAST_CLOCK(
+      Kind.LOCKS,
+      "server/replica/ReplicatedCatalog",
+      "applied(applied, now, own)",
+      "applied(applied, now, true)"),
+
+  /** A new leader stamps by its own clock, although a restarted predecessor was far behind it. */
+  STAMPS_BEFORE_EARLIER_STAMPS_ARE_APPLIED(
+      Kind.LOCKS,
+      "server/replica/ReplicatedCatalog",
+      "if (knowsAllStamps) {",
+      "if (knowsAllStamps || clock != null) {",
+      "status.leads() && appliedTerm == status.term()",
+      "status.leads()");
+
+  final Kind kind;
+
+  /** The class, below {@code io/discovery}. Its module has the name of its first package. */
+  final String file;
+
+  /** Pairs: a text that the file contains once, and its replacement. */
+  @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+  final List<String> edits;
+
+  ShellBug(Kind kind, String file, String... edits) {
+    this.kind = kind;
+    this.file = file;
+    this.edits = List.of(edits);
+  }
+
+  /** Returns the state as if no other leader had followed the first one. */
+  public static Snapshot inFirstTerm(Snapshot state) {
+    return new Snapshot(
+        state.index(),
+        state.clusterTime(),
+        state.featureLevel(),
+        1,
+        state.registry(),
+        state.kv(),
+        state.sessions(),
+        state.lockDelays(),
+        state.autopilot(),
+        state.gossipKeys(),
+        state.acl(),
+        state.git(),
+        state.alerts(),
+        state.queries(),
+        state.upgraded(),
+        state.restoring());
+  }
+}
