@@ -133,7 +133,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   public boolean isCurrent(ReadConsistency guarantee) {
     Consensus<Command.Result> log = consensus;
     return log != null
-        && ((guarantee == ReadConsistency.LEASE && log.holdsLease()) || isSoleVoter(log));
+        && ((guarantee == ReadConsistency.LEASE && log.holdsLease()) || isAlone(log));
   }
 
   @Override
@@ -141,9 +141,15 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
     return confirmed || isCurrent(ReadConsistency.LEASE);
   }
 
-  private static boolean isSoleVoter(Consensus<Command.Result> log) {
+  /**
+   * Whether this server is the sole voter and has applied all that was committed. The configuration
+   * does not show the latter after the tail of the log was cut, or the leader was removed.
+   */
+  private boolean isAlone(Consensus<Command.Result> log) {
     List<UUID> voters = log.status().configuration().voters();
-    return voters.size() == 1 && voters.getFirst().equals(log.identity().server());
+    return voters.size() == 1
+        && voters.getFirst().equals(log.identity().server())
+        && knowsAllStamps;
   }
 
   @Override
@@ -219,7 +225,7 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
       return CompletableFuture.failedStage(RaftOutcomes.noLeader());
     }
     UUID leader = log.status().leader();
-    if (isSoleVoter(log) || log.identity().server().equals(leader)) {
+    if (isAlone(log) || log.identity().server().equals(leader)) {
       return propose(log, command, unstamped);
     }
     return leader == null
@@ -336,9 +342,9 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
     boolean own = status.leads() && appliedTerm == status.term();
     updateClock(snapshot.clusterTime(), scheduler.nanos(), own);
     appliedTerm = term;
+    published = new PublishedState(snapshot, status.term(), leaderAddress.apply(status));
     knowsAllStamps =
         (status.leads() && term == status.term()) || (knowsAllStamps && hasNoOtherLeader(status));
-    published = new PublishedState(snapshot, status.term(), leaderAddress.apply(status));
     if (replaced) {
       watches.wakeAll(snapshot);
     } else {
@@ -348,8 +354,10 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   }
 
   private static boolean hasNoOtherLeader(Status status) {
-    return status.configuration().voters().size() == 1
-        && (status.leads() || status.leader() == null);
+    // Entries that were cut from the log may have promoted a learner.
+    return status.leads()
+        ? status.configuration().voters().size() == 1
+        : status.leader() == null && status.configuration().members().size() == 1;
   }
 
   private void updateClock(long applied, long now, boolean own) {

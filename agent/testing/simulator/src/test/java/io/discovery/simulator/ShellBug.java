@@ -106,6 +106,13 @@ public enum ShellBug {
       "CommandCodec.stamp(unstamped, stamp)",
       "CommandCodec.stamp(unstamped, scheduler.millis())"),
 
+  /** A sole voter with learners answers reads although the tail of its log was cut. */
+  SOLE_VOTER_READS_FROM_A_CUT_LOG(
+      Kind.AGENTS,
+      "server/replica/ReplicatedCatalog",
+      "configuration().members().size() == 1",
+      "configuration().voters().size() == 1"),
+
   /** A write whose result is unknown is repeated at the next leader. */
   REPEATS_AN_UNKNOWN_WRITE(
       Kind.LOCKS,
