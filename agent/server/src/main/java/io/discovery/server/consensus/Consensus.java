@@ -8,7 +8,6 @@ import io.discovery.raft.Outcome;
 import io.discovery.raft.RaftCore;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.RestoredState;
-import io.discovery.raft.Settings;
 import io.discovery.raft.Status;
 import io.discovery.raft.log.DataDirectory;
 import io.discovery.raft.log.LogStore;
@@ -22,7 +21,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -74,7 +72,11 @@ public final class Consensus<R> implements AutoCloseable {
     writer =
         new LogWriter(
             store,
-            snapshot -> receive(snapshot, stateMachine),
+            snapshot -> {
+              try (InputStream in = snapshot.open()) {
+                stateMachine.receive(snapshot.index(), snapshot.term(), in);
+              }
+            },
             result -> {
               observer.logged(result);
               pendingWrites.completed(result);
@@ -155,7 +157,7 @@ public final class Consensus<R> implements AutoCloseable {
     RaftCore core;
     try {
       restore(store.snapshot(), stateMachine);
-      core = new RaftCore(settings(identity, initialState), restored);
+      core = new RaftCore(initialState.settings(identity.server()), restored);
     } catch (IOException | RuntimeException e) {
       store.close();
       throw e;
@@ -245,22 +247,6 @@ public final class Consensus<R> implements AutoCloseable {
     return writerLoop.awaitEnd(CLOSE);
   }
 
-  private static Settings settings(ServerIdentity identity, InitialState initialState) {
-    return Settings.of(
-        identity.server(),
-        initialState.initial().apply(identity.server()),
-        new SecureRandom().nextLong(Long.MAX_VALUE),
-        initialState.timing(),
-        initialState.features());
-  }
-
-  private static void receive(StoredSnapshot snapshot, StateMachine<?> stateMachine)
-      throws IOException {
-    try (InputStream in = snapshot.open()) {
-      stateMachine.receive(snapshot.index(), snapshot.term(), in);
-    }
-  }
-
   private static void restore(@Nullable StoredSnapshot snapshot, StateMachine<?> stateMachine)
       throws IOException {
     if (snapshot != null) {
@@ -312,6 +298,11 @@ public final class Consensus<R> implements AutoCloseable {
    */
   public boolean holdsLease() {
     return raft.holdsLease();
+  }
+
+  /** Returns whether other servers may show entries that this one has not published yet. */
+  public boolean isAnnouncing() {
+    return raft.isAnnouncing();
   }
 
   /** Passes a message of another server to the core. It may be dropped. */

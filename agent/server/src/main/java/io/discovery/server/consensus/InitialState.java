@@ -1,8 +1,10 @@
 package io.discovery.server.consensus;
 
 import io.discovery.raft.Configuration;
+import io.discovery.raft.Settings;
 import io.discovery.raft.Timing;
 import io.discovery.raft.log.ServerIdentity;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
@@ -22,5 +24,10 @@ public record InitialState(
   /** Returns the initial state of the only server of a cluster. */
   public static InitialState sole(ServerIdentity ifNew) {
     return new InitialState(ifNew, self -> Configuration.of(List.of(self)), Timing.DEFAULT, 0);
+  }
+
+  Settings settings(UUID self) {
+    return Settings.of(
+        self, initial.apply(self), new SecureRandom().nextLong(Long.MAX_VALUE), timing, features);
   }
 }

@@ -60,6 +60,9 @@ final class RaftThread<R> {
    */
   private volatile long leaseUntil = Output.NO_LEASE;
 
+  /** Whether other servers may know of committed entries that are not published yet. */
+  private volatile boolean announcing;
+
   private long wakeAt = Output.NEVER;
   private boolean closing;
   private boolean stopped;
@@ -119,6 +122,11 @@ final class RaftThread<R> {
    */
   long leaderContactAt() {
     return leaderContactAt;
+  }
+
+  /** Returns whether other servers may show entries that are not published yet. Any thread. */
+  boolean isAnnouncing() {
+    return announcing;
   }
 
   /** Returns whether the published state is current. Any thread. */
@@ -240,6 +248,7 @@ final class RaftThread<R> {
     // server has published them.
     leaseUntil = output.apply().isEmpty() ? output.leaseUntil() : Output.NO_LEASE;
     if (!output.messages().isEmpty()) {
+      announcing = !output.apply().isEmpty();
       transport.send(output.messages());
     }
     boolean replaced = output.restored() != Output.NOTHING_RESTORED;
@@ -251,6 +260,7 @@ final class RaftThread<R> {
       stateMachine.publish(status);
     }
     leaseUntil = output.leaseUntil();
+    announcing = false;
     answer(output, results);
     output.reads().forEach(read -> requests.readable(read.id()));
     snapshots(output);

@@ -133,7 +133,8 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   public boolean isCurrent(ReadConsistency guarantee) {
     Consensus<Command.Result> log = consensus;
     return log != null
-        && ((guarantee == ReadConsistency.LEASE && log.holdsLease()) || isAlone(log));
+        && ((guarantee == ReadConsistency.LEASE && log.holdsLease())
+            || (isAlone(log) && !log.isAnnouncing()));
   }
 
   @Override

@@ -114,21 +114,24 @@ final class ProcessChecker implements ConsensusObserver, Transport {
   /** The shell handles the failures that an agent has. Crashes and violations pass through it. */
   @Override
   public void failed(Throwable why) {
-    switch (why) {
-      case IOException _, UnsupportedFeatureLevel _ -> failure = why;
-      case Error error -> throw error;
-      case RuntimeException bug -> throw bug;
-      default -> throw new Violation("unexpected " + why, why);
+    if (why instanceof Error error) {
+      throw error;
     }
+    if (why instanceof RuntimeException bug && !(why instanceof UnsupportedFeatureLevel)) {
+      throw bug;
+    }
+    failure = why;
   }
 
   /** Ends the process with the failure for which its shell has stopped. */
   void exit(String why) throws IOException {
-    switch (failure) {
-      case IOException e -> throw e;
-      case UnsupportedFeatureLevel e -> throw e;
-      case null, default -> throw new Violation("the shell stops without a fault: " + why);
+    if (failure instanceof IOException e) {
+      throw e;
     }
+    if (failure instanceof UnsupportedFeatureLevel e) {
+      throw e;
+    }
+    throw new Violation("the shell stops without a fault: " + why);
   }
 
   @Override

@@ -15,17 +15,15 @@
  * <p><b>A run</b> simulates about three minutes of a {@code Cluster} of one to seven voters and
  * some machines that are not members yet. A {@code Server} is a machine with clocks and a disk that
  * can fail ({@code Machine}). Its processes ({@code ServerProcess}) run one after the other, and
- * work as in the agent: {@code StepEffects} divides the output of a step of the core into effects,
- * {@code EffectExecutor} carries them out one by one, {@code LogThread} simulates the log's thread,
- * and {@code PendingRequests} and {@code PublishedStates} answer clients. A process can end or
- * pause between any two effects, and also within a write.
+ * are made of the agent's own classes ({@code Consensus}, {@code ReplicatedCatalog}, {@code
+ * LeaderProxy}, {@code SessionKeeper}) on a {@code ProcessScheduler}. {@code ProcessChecker}
+ * reports what they do to the checkers. A process can end or pause between any two effects, and
+ * also within a write.
  *
  * <p><b>Kinds of runs</b> ({@code Kind}). In most runs the clients look for the leader themselves,
  * so that nothing is between them and the log. In the others they use any server. Some of those
- * runs have sessions and locks. {@code LeaderRouting} and {@code SessionExpiry} replace the agent's
- * forwarding and session timers there, and use the same cores ({@link io.discovery.raft.retry},
- * {@link io.discovery.catalog.leader}). Their clients are in {@link io.discovery.simulator.locks}.
- * In the last kind, agents register the services of their machines ({@link
+ * runs have sessions and locks. Their clients are in {@link io.discovery.simulator.locks}. In the
+ * last kind, agents register the services of their machines ({@link
  * io.discovery.simulator.agents}). Restores bring back an earlier state of the same cluster in
  * both, including sessions, locks and registrations. At random times {@code RecoveryChecker}
  * recovers the cluster from copies of some servers' disks. The seed determines the kind, because
@@ -83,10 +81,10 @@
  * </ul>
  *
  * <p><b>Planted bugs.</b> With {@link io.discovery.simulator.BugSeams} a test can plant a bug
- * outside the product: another disk, other safety rules, another environment of the core. The
- * simulation must detect each within a bounded number of seeds, and a table shows how many were
- * needed. A simulation also counts what happened ({@link io.discovery.simulator.Coverage}) and
- * fails if that was too little.
+ * outside the product: another disk, other safety rules, another environment of the core. A bug in
+ * the shell is an edit of its source ({@code ShellBug}). The simulation must detect each within a
+ * bounded number of seeds, and a table shows how many were needed. A simulation also counts what
+ * happened ({@link io.discovery.simulator.Coverage}) and fails if that was too little.
  *
  * <p><b>Legitimate losses.</b> While a voter is lost for ever, no other voter fails, and only one
  * voter at a time loses synced data: a cluster need not survive more. A flipped bit is flipped back

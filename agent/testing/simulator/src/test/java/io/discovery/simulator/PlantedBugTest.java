@@ -38,16 +38,13 @@ class PlantedBugTest {
    */
   private static final Map<String, Integer> DETECTED_AT =
       Map.ofEntries(
-          Map.entry("votes twice in a term", 14),
-          Map.entry("removed server not asked for consent", 17),
-          Map.entry("leaving server does not object", 16),
-          Map.entry("persisted without its term", 24),
-          Map.entry("replaces committed entries", 158),
-          Map.entry("lease kept over a pause", 69),
-          Map.entry("valid tail cut", 103),
-          Map.entry("wiped server keeps its id", 23),
-          Map.entry("recovered from the longest log", 12),
-          Map.entry("recovery ignores damage", 59));
+          Map.entry("removed server not asked for consent", 50),
+          Map.entry("leaving server does not object", 54),
+          Map.entry("persisted without its term", 21),
+          Map.entry("recovered from the longest log", 116),
+          Map.entry("recovery ignores damage", 32),
+          Map.entry("sole voter reads from a cut log", 42),
+          Map.entry("stamps before earlier stamps are applied", 43));
 
   @Test
   void everyPlantedBugIsDetected() throws InterruptedException {

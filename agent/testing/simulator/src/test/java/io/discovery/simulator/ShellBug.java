@@ -83,6 +83,10 @@ public enum ShellBug {
       "output.leaseUntil() : Output.NO_LEASE",
       "output.leaseUntil() : output.leaseUntil()"),
 
+  /** A sole voter does the same while its learners learn of them. */
+  SOLE_VOTER_READS_WHILE_SENDING(
+      Kind.REGISTERS, "server/consensus/RaftThread", "announcing = !output.apply().isEmpty();", ""),
+
   /** Writes are answered before they are visible to readers. */
   ANSWERED_BEFORE_PUBLISHED(
       Kind.REGISTERS,
