@@ -20,11 +20,6 @@ final class Server {
 
   private static final long MAX_DOWN_NANOS = 1_500_000_000;
 
-  /** Unwinds the step of a process that has ended. */
-  private static final class Ended extends Error {
-    private static final long serialVersionUID = 1L;
-  }
-
   /** Work of a process. */
   @FunctionalInterface
   interface Action {
@@ -185,14 +180,15 @@ final class Server {
   private void attempt(Action action) {
     try {
       action.run();
-    } catch (Ended e) {
+    } catch (ProcessEnded e) {
       // It has ended during a pause, and its restart is scheduled.
     } catch (Crash e) {
       coverage().add(Coverage.Counter.CRASHES_IN_AN_EVENT);
       crash(random.nextBoolean());
     } catch (LogCorruption e) {
       machine.damaged(e, coverage());
-      stop();
+      disk.killed();
+      down();
     } catch (StorageFull e) {
       notStarted(e);
     } catch (IOException e) {
@@ -234,10 +230,6 @@ final class Server {
     }
     log(() -> "stopped: " + e.getMessage());
     coverage().add(Coverage.Counter.STOPPED);
-    stop();
-  }
-
-  private void stop() {
     disk.killed();
     down();
   }
@@ -379,7 +371,7 @@ final class Server {
     pause(pauseNanos);
     world.runWithinEvent(pausedUntil - 1);
     if (process != running) {
-      throw new Ended();
+      throw new ProcessEnded();
     }
   }
 

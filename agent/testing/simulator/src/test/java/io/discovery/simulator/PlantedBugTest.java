@@ -43,7 +43,11 @@ class PlantedBugTest {
           Map.entry("persisted without its term", 21),
           Map.entry("recovered from the longest log", 116),
           Map.entry("recovery ignores damage", 32),
-          Map.entry("sole voter reads from a cut log", 42),
+          Map.entry("replaces committed entries", 79),
+          Map.entry("lease kept over a pause", 213),
+          Map.entry("lease valid while sending", 43),
+          Map.entry("sole voter reads while sending", 134),
+          Map.entry("sole voter reads from a cut log", 165),
           Map.entry("stamps before earlier stamps are applied", 43));
 
   @Test
