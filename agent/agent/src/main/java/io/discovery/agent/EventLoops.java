@@ -46,6 +46,7 @@ final class EventLoops {
                 // The check would wake an idle agent every second.
                 .setBlockedThreadCheckIntervalUnit(TimeUnit.HOURS)
                 .setBlockedThreadCheckInterval(1));
+    // Not public API of Vert.x, which has none that lists its event loops.
     VertxInternal groups = (VertxInternal) vertx;
     groups.eventLoopGroup().forEach(EventLoops::suppressIdleWakeups);
     groups.acceptorEventLoopGroup().forEach(EventLoops::suppressIdleWakeups);

@@ -32,6 +32,7 @@ final class UdpRunner {
   private final Resolver resolver;
 
   UdpRunner(Vertx vertx, Resolver resolver) {
+    // Not public API of Vert.x, whose sockets cannot connect and so miss ICMP errors.
     this.vertx = (VertxInternal) vertx;
     this.resolver = resolver;
   }

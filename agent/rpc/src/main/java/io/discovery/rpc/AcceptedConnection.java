@@ -1,15 +1,14 @@
 package io.discovery.rpc;
 
 import io.discovery.acl.Caller;
+import io.discovery.os.NettyChannels;
 import io.discovery.os.RefusalLog;
 import io.discovery.raft.Message;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Refusal;
 import io.discovery.rpc.wire.Request;
 import io.discovery.rpc.wire.TlsOffer;
-import io.netty.channel.Channel;
 import io.vertx.core.Context;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -162,8 +161,7 @@ final class AcceptedConnection {
    */
   void closeNow() {
     closedIntentionally = true;
-    Channel channel = ((NetSocketInternal) socket).channelHandlerContext().channel();
-    channel.unsafe().close(channel.voidPromise());
+    NettyChannels.abort(socket);
   }
 
   private void frame(Frame frame) {

@@ -1,11 +1,11 @@
 package io.discovery.rpc;
 
 import io.discovery.os.HostPort;
+import io.discovery.os.NettyChannels;
 import io.discovery.os.Resolver;
 import io.discovery.tls.Tls;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
@@ -114,7 +114,7 @@ final class Connector {
     // The result of the handshake is reported below.
     socket.exceptionHandler(_ -> {});
     var _ =
-        tls.secureOutgoing(((NetSocketInternal) socket).channelHandlerContext().channel())
+        tls.secureOutgoing(NettyChannels.of(socket))
             .thenAccept(why -> callback.accept(why.isEmpty() ? socket : null, why));
   }
 

@@ -1,10 +1,9 @@
 package io.discovery.rpc;
 
+import io.discovery.os.NettyChannels;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Request;
-import io.netty.channel.Channel;
 import io.vertx.core.Context;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.util.HashMap;
 import java.util.List;
@@ -185,8 +184,7 @@ public final class DatacenterConnection {
       return;
     }
     loop.owner().cancelTimer(silenceTimer);
-    Channel channel = ((NetSocketInternal) socket).channelHandlerContext().channel();
-    channel.unsafe().close(channel.voidPromise());
+    NettyChannels.abort(socket);
     List<CompletableFuture<Reply>> unanswered = List.copyOf(sent.values());
     sent.clear();
     unanswered.forEach(call -> call.completeExceptionally(new CallFailure(true, why)));

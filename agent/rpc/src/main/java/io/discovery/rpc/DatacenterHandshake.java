@@ -2,6 +2,7 @@ package io.discovery.rpc;
 
 import io.discovery.acl.Caller;
 import io.discovery.catalog.FoldedNames;
+import io.discovery.os.NettyChannels;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Hello;
 import io.discovery.rpc.wire.Refusal;
@@ -10,7 +11,6 @@ import io.discovery.tls.Tls;
 import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.net.InetAddress;
 import java.util.concurrent.CompletableFuture;
@@ -199,7 +199,7 @@ final class DatacenterHandshake {
   }
 
   private Channel channel() {
-    return ((NetSocketInternal) socket).channelHandlerContext().channel();
+    return NettyChannels.of(socket);
   }
 
   private void refuse(String why) {

@@ -67,6 +67,7 @@ final class FrameWriter {
     }
     buffered.appendBytes(before(id, reply, body.length));
     flush();
+    // Not public API of Vert.x, whose public buffers copy the array.
     var _ = socket.write(BufferInternal.buffer(Unpooled.wrappedBuffer(body)));
     return true;
   }

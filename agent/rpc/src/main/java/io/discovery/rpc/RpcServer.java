@@ -2,6 +2,7 @@ package io.discovery.rpc;
 
 import io.discovery.acl.Caller;
 import io.discovery.os.AcceptLimit;
+import io.discovery.os.NettyChannels;
 import io.discovery.os.RefusalLog;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.discovery.tls.PeerCertificate;
@@ -10,7 +11,6 @@ import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
@@ -72,7 +72,7 @@ public final class RpcServer implements MetricValues.Source {
   }
 
   private void accept(NetSocket socket) {
-    Channel channel = ((NetSocketInternal) socket).channelHandlerContext().channel();
+    Channel channel = NettyChannels.of(socket);
     AcceptLimit.keep(channel, loop);
     String from = socket.remoteAddress().hostAddress();
     boolean known = handler.admits(InetAddress.ofLiteral(from));

@@ -1,10 +1,10 @@
 package io.discovery.agent.dns;
 
 import io.discovery.dns.DnsResponder;
+import io.discovery.os.NettyChannels;
 import io.netty.channel.Channel;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -48,12 +48,9 @@ final class TcpConnection {
     return lastComplete;
   }
 
-  /**
-   * Closes the connection immediately. The socket's own {@code close} would first wait until the
-   * client has received all responses, which a stuck client never does.
-   */
+  /** Closes the connection immediately. */
   void abort() {
-    Object _ = ((NetSocketInternal) socket).channelHandlerContext().close();
+    NettyChannels.abort(socket);
   }
 
   private void receive(Buffer bytes) {
@@ -124,7 +121,7 @@ final class TcpConnection {
 
   /** The address of the client. */
   InetAddress client() {
-    Channel channel = ((NetSocketInternal) socket).channelHandlerContext().channel();
+    Channel channel = NettyChannels.of(socket);
     return ((InetSocketAddress) channel.remoteAddress()).getAddress();
   }
 

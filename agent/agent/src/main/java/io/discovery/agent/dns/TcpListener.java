@@ -5,6 +5,7 @@ import io.discovery.dns.DnsSettings;
 import io.discovery.dns.Transport;
 import io.discovery.os.AcceptLimit;
 import io.discovery.os.ConnectionLimit;
+import io.discovery.os.NettyChannels;
 import io.discovery.os.OpenFiles;
 import io.discovery.os.RefusalLog;
 import io.vertx.core.Context;
@@ -13,7 +14,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
@@ -144,7 +144,7 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
   }
 
   private void accept(NetSocket socket) {
-    AcceptLimit.keep(((NetSocketInternal) socket).channelHandlerContext().channel(), context);
+    AcceptLimit.keep(NettyChannels.of(socket), context);
     TcpConnection connection = new TcpConnection(socket, this);
     String client = socket.remoteAddress().hostAddress();
     TcpConnection evicted = limit.opened(client, connection);

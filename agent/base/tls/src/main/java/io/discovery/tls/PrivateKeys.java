@@ -31,6 +31,8 @@ final class PrivateKeys {
       throw new GeneralSecurityException("no complete PRIVATE KEY block");
     }
     byte[] der = Base64.getMimeDecoder().decode(block.group(2));
+    // Not public API of Vert.x, which reads keys only together with their certificates. The JDK
+    // reads neither of the formats of OpenSSL.
     return switch (block.group(1)) {
       case "RSA PRIVATE KEY" -> key("RSA", PrivateKeyParser.getRSAKeySpec(der));
       case "EC PRIVATE KEY" -> key("EC", PrivateKeyParser.getECKeySpec(der));
