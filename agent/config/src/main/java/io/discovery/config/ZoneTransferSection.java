@@ -1,8 +1,8 @@
 package io.discovery.config;
 
-import io.discovery.dns.SoaTimers;
 import io.discovery.dns.TransferSettings;
 import io.discovery.dns.TsigKey;
+import io.discovery.dns.wire.SoaTimers;
 import io.discovery.document.Fields;
 import io.discovery.document.SecretFields;
 import io.discovery.os.AddressRange;

@@ -1,5 +1,6 @@
 package io.discovery.dns;
 
+import io.discovery.dns.wire.WireName;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,7 @@
 package io.discovery.dns;
 
+import io.discovery.dns.wire.ResourceRecord;
+import io.discovery.dns.wire.ResponseCode;
 import java.util.List;
 
 /**

@@ -1,5 +1,7 @@
 package io.discovery.dns;
 
+import io.discovery.dns.wire.Query;
+import io.discovery.dns.wire.RecordType;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

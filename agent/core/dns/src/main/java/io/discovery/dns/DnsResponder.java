@@ -1,6 +1,9 @@
 package io.discovery.dns;
 
 import io.discovery.catalog.Topic;
+import io.discovery.dns.wire.Query;
+import io.discovery.dns.wire.ResponseCode;
+import io.discovery.dns.wire.WireName;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,7 @@
 package io.discovery.dns;
 
 import io.discovery.catalog.FoldedNames;
+import io.discovery.dns.wire.WireName;
 
 /**
  * How names are answered.

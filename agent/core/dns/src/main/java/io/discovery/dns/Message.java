@@ -1,5 +1,8 @@
 package io.discovery.dns;
 
+import io.discovery.dns.wire.Query;
+import io.discovery.dns.wire.RecordType;
+
 /**
  * A message that is being written. Each thread has one and uses it again and again (RFC 1035 §4.1).
  *

@@ -1,5 +1,7 @@
 package io.discovery.dns;
 
+import io.discovery.dns.wire.RecordType;
+import io.discovery.dns.wire.WireName;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;

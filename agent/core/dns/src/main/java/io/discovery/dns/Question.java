@@ -1,6 +1,8 @@
 package io.discovery.dns;
 
 import io.discovery.catalog.Registry;
+import io.discovery.dns.wire.RecordType;
+import io.discovery.dns.wire.WireName;
 
 /**
  * A question, and the data to answer it from.

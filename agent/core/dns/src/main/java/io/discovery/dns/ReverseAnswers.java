@@ -4,6 +4,11 @@ import io.discovery.catalog.Node;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.Versioned;
+import io.discovery.dns.wire.RecordData;
+import io.discovery.dns.wire.RecordType;
+import io.discovery.dns.wire.ResourceRecord;
+import io.discovery.dns.wire.ResponseCode;
+import io.discovery.dns.wire.WireName;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

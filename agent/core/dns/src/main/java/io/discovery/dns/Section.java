@@ -1,5 +1,8 @@
 package io.discovery.dns;
 
+import io.discovery.dns.wire.ResourceRecord;
+import io.discovery.dns.wire.WireName;
+import io.discovery.dns.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

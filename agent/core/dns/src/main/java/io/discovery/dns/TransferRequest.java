@@ -1,6 +1,13 @@
 package io.discovery.dns;
 
 import io.discovery.catalog.Registry;
+import io.discovery.dns.wire.Query;
+import io.discovery.dns.wire.RecordData;
+import io.discovery.dns.wire.RecordType;
+import io.discovery.dns.wire.ResourceRecord;
+import io.discovery.dns.wire.ResponseCode;
+import io.discovery.dns.wire.WireName;
+import io.discovery.dns.wire.WireWriter;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,11 @@
 package io.discovery.dns;
 
 import io.discovery.catalog.Snapshot;
+import io.discovery.dns.wire.Query;
+import io.discovery.dns.wire.RecordType;
+import io.discovery.dns.wire.ResponseCode;
+import io.discovery.dns.wire.WireName;
+import io.discovery.dns.wire.WireWriter;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

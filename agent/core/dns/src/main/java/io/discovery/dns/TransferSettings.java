@@ -1,5 +1,6 @@
 package io.discovery.dns;
 
+import io.discovery.dns.wire.SoaTimers;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,5 +1,8 @@
 package io.discovery.dns;
 
+import io.discovery.dns.wire.RecordType;
+import io.discovery.dns.wire.WireName;
+import io.discovery.dns.wire.WireWriter;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;

@@ -1,5 +1,6 @@
 package io.discovery.dns;
 
+import io.discovery.dns.wire.WireName;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,6 @@
 package io.discovery.dns;
 
+import io.discovery.dns.wire.WireName;
 import org.jspecify.annotations.Nullable;
 
 /**

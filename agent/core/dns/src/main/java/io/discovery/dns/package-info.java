@@ -5,8 +5,8 @@
  * io.discovery.dns.NameGrammar} parses a name, {@link io.discovery.dns.CatalogResolver} finds the
  * answer in the catalog, {@link io.discovery.dns.EncodedAnswer} contains it as bytes, and {@link
  * io.discovery.dns.AnswerCache} stores these. A new record type is a new record in {@link
- * io.discovery.dns.RecordData}. A new form of name is a rule in {@code NameGrammar} and a record in
- * {@link io.discovery.dns.QueryName}.
+ * io.discovery.dns.wire.RecordData}. A new form of name is a rule in {@code NameGrammar} and a
+ * record in {@link io.discovery.dns.QueryName}.
  *
  * <p>Secondary servers have a responder of their own, {@link io.discovery.dns.TransferResponder}.
  *

@@ -1,5 +1,7 @@
 package io.discovery.dns;
 
+import io.discovery.dns.wire.RecordData;
+import io.discovery.dns.wire.ResourceRecord;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.nio.charset.StandardCharsets;

@@ -2,6 +2,8 @@ package io.discovery.dns;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.discovery.dns.wire.RecordType;
+import io.discovery.dns.wire.WireName;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

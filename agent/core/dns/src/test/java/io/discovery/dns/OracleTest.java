@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Service;
+import io.discovery.dns.wire.WireName;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

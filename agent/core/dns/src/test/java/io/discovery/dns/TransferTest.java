@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Service;
+import io.discovery.dns.wire.SoaTimers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;

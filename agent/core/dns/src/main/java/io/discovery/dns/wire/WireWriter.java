@@ -1,4 +1,4 @@
-package io.discovery.dns;
+package io.discovery.dns.wire;
 
 import java.util.Arrays;
 
@@ -6,12 +6,12 @@ import java.util.Arrays;
  * Encodes records for messages with one question. Names may be compressed to pointers to the
  * question's name, which follows the header in every message (RFC 1035 §4.1.4).
  */
-final class WireWriter {
+public final class WireWriter {
   /** The position of the question's name in a message. */
-  static final int QUESTION_AT = 12;
+  public static final int QUESTION_AT = 12;
 
   /** The two upper bits of a pointer. */
-  static final int POINTER = 0xC000;
+  public static final int POINTER = 0xC000;
 
   private static final int CLASS_IN = 1;
 
@@ -19,49 +19,49 @@ final class WireWriter {
   private byte[] bytes = new byte[256];
   private int size;
 
-  WireWriter(WireName question) {
+  public WireWriter(WireName question) {
     this.question = question;
   }
 
-  int size() {
+  public int size() {
     return size;
   }
 
-  byte[] toBytes() {
+  public byte[] toBytes() {
     return Arrays.copyOf(bytes, size);
   }
 
-  void u8(int value) {
+  public void u8(int value) {
     ensureCapacity(Byte.BYTES);
     bytes[size++] = (byte) value;
   }
 
-  void u16(int value) {
+  public void u16(int value) {
     u8(value >>> 8);
     u8(value);
   }
 
-  void u32(int value) {
+  public void u32(int value) {
     u16(value >>> 16);
     u16(value);
   }
 
-  void bytes(byte[] from) {
+  public void bytes(byte[] from) {
     bytes(from, 0, from.length);
   }
 
-  void bytes(byte[] from, int at, int length) {
+  public void bytes(byte[] from, int at, int length) {
     ensureCapacity(length);
     System.arraycopy(from, at, bytes, size, length);
     size += length;
   }
 
-  void name(WireName name) {
+  public void name(WireName name) {
     bytes(name.bytes());
   }
 
   /** Writes a name; the end that it shares with the question's name is replaced by a pointer. */
-  void compressibleName(WireName name) {
+  public void compressibleName(WireName name) {
     byte[] wire = name.bytes();
     for (int label = 0; wire[label] != 0; label += wire[label] + 1) {
       int shared = question.endsWith(name, label);
@@ -75,7 +75,7 @@ final class WireWriter {
   }
 
   /** Writes a record without its owner: type, class, time to live, length and data. */
-  void body(ResourceRecord record) {
+  public void body(ResourceRecord record) {
     u16(record.data().type());
     u16(CLASS_IN);
     u32(record.ttlSeconds());

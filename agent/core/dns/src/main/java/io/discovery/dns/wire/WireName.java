@@ -1,4 +1,4 @@
-package io.discovery.dns;
+package io.discovery.dns.wire;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
  * its length, with the empty label of the root at the end. Names are compared without regard to
  * ASCII case.
  */
-final class WireName {
+public final class WireName {
   /** RFC 1035 §2.3.4, in bytes. */
-  static final int MAX_LABEL = 63;
+  public static final int MAX_LABEL = 63;
 
   /** RFC 1035 §2.3.4, in bytes, lengths and root included. */
-  static final int MAX_NAME = 255;
+  public static final int MAX_NAME = 255;
 
   private final byte[] wire;
 
@@ -24,7 +24,7 @@ final class WireName {
   }
 
   /** Converts a name with dots, the last one optional; null if it is not a valid DNS name. */
-  static @Nullable WireName of(String dotted) {
+  public static @Nullable WireName of(String dotted) {
     byte[] text = dotted.getBytes(StandardCharsets.UTF_8);
     int length = text.length;
     if (length > 0 && text[length - 1] == '.') {
@@ -54,7 +54,7 @@ final class WireName {
   }
 
   /** Copies a well-formed name from a message. */
-  static WireName copyOf(byte[] message, int from, int length) {
+  public static WireName copyOf(byte[] message, int from, int length) {
     return new WireName(Arrays.copyOfRange(message, from, from + length));
   }
 
@@ -64,7 +64,7 @@ final class WireName {
    * @param in a whole message
    * @return null if the name is damaged
    */
-  static @Nullable WireName read(ByteBuffer in) {
+  public static @Nullable WireName read(ByteBuffer in) {
     byte[] name = new byte[MAX_NAME];
     int length = 0;
     int at = in.position();
@@ -96,7 +96,7 @@ final class WireName {
   }
 
   /** The name in lower case, which is its canonical form (RFC 4034 §6.2). */
-  WireName folded() {
+  public WireName folded() {
     byte[] lower = new byte[wire.length];
     for (int i = 0; i < lower.length; i++) {
       lower[i] = fold(wire[i]);
@@ -105,7 +105,7 @@ final class WireName {
   }
 
   /** The name of dotted labels below another name; null if it is not a valid DNS name. */
-  static @Nullable WireName below(String dotted, WireName parent) {
+  public static @Nullable WireName below(String dotted, WireName parent) {
     WireName relative = dotted.endsWith(".") ? null : of(dotted);
     if (relative == null) {
       return null;
@@ -119,11 +119,11 @@ final class WireName {
     return new WireName(joined);
   }
 
-  int length() {
+  public int length() {
     return wire.length;
   }
 
-  byte[] bytes() {
+  public byte[] bytes() {
     return wire;
   }
 
@@ -131,7 +131,7 @@ final class WireName {
    * The position at which this name ends with the part of the other name from {@code from} on, or
    * -1.
    */
-  int endsWith(WireName other, int from) {
+  public int endsWith(WireName other, int from) {
     int at = wire.length - (other.wire.length - from);
     for (int label = 0; label <= at; label += wire[label] + 1) {
       if (label == at) {
@@ -156,7 +156,7 @@ final class WireName {
   /**
    * Converts to lower case (ASCII). Lengths of labels are below {@code 'A'}, so they do not change.
    */
-  static byte fold(byte b) {
+  public static byte fold(byte b) {
     return b >= 'A' && b <= 'Z' ? (byte) (b | 0x20) : b;
   }
 

@@ -1,4 +1,4 @@
-package io.discovery.dns;
+package io.discovery.dns.wire;
 
 /**
  * The times of an SOA record that control secondary servers (RFC 1035 §3.3.13), in seconds.
@@ -9,5 +9,5 @@ package io.discovery.dns;
  */
 public record SoaTimers(int refresh, int retry, int expire) {
   /** Consul's values, for a zone without secondary servers, in which they have no effect. */
-  static final SoaTimers UNUSED = new SoaTimers(3600, 600, 86_400);
+  public static final SoaTimers UNUSED = new SoaTimers(3600, 600, 86_400);
 }

@@ -1,4 +1,4 @@
-package io.discovery.dns;
+package io.discovery.dns.wire;
 
 /**
  * A record of class IN (RFC 1035 §3.2.1).
@@ -6,4 +6,4 @@ package io.discovery.dns;
  * @param owner the name it is about
  * @param ttlSeconds how long a cache may keep it
  */
-record ResourceRecord(WireName owner, int ttlSeconds, RecordData data) {}
+public record ResourceRecord(WireName owner, int ttlSeconds, RecordData data) {}

@@ -1,21 +1,21 @@
-package io.discovery.dns;
+package io.discovery.dns.wire;
 
 /**
  * A query that is being read. Each thread has one and uses it again and again. It reads the header,
  * the question, an OPT record and what zone transfers need, and skips all other records. Lengths in
  * the message are checked against the number of received bytes before they are used.
  */
-final class Query {
+public final class Query {
   /** Length of a message's header, in bytes. */
-  static final int HEADER = 12;
+  public static final int HEADER = 12;
 
   /**
    * The longest query that is accepted, in bytes: a question and an OPT record need less than 400.
    */
-  static final int LONGEST = 4096;
+  public static final int LONGEST = 4096;
 
   /** The result of reading. */
-  enum ParseResult {
+  public enum ParseResult {
     /** A question that can be answered. */
     QUESTION,
     /** Not a query. Answering it could cause an endless loop of answers. */
@@ -55,12 +55,12 @@ final class Query {
   private int signatureAt;
   private long clientSerial;
 
-  byte[] bytes() {
+  public byte[] bytes() {
     return bytes;
   }
 
   /** Reads the message of this length in {@link #bytes()}. */
-  ParseResult read(int messageLength) {
+  public ParseResult read(int messageLength) {
     length = messageLength;
     edns = false;
     ednsVersion = 0;
@@ -167,63 +167,63 @@ final class Query {
   }
 
   /** The position of the first TSIG record, or -1. */
-  int signatureAt() {
+  public int signatureAt() {
     return signatureAt;
   }
 
   /** The serial of the SOA record that a query for IXFR contains, or -1. */
-  long clientSerial() {
+  public long clientSerial() {
     return clientSerial;
   }
 
-  int questionEnd() {
+  public int questionEnd() {
     return HEADER + nameLength + TYPE_AND_CLASS;
   }
 
   /** The question's name in lower case, of {@link #nameLength()} bytes. */
-  byte[] foldedName() {
+  public byte[] foldedName() {
     return foldedName;
   }
 
-  int nameLength() {
+  public int nameLength() {
     return nameLength;
   }
 
   /** Hash of name and type. */
-  int hash() {
+  public int hash() {
     int hash = 31 * nameHash + type;
     return hash ^ (hash >>> 16);
   }
 
-  int type() {
+  public int type() {
     return type;
   }
 
   /** Whether the client asks for recursion. */
-  boolean recursionDesired() {
+  public boolean recursionDesired() {
     return (flags & FLAG_RECURSION_DESIRED) != 0;
   }
 
-  int questionClass() {
+  public int questionClass() {
     return questionClass;
   }
 
-  boolean edns() {
+  public boolean edns() {
     return edns;
   }
 
   /** The longest datagram that the client accepts. */
-  int ednsSize() {
+  public int ednsSize() {
     return ednsSize;
   }
 
   /** Flags of the header that an answer repeats (RFC 1035 §4.1.1, RFC 4035 §3.1.6). */
-  int echoedFlags() {
+  public int echoedFlags() {
     return flags & (0x7800 | FLAG_RECURSION_DESIRED | FLAG_CHECKING_DISABLED);
   }
 
   /** Flags of the OPT record that an answer repeats (RFC 3225 §3). */
-  int echoedEdnsFlags() {
+  public int echoedEdnsFlags() {
     return ednsFlags & EDNS_FLAG_DNSSEC_OK;
   }
 

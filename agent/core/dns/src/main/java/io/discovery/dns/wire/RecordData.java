@@ -1,4 +1,4 @@
-package io.discovery.dns;
+package io.discovery.dns.wire;
 
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** The data of a resource record, with one type for each record type in our answers. */
-sealed interface RecordData {
+public sealed interface RecordData {
   /** Number of the type. */
   int type();
 
@@ -102,7 +102,7 @@ sealed interface RecordData {
   record Soa(WireName primary, WireName mailbox, int serial, SoaTimers timers, int minimum)
       implements RecordData {
     /** The position of the serial, in bytes before the end of the data. */
-    static final int SERIAL_BEFORE_END = 5 * Integer.BYTES;
+    public static final int SERIAL_BEFORE_END = 5 * Integer.BYTES;
 
     @Override
     public int type() {
