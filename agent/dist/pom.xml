@@ -15,6 +15,12 @@
       <groupId>io.discovery</groupId>
       <artifactId>discovery-cli</artifactId>
     </dependency>
+    <!-- dnsjava and JGit log through SLF4J, which warns if it has no provider -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <!-- not in the runtime image: it and its libraries become lib/git -->
     <dependency>
       <groupId>io.discovery</groupId>

@@ -1,5 +1,6 @@
 package io.discovery.acceptance;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.freeports.Ports;
@@ -7,17 +8,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
  * Limits the classes of a start. Each class of a start cache takes 7 KiB of every agent's memory.
- * Each other class is read or generated at every start.
+ * Each other class is read or generated at every start. A library that only a feature needs does
+ * not count, because a plain start does not load it.
  */
 class LoadedClassesTest {
   private static final String DEFINITION =
       """
       {"service": {"name": "web", "port": 80, "check": {"args": ["/bin/true"], "interval": "1s"}}}
       """;
+
+  /** The packages of such libraries. */
+  private static final Pattern LAZY = Pattern.compile("org\\.(xbill|slf4j|eclipse\\.jgit)\\.");
 
   private final int serverPort = Ports.free();
   private final int gossipPort = Ports.free();
@@ -69,6 +75,10 @@ class LoadedClassesTest {
         "%s: %d classes from the cache, %d others%n",
         directory.getFileName(), cached, others.size());
     assertTrue(cached > others.size(), "the cache is not in use");
+    assertEquals(
+        List.of(),
+        all.stream().filter(line -> LAZY.matcher(line).lookingAt()).toList(),
+        "neither a plain start nor the training may load these classes");
     assertTrue(
         cached <= mostCached, cached + " classes come from the cache; what needs the new ones?");
     assertTrue(

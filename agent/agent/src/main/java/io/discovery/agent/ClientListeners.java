@@ -14,7 +14,7 @@ import io.discovery.backend.clientrpc.ClientRpcHandler;
 import io.discovery.config.AgentConfig;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.ServiceTtls;
-import io.discovery.dns.TransferSettings;
+import io.discovery.dns.transfer.TransferSettings;
 import io.discovery.os.HostPort;
 import io.discovery.os.PortHolder;
 import io.discovery.serf.Gossip;

@@ -1,10 +1,13 @@
 package io.discovery.agent;
 
 import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.internal.logging.InternalLoggerFactory;
+import io.netty.util.internal.logging.JdkLoggerFactory;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.logging.JULLogDelegateFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -33,6 +36,10 @@ final class EventLoops {
     // Use the resolver of the host with all of its rules, not that of Vert.x, which only reads
     // resolv.conf.
     System.setProperty("vertx.disableDnsResolver", "true");
+    // Both libraries would first load SLF4J, which is there for dnsjava and JGit only.
+    System.setProperty(
+        "vertx.logger-delegate-factory-class-name", JULLogDelegateFactory.class.getName());
+    InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
     Vertx vertx =
         Vertx.vertx(
             new VertxOptions()

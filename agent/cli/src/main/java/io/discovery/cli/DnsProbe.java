@@ -1,42 +1,38 @@
 package io.discovery.cli;
 
 import io.discovery.document.url.HttpUrl;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.xbill.DNS.AAAARecord;
+import org.xbill.DNS.ARecord;
+import org.xbill.DNS.CNAMERecord;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.SRVRecord;
+import org.xbill.DNS.Section;
 
 /** Asks one name server over TCP, because over UDP Consul answers a random three of all records. */
 final class DnsProbe implements AutoCloseable {
   private static final int TIMEOUT_MS = 10_000;
-  private static final int HEADER = 12;
   private static final int MAX_LABEL = 63;
   private static final int MAX_NAME = 253;
-  private static final int TRUNCATED = 0x200;
-  private static final int NXDOMAIN = 3;
-  private static final int POINTER = 0xc0;
-  private static final int CNAME = 5;
 
   /** The types that are asked for. */
   enum Type {
-    A(1),
-    AAAA(28),
-    SRV(33);
-
-    private final int code;
-
-    Type(int code) {
-      this.code = code;
-    }
+    A,
+    AAAA,
+    SRV
   }
 
   /**
@@ -69,11 +65,8 @@ final class DnsProbe implements AutoCloseable {
     // A server closes a connection after some queries or seconds.
     for (boolean again = socket != null; ; again = false) {
       try {
-        return parse(ByteBuffer.wrap(exchange(query(name, type))));
-      } catch (IOException
-          | BufferUnderflowException
-          | IndexOutOfBoundsException
-          | IllegalArgumentException e) {
+        return answer(new Message(exchange(query(name, type))));
+      } catch (IOException | IllegalArgumentException e) {
         close();
         if (!again) {
           throw new ApiException(
@@ -90,76 +83,42 @@ final class DnsProbe implements AutoCloseable {
       socket.connect(new InetSocketAddress(server.host(), server.port()), TIMEOUT_MS);
       socket.setSoTimeout(TIMEOUT_MS);
     }
-    socket.getOutputStream().write(query);
+    socket
+        .getOutputStream()
+        .write(
+            ByteBuffer.allocate(Short.BYTES + query.length)
+                .putShort((short) query.length)
+                .put(query)
+                .array());
     DataInputStream in = new DataInputStream(socket.getInputStream());
     byte[] answer = new byte[in.readUnsignedShort()];
     in.readFully(answer);
     return answer;
   }
 
-  private static byte[] query(String name, Type type) {
-    ByteArrayOutputStream labels = new ByteArrayOutputStream();
-    for (String label : name.split("\\.", -1)) {
-      labels.write(label.length());
-      labels.writeBytes(label.getBytes(StandardCharsets.US_ASCII));
-    }
-    int length = HEADER + labels.size() + 1 + 2 * Short.BYTES;
-    ByteBuffer query = ByteBuffer.allocate(Short.BYTES + length).putShort((short) length);
-    query.putShort((short) 1).putShort((short) 0).putShort((short) 1);
-    query.position(Short.BYTES + HEADER).put(labels.toByteArray()).put((byte) 0);
-    return query.putShort((short) type.code).putShort((short) 1).array();
+  private static byte[] query(String name, Type type) throws IOException {
+    Name asked = Name.fromString(name.replace("\\", "\\\\"), Name.root);
+    int code = org.xbill.DNS.Type.value(type.name());
+    Message query = new Message(1);
+    query.addRecord(Record.newRecord(asked, code, DClass.IN), Section.QUESTION);
+    return query.toWire();
   }
 
-  private static Answer parse(ByteBuffer in) throws IOException {
-    int flags = in.getChar(2);
+  private static Answer answer(Message response) {
     SortedSet<String> records = new TreeSet<>();
-    int code = flags & 0xf;
-    if (code != 0) {
-      records.add(code == NXDOMAIN ? "NXDOMAIN" : "response code " + code);
+    int code = response.getRcode();
+    if (code != Rcode.NOERROR) {
+      records.add(code == Rcode.NXDOMAIN ? "NXDOMAIN" : "response code " + code);
     }
-    in.position(HEADER);
-    for (int left = in.getChar(4); left > 0; left--) {
-      name(in);
-      in.getInt();
-    }
-    for (int left = in.getChar(6); left > 0; left--) {
-      name(in);
-      int type = in.getChar();
-      in.position(in.position() + Short.BYTES + Integer.BYTES);
-      byte[] data = new byte[in.getChar()];
-      int end = in.position() + data.length;
-      if (type == Type.SRV.code) {
-        records.add(
-            "%d %d %d %s"
-                .formatted((int) in.getChar(), (int) in.getChar(), (int) in.getChar(), name(in)));
-      } else if (type == CNAME) {
-        records.add("CNAME " + name(in));
-      } else if (type == Type.A.code || type == Type.AAAA.code) {
-        in.get(data);
-        records.add(InetAddress.getByAddress(data).getHostAddress());
-      }
-      in.position(end);
-    }
-    return new Answer(records, (flags & TRUNCATED) != 0);
-  }
-
-  private static String name(ByteBuffer in) throws IOException {
-    StringBuilder name = new StringBuilder();
-    ByteBuffer at = in;
-    for (int parts = 0; parts <= MAX_NAME; parts++) {
-      int length = at.get() & 0xff;
-      if (length == 0) {
-        return name.toString().toLowerCase(Locale.ROOT);
-      } else if (length >= POINTER) {
-        int target = (length - POINTER) << 8 | (at.get() & 0xff);
-        at = in.duplicate().position(target);
-      } else {
-        byte[] label = new byte[length];
-        at.get(label);
-        name.append(new String(label, StandardCharsets.ISO_8859_1)).append('.');
+    for (Record each : response.getSection(Section.ANSWER)) {
+      String data = each.rdataToString().toLowerCase(Locale.ROOT);
+      switch (each) {
+        case ARecord _, AAAARecord _, SRVRecord _ -> records.add(data);
+        case CNAMERecord _ -> records.add("CNAME " + data);
+        default -> {}
       }
     }
-    throw new IOException("a name in the answer has no end");
+    return new Answer(records, response.getHeader().getFlag(Flags.TC));
   }
 
   @Override

@@ -2,7 +2,7 @@ package io.discovery.config;
 
 import io.discovery.backend.access.AccessConfig;
 import io.discovery.catalog.AutopilotSettings;
-import io.discovery.dns.TransferSettings;
+import io.discovery.dns.transfer.TransferSettings;
 import io.discovery.document.Problem;
 import io.discovery.document.secret.Secret;
 import io.discovery.gossip.swim.Timing;

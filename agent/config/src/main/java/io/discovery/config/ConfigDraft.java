@@ -3,7 +3,7 @@ package io.discovery.config;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Session;
 import io.discovery.dns.DnsSettings;
-import io.discovery.dns.TransferSettings;
+import io.discovery.dns.transfer.TransferSettings;
 import io.discovery.document.Fields;
 import io.discovery.document.Position;
 import io.discovery.document.Problem;

@@ -1,7 +1,7 @@
 package io.discovery.config;
 
-import io.discovery.dns.TransferSettings;
-import io.discovery.dns.TsigKey;
+import io.discovery.dns.transfer.TransferSettings;
+import io.discovery.dns.transfer.TsigKey;
 import io.discovery.dns.wire.SoaTimers;
 import io.discovery.document.Fields;
 import io.discovery.document.SecretFields;

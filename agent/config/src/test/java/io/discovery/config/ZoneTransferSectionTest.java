@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.dns.TransferSettings;
+import io.discovery.dns.transfer.TransferSettings;
 import io.discovery.dns.wire.SoaTimers;
 import java.io.IOException;
 import java.net.InetAddress;

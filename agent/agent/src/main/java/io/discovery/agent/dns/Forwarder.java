@@ -19,6 +19,12 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Header;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
 
 /**
  * Forwards queries for names outside of our domains to other name servers, one after the other
@@ -28,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Each query uses a socket of its own, so that an attacker who forges a response has to guess
  * both the port and the id (RFC 5452 §9.2). Equal queries are sent only once at a time (§5). This
  * also ends loops of name servers that forward to each other.
+ *
+ * <p>dnsjava parses the messages. Its resolvers are not used: they have a thread of their own, and
+ * they notice a timeout only while no other response arrives.
  */
 final class Forwarder {
   /** Maximum number of pending queries. Further queries are dropped; clients repeat them. */
@@ -41,18 +50,6 @@ final class Forwarder {
    * repeats the query over TCP.
    */
   private static final int MAX_DATAGRAM = 4_096;
-
-  /** Length of a message header (RFC 1035 §4.1.1). */
-  private static final int HEADER = 12;
-
-  /** Offset of the record counts in the header. */
-  private static final int COUNTS = 6;
-
-  private static final int RESPONSE_BIT = 0x80;
-  private static final int TRUNCATED_BIT = 0x02;
-  private static final int CODE_BITS = 0x0F;
-  private static final int SERVFAIL = 2;
-  private static final int REFUSED = 5;
 
   private final List<InetSocketAddress> servers;
   private final SecureRandom random = new SecureRandom();
@@ -136,8 +133,8 @@ final class Forwarder {
       ByteBuffer.wrap(request).putShort((short) random.nextInt());
       try {
         last = transport == Transport.UDP ? byDatagram(request, server) : byStream(request, server);
-        int code = last[3] & CODE_BITS;
-        if (code != SERVFAIL && code != REFUSED) {
+        int code = new Header(last).getRcode();
+        if (code != Rcode.SERVFAIL && code != Rcode.REFUSED) {
           return last;
         }
       } catch (IOException e) {
@@ -167,12 +164,15 @@ final class Forwarder {
   }
 
   /** Returns a response without records that tells the client to use TCP. */
-  private static byte[] truncated(byte[] answer, byte[] query) {
-    byte[] head = Arrays.copyOf(query, questionEnd(query));
-    head[2] = (byte) (answer[2] | TRUNCATED_BIT);
-    head[3] = answer[3];
-    Arrays.fill(head, COUNTS, HEADER, (byte) 0);
-    return head;
+  private static byte[] truncated(byte[] answer, byte[] query) throws IOException {
+    Message message = new Message(0);
+    message.setHeader(new Header(answer));
+    message.getHeader().setFlag(Flags.TC);
+    for (int section = Section.QUESTION; section <= Section.ADDITIONAL; section++) {
+      message.removeAllRecords(section);
+    }
+    message.addRecord(question(query), Section.QUESTION);
+    return message.toWire();
   }
 
   private static byte[] byStream(byte[] query, InetSocketAddress server) throws IOException {
@@ -221,24 +221,22 @@ final class Forwarder {
 
   /** Returns whether a response has the id and the question of a query. */
   private static boolean answers(byte[] answer, byte[] query) {
-    if (answer.length < HEADER
-        || answer[0] != query[0]
-        || answer[1] != query[1]
-        || (answer[2] & RESPONSE_BIT) == 0) {
+    try {
+      Header header = new Header(answer);
+      // A server that did not understand the question need not repeat it.
+      return header.getID() == new Header(query).getID()
+          && header.getFlag(Flags.QR)
+          && (header.getCount(Section.QUESTION) == 0 || question(answer).equals(question(query)));
+    } catch (IOException e) {
       return false;
     }
-    int end = questionEnd(query);
-    // A server that did not understand the question need not repeat it.
-    return answer[5] == 0
-        || (answer.length >= end && Arrays.equals(answer, HEADER, end, query, HEADER, end));
   }
 
-  /** Returns the offset after the name, type and class of the question. */
-  private static int questionEnd(byte[] query) {
-    int at = HEADER;
-    while (query[at] != 0) {
-      at += query[at] + 1;
-    }
-    return at + 1 + 2 * Short.BYTES;
+  /**
+   * Parses the question alone: the records are passed on, even if the library would refuse them.
+   */
+  private static Record question(byte[] message) throws IOException {
+    byte[] body = Arrays.copyOfRange(message, Header.LENGTH, message.length);
+    return Record.fromWire(body, Section.QUESTION);
   }
 }

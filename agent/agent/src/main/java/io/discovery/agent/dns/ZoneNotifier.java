@@ -1,9 +1,9 @@
 package io.discovery.agent.dns;
 
-import io.discovery.dns.NotifySchedule;
-import io.discovery.dns.TransferResponder;
-import io.discovery.dns.TransferSettings;
-import io.discovery.dns.TsigKey;
+import io.discovery.dns.transfer.NotifySchedule;
+import io.discovery.dns.transfer.TransferResponder;
+import io.discovery.dns.transfer.TransferSettings;
+import io.discovery.dns.transfer.TsigKey;
 import io.discovery.os.RefusalLog;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
@@ -21,6 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.xbill.DNS.Header;
+import org.xbill.DNS.Rcode;
 
 /** Sends NOTIFY to secondary servers while this server leads, on a thread of its own. */
 final class ZoneNotifier implements AutoCloseable {
@@ -28,12 +30,6 @@ final class ZoneNotifier implements AutoCloseable {
 
   /** Time between two looks at the serial and at answers. */
   private static final Duration TICK = Duration.ofMillis(200);
-
-  /** Of an answer only the header is read, in bytes. */
-  private static final int HEADER = 12;
-
-  private static final int CODE_BYTE = 3;
-  private static final int CODE_MASK = 0xF;
 
   private final TransferResponder responder;
   private final LongSupplier index;
@@ -53,7 +49,7 @@ final class ZoneNotifier implements AutoCloseable {
     /** Open while the last message has no answer. */
     @Nullable DatagramChannel channel;
 
-    short id;
+    int id;
 
     Target(InetSocketAddress address, @Nullable TsigKey key, int zone) {
       this.address = address;
@@ -119,7 +115,7 @@ final class ZoneNotifier implements AutoCloseable {
     target.channel = channel;
     channel.configureBlocking(false);
     channel.bind(source(own, target.address.getAddress())).connect(target.address);
-    target.id = (short) ThreadLocalRandom.current().nextInt();
+    target.id = ThreadLocalRandom.current().nextInt(1 << Short.SIZE);
     channel.write(
         ByteBuffer.wrap(
             responder.notification(
@@ -141,15 +137,19 @@ final class ZoneNotifier implements AutoCloseable {
     if (channel == null) {
       return;
     }
-    ByteBuffer answer = ByteBuffer.allocate(HEADER);
-    if (channel.read(answer) < HEADER || answer.getShort(0) != target.id) {
+    ByteBuffer header = ByteBuffer.allocate(Header.LENGTH);
+    if (channel.read(header) < Header.LENGTH) {
+      return;
+    }
+    Header answer = new Header(header.array());
+    if (answer.getID() != target.id) {
       return;
     }
     disconnect(target);
     target.schedule.answered();
-    int code = answer.get(CODE_BYTE) & CODE_MASK;
+    int code = answer.getRcode();
     // A secondary may have only one of the zones; the first is the main one.
-    if (code != 0 && target.zone == 0) {
+    if (code != Rcode.NOERROR && target.zone == 0) {
       failed(
           target,
           "response code "

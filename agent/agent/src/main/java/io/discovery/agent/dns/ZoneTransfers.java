@@ -4,10 +4,11 @@ import io.discovery.catalog.Registry;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.dns.DnsSettings;
-import io.discovery.dns.TransferRequest;
-import io.discovery.dns.TransferResponder;
-import io.discovery.dns.TransferSettings;
 import io.discovery.dns.Transport;
+import io.discovery.dns.ZoneContent;
+import io.discovery.dns.transfer.TransferRequest;
+import io.discovery.dns.transfer.TransferResponder;
+import io.discovery.dns.transfer.TransferSettings;
 import io.discovery.os.RefusalLog;
 import io.discovery.runtime.Threads;
 import java.lang.System.Logger.Level;
@@ -80,7 +81,7 @@ public final class ZoneTransfers implements AutoCloseable {
       var _ = catalog.fetch(servers);
       return -1;
     }
-    return TransferResponder.index(state.get());
+    return ZoneContent.index(state.get());
   }
 
   /** Returns the answer to a datagram; null if it is not the query of a secondary. */
@@ -139,7 +140,7 @@ public final class ZoneTransfers implements AutoCloseable {
       TransferRequest request, InetAddress client, Function<byte[], CompletableFuture<?>> send) {
     // In this order: content that is newer than its serial is only transferred once more, but a
     // secondary would keep content that is older.
-    int serial = (int) TransferResponder.index(state.get());
+    int serial = (int) ZoneContent.index(state.get());
     Registry visible = catalog.registry(new Topic.Everything());
     if (visible == null || !request.needsZone(serial)) {
       var _ = send.apply(request.failure());

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param primary the name server in the SOA record
  * @param mailbox the administrator's mailbox in the SOA record
  */
-record Zone(WireName apex, WireName primary, WireName mailbox) {
+public record Zone(WireName apex, WireName primary, WireName mailbox) {
   static final String PRIMARY_LABEL = "ns";
 
-  static Zone of(String domain) {
+  public static Zone of(String domain) {
     WireName apex = required(WireName.of(domain), domain);
     return new Zone(apex, child(PRIMARY_LABEL, apex), child("hostmaster", apex));
   }

@@ -3,6 +3,7 @@ package io.discovery.dns;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Instance;
 import io.discovery.catalog.Registry;
+import io.discovery.catalog.Snapshot;
 import io.discovery.dns.wire.RecordData;
 import io.discovery.dns.wire.RecordType;
 import io.discovery.dns.wire.ResourceRecord;
@@ -19,7 +20,7 @@ import java.util.function.Consumer;
  * and asks {@link CatalogResolver} for each, so a secondary answers what an agent would answer.
  * Used once.
  */
-final class ZoneContent {
+public final class ZoneContent {
   /** The longest text, in characters; at three bytes each it fits into a message. */
   private static final int MAX_TEXT = 8192;
 
@@ -34,7 +35,7 @@ final class ZoneContent {
   private final Consumer<ResourceRecord> out;
   private final Set<WireName> listed = new HashSet<>();
 
-  ZoneContent(
+  public ZoneContent(
       DnsSettings settings,
       Zone zone,
       Registry registry,
@@ -49,7 +50,18 @@ final class ZoneContent {
     this.out = out;
   }
 
-  void list() {
+  /**
+   * The index of the last change that may have changed the zones. Its lower 32 bits are their
+   * serial, which increases in the arithmetic of RFC 1982. Permissions count, because they hide
+   * names. So does a new leader: servers restart for new settings.
+   */
+  public static long index(Snapshot state) {
+    return Math.max(
+        Math.max(ZoneAnswers.index(state.registry()), state.acl().index()), state.termStart());
+  }
+
+  /** Passes each record to the consumer. */
+  public void list() {
     // Secondaries send NOTIFY to port 53 of every name server except that of the SOA record.
     RecordData server = new RecordData.Ns(zone.primary());
     out.accept(new ResourceRecord(zone.apex(), settings.nodeTtlSeconds(), server));

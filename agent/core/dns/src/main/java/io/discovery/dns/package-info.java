@@ -8,7 +8,8 @@
  * io.discovery.dns.wire.RecordData}. A new form of name is a rule in {@code NameGrammar} and a
  * record in {@link io.discovery.dns.QueryName}.
  *
- * <p>Secondary servers have a responder of their own, {@link io.discovery.dns.TransferResponder}.
+ * <p>Secondary servers have a responder of their own, {@link
+ * io.discovery.dns.transfer.TransferResponder}.
  *
  * <p><b>Design.</b> All machines of a network send DNS queries all the time, and the next answer
  * must already show that a service has failed. So an answer is computed and encoded once per
@@ -35,9 +36,9 @@
  * are names below them), 9619 (one question).
  *
  * <p><b>Deliberately absent:</b> sockets, threads and clocks (see {@code io.discovery.agent.dns});
- * queries to other servers, which the listener forwards; incremental zone transfers; DNSSEC. A
- * general DNS library is not used, because its first message takes longer than the whole agent may
- * take to start. The tests use one to check every byte that is sent.
+ * queries to other servers, which the listener forwards; incremental zone transfers; DNSSEC. These
+ * answers are not encoded by dnsjava, because its first message takes longer than the whole agent
+ * may take to start. The tests use it to check every byte that is sent.
  */
 @NullMarked
 package io.discovery.dns;

@@ -16,74 +16,75 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /** A catalog for tests, which is changed by commands. */
-final class TestCatalog {
+public final class TestCatalog {
   private Snapshot snapshot = Snapshot.EMPTY;
 
-  Snapshot snapshot() {
+  public Snapshot snapshot() {
     return snapshot;
   }
 
-  TestCatalog withAllFeatures() {
+  public TestCatalog withAllFeatures() {
     snapshot = Apply.configured(snapshot, snapshot.index() + 1, FeatureLevel.SUPPORTED);
     return this;
   }
 
-  Registry registry() {
+  public Registry registry() {
     return snapshot.registry();
   }
 
-  TestCatalog node(String name, String address) {
+  public TestCatalog node(String name, String address) {
     return node(name, address, Map.of());
   }
 
-  TestCatalog node(String name, String address, Map<String, String> meta) {
+  public TestCatalog node(String name, String address, Map<String, String> meta) {
     return apply(new Command.Register(nodeOf(name, address, meta), false, List.of(), List.of()));
   }
 
-  TestCatalog service(String node, Service service) {
+  public TestCatalog service(String node, Service service) {
     return apply(
         new Command.Register(nodeOf(node, "", Map.of()), true, List.of(service), List.of()));
   }
 
   /** A node with one healthy instance on it. */
-  TestCatalog instance(String node, String address, String service, int port, String... tags) {
+  public TestCatalog instance(
+      String node, String address, String service, int port, String... tags) {
     return node(node, address).service(node, Service.of(service, service, port, tags));
   }
 
-  TestCatalog check(String node, String serviceId, CheckStatus status) {
+  public TestCatalog check(String node, String serviceId, CheckStatus status) {
     Check check =
         new Check("check:" + serviceId, "", status, "", "", serviceId, "", List.of(), "tcp", 0);
     return apply(new Command.Register(nodeOf(node, "", Map.of()), true, List.of(), List.of(check)));
   }
 
-  TestCatalog withoutService(String node, String id) {
+  public TestCatalog withoutService(String node, String id) {
     return apply(new Command.DeregisterService(node, id));
   }
 
-  TestCatalog withoutNode(String node) {
+  public TestCatalog withoutNode(String node) {
     return apply(new Command.DeregisterNode(node));
   }
 
-  TestCatalog put(String key) {
+  public TestCatalog put(String key) {
     return apply(new Command.KvPut(key, new byte[] {1}, 0, OptionalLong.empty()));
   }
 
-  TestCatalog apply(Command command) {
+  public TestCatalog apply(Command command) {
     snapshot = Apply.apply(snapshot, snapshot.index() + 1, 0, command).next();
     return this;
   }
 
   /** An instance with an address of its own. */
-  static Service at(String address, String name, int port) {
+  public static Service at(String address, String name, int port) {
     return with(Service.of(name, name, port), name, address, Weights.DEFAULT);
   }
 
-  static Service weighted(String name, int port, Weights weights) {
+  public static Service weighted(String name, int port, Weights weights) {
     return with(Service.of(name, name, port), name, "", weights);
   }
 
   /** The service with a protect threshold, percent. */
-  static Service protectedAt(int threshold, Service s) {
+  public static Service protectedAt(int threshold, Service s) {
     return new Service(
         s.id(),
         s.name(),
@@ -96,7 +97,7 @@ final class TestCatalog {
         s.enableTagOverride());
   }
 
-  static Service called(String id, Service service) {
+  public static Service called(String id, Service service) {
     return with(service, id, service.address(), service.weights());
   }
 

@@ -49,6 +49,7 @@ class DeterministicCoreTest {
           "java.lang.System.getenv",
           "java.lang.System.getProperty",
           "java.lang.Math.random",
+          "org.xbill.DNS.Message.newQuery",
           "java.util.UUID.randomUUID",
           "java.util.concurrent.CompletableFuture.supplyAsync",
           "java.util.concurrent.CompletableFuture.runAsync",
@@ -68,7 +69,6 @@ class DeterministicCoreTest {
           "java.lang.Process",
           "java.lang.ProcessBuilder",
           "java.lang.ProcessHandle",
-          "java.time.Clock",
           "java.time.InstantSource",
           "java.util.Timer",
           "java.util.concurrent.ThreadLocalRandom",
@@ -163,11 +163,12 @@ class DeterministicCoreTest {
   private static boolean isForbiddenCall(CodeUnitCallTarget target) {
     String owner = target.getOwner().getName();
     boolean now = owner.startsWith("java.time.") && target.getName().equals("now");
+    boolean clock = owner.equals("java.time.Clock") && !target.getName().equals("fixed");
     boolean unseeded =
         owner.matches("java\\.util\\.(Splittable)?Random")
             && target.getName().equals("<init>")
             && target.getRawParameterTypes().isEmpty();
-    return now || unseeded || FORBIDDEN_CALLS.contains(owner + "." + target.getName());
+    return now || clock || unseeded || FORBIDDEN_CALLS.contains(owner + "." + target.getName());
   }
 
   private static DescribedPredicate<JavaClass> named(String what, Predicate<JavaClass> which) {

@@ -2,8 +2,8 @@ package io.discovery.dns.wire;
 
 /**
  * A query that is being read. Each thread has one and uses it again and again. It reads the header,
- * the question, an OPT record and what zone transfers need, and skips all other records. Lengths in
- * the message are checked against the number of received bytes before they are used.
+ * the question and an OPT record, and skips all other records. Lengths in the message are checked
+ * against the number of received bytes before they are used.
  */
 public final class Query {
   /** Length of a message's header, in bytes. */
@@ -52,8 +52,6 @@ public final class Query {
   private int ednsSize;
   private int ednsVersion;
   private int ednsFlags;
-  private int signatureAt;
-  private long clientSerial;
 
   public byte[] bytes() {
     return bytes;
@@ -66,8 +64,7 @@ public final class Query {
     ednsVersion = 0;
     ednsFlags = 0;
     nameLength = 0;
-    signatureAt = -1;
-    clientSerial = -1;
+
     if (length < HEADER) {
       return ParseResult.NO_QUERY;
     }
@@ -134,13 +131,9 @@ public final class Query {
         ednsSize = u16(at + 2);
         ednsVersion = bytes[at + 5] & 0xFF;
         ednsFlags = u16(at + 6);
-      } else if (u16(at) == RecordType.TSIG && i >= before && signatureAt < 0) {
-        signatureAt = owner;
-      } else if (u16(at) == RecordType.SOA && i < before) {
-        int serialAt = next - RecordData.Soa.SERIAL_BEFORE_END;
-        if (serialAt >= at + RECORD_FIXED) {
-          clientSerial = ((long) u16(serialAt) << Short.SIZE) | u16(serialAt + Short.BYTES);
-        }
+      } else if (u16(at) == RecordType.TSIG && bytes[at + 4] < 0) {
+        // Its TTL must be 0 (RFC 8945 §4.2). dnsjava would verify this one as if it were.
+        return false;
       }
       at = next;
     }
@@ -164,16 +157,6 @@ public final class Query {
       }
     }
     return -1;
-  }
-
-  /** The position of the first TSIG record, or -1. */
-  public int signatureAt() {
-    return signatureAt;
-  }
-
-  /** The serial of the SOA record that a query for IXFR contains, or -1. */
-  public long clientSerial() {
-    return clientSerial;
   }
 
   public int questionEnd() {

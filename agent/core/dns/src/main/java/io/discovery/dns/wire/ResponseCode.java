@@ -9,9 +9,6 @@ public final class ResponseCode {
   public static final int NOTIMP = 4;
   public static final int REFUSED = 5;
 
-  /** The signature is not accepted (RFC 8945 §5.2). */
-  public static final int NOTAUTH = 9;
-
   /** Does not fit into the header's four bits; the upper bits are in the OPT record. */
   public static final int BADVERS = 16;
 

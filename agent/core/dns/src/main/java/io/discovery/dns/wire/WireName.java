@@ -1,6 +1,5 @@
 package io.discovery.dns.wire;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +16,8 @@ public final class WireName {
   /** RFC 1035 §2.3.4, in bytes, lengths and root included. */
   public static final int MAX_NAME = 255;
 
+  public static final WireName ROOT = new WireName(new byte[1]);
+
   private final byte[] wire;
 
   private WireName(byte[] wire) {
@@ -31,7 +32,7 @@ public final class WireName {
       length--;
     }
     if (length == 0) {
-      return dotted.equals(".") ? new WireName(new byte[1]) : null;
+      return dotted.equals(".") ? ROOT : null;
     }
     if (length + 2 > MAX_NAME) {
       return null;
@@ -56,52 +57,6 @@ public final class WireName {
   /** Copies a well-formed name from a message. */
   public static WireName copyOf(byte[] message, int from, int length) {
     return new WireName(Arrays.copyOfRange(message, from, from + length));
-  }
-
-  /**
-   * Reads a name that may be compressed, and moves the buffer behind it.
-   *
-   * @param in a whole message
-   * @return null if the name is damaged
-   */
-  public static @Nullable WireName read(ByteBuffer in) {
-    byte[] name = new byte[MAX_NAME];
-    int length = 0;
-    int at = in.position();
-    // Each pointer must lead before the part that contains it, so that there is no loop.
-    int partAt = at;
-    int end = -1;
-    while (at < in.limit()) {
-      int label = Byte.toUnsignedInt(in.get(at));
-      if (label >= WireWriter.POINTER >>> Byte.SIZE && at + 1 < in.limit()) {
-        end = end < 0 ? at + Short.BYTES : end;
-        at = Short.toUnsignedInt(in.getShort(at)) - WireWriter.POINTER;
-        if (at >= partAt) {
-          return null;
-        }
-        partAt = at;
-      } else if (label > MAX_LABEL || at + label >= in.limit() || length + label >= MAX_NAME) {
-        return null;
-      } else {
-        in.get(at, name, length, label + 1);
-        length += label + 1;
-        at += label + 1;
-        if (label == 0) {
-          in.position(end < 0 ? at : end);
-          return copyOf(name, 0, length);
-        }
-      }
-    }
-    return null;
-  }
-
-  /** The name in lower case, which is its canonical form (RFC 4034 §6.2). */
-  public WireName folded() {
-    byte[] lower = new byte[wire.length];
-    for (int i = 0; i < lower.length; i++) {
-      lower[i] = fold(wire[i]);
-    }
-    return new WireName(lower);
   }
 
   /** The name of dotted labels below another name; null if it is not a valid DNS name. */

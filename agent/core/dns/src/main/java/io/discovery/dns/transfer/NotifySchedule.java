@@ -1,4 +1,4 @@
-package io.discovery.dns;
+package io.discovery.dns.transfer;
 
 /**
  * Decides when one secondary is told that one zone has changed. A NOTIFY causes a transfer of the

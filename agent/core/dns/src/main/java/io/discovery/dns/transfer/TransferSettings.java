@@ -1,4 +1,4 @@
-package io.discovery.dns;
+package io.discovery.dns.transfer;
 
 import io.discovery.dns.wire.SoaTimers;
 import java.net.InetAddress;

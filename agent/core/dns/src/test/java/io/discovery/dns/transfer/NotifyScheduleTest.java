@@ -1,4 +1,4 @@
-package io.discovery.dns;
+package io.discovery.dns.transfer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

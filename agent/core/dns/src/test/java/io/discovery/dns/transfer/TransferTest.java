@@ -1,13 +1,18 @@
-package io.discovery.dns;
+package io.discovery.dns.transfer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Service;
+import io.discovery.dns.DnsSettings;
+import io.discovery.dns.TestCatalog;
+import io.discovery.dns.Transport;
+import io.discovery.dns.ZoneContent;
 import io.discovery.dns.wire.SoaTimers;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,13 +33,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.DClass;
+import org.xbill.DNS.ExtendedFlags;
+import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Opcode;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.Section;
 import org.xbill.DNS.TSIG;
+import org.xbill.DNS.TSIGRecord;
 import org.xbill.DNS.Type;
+import org.xbill.DNS.Zone;
 
 /** Zone transfers, with dnsjava as the secondary. */
 class TransferTest {
@@ -44,7 +55,7 @@ class TransferTest {
   private static final TsigKey KEY = new TsigKey("Site.Key", "hmac-sha256", SECRET);
   private static final InetAddress LISTED = InetAddress.ofLiteral("192.0.2.1");
   private static final InetAddress WITH_KEY = InetAddress.ofLiteral("192.0.2.2");
-  private static final int ANSWER = org.xbill.DNS.Section.ANSWER;
+  private static final int ANSWER = Section.ANSWER;
 
   private final TestCatalog catalog =
       new TestCatalog()
@@ -61,8 +72,8 @@ class TransferTest {
               new SoaTimers(60, 10, 600),
               100));
 
-  private static org.xbill.DNS.Message query(int type) {
-    return org.xbill.DNS.Message.newQuery(Record.newRecord(APEX, type, DClass.IN));
+  private static Message query(int type) {
+    return Message.newQuery(Record.newRecord(APEX, type, DClass.IN));
   }
 
   private static TSIG signer(String name, byte[] secret, long seconds) {
@@ -73,8 +84,8 @@ class TransferTest {
         Clock.fixed(Instant.ofEpochSecond(seconds), ZoneOffset.UTC));
   }
 
-  private static org.xbill.DNS.Message signed(int type, TSIG signer) {
-    org.xbill.DNS.Message query = query(type);
+  private static Message signed(int type, TSIG signer) {
+    Message query = query(type);
     signer.apply(query, null);
     return query;
   }
@@ -90,15 +101,14 @@ class TransferTest {
     return messages;
   }
 
-  private org.xbill.DNS.Message first(org.xbill.DNS.Message query, InetAddress from)
-      throws IOException {
-    return new org.xbill.DNS.Message(ask(query.toWire(), from, Transport.TCP, 7).getFirst());
+  private Message first(Message query, InetAddress from) throws IOException {
+    return new Message(ask(query.toWire(), from, Transport.TCP, 7).getFirst());
   }
 
   private static List<Record> records(List<byte[]> messages) throws IOException {
     List<Record> records = new ArrayList<>();
     for (byte[] each : messages) {
-      records.addAll(new org.xbill.DNS.Message(each).getSection(ANSWER));
+      records.addAll(new Message(each).getSection(ANSWER));
     }
     return records;
   }
@@ -153,7 +163,7 @@ class TransferTest {
     assertEquals(2, data(zone, "blue.web.service").size());
     assertFalse(zone.stream().anyMatch(record -> record.getName().isWild()));
     // The constructor refuses a zone without SOA or NS, and an alias with other records.
-    assertEquals(APEX, new org.xbill.DNS.Zone(APEX, zone.toArray(Record[]::new)).getOrigin());
+    assertEquals(APEX, new Zone(APEX, zone.toArray(Record[]::new)).getOrigin());
   }
 
   @Test
@@ -162,12 +172,12 @@ class TransferTest {
       catalog.instance("n" + i, "10.1." + i / 256 + "." + i % 256, "pool", 80);
     }
     TSIG signer = signer("site.key.", SECRET, NOW);
-    org.xbill.DNS.Message query = signed(Type.AXFR, signer);
+    Message query = signed(Type.AXFR, signer);
     List<byte[]> messages = ask(query.toWire(), WITH_KEY, Transport.TCP, 7);
     assertTrue(messages.size() > 3);
     TSIG.StreamVerifier verifier = new TSIG.StreamVerifier(signer, query.getTSIG());
     for (byte[] each : messages) {
-      assertEquals(Rcode.NOERROR, verifier.verify(new org.xbill.DNS.Message(each), each));
+      assertEquals(Rcode.NOERROR, verifier.verify(new Message(each), each));
     }
     assertEquals(200, data(records(messages), "pool.service").size());
     assertEquals(Set.of("A 10.1.1.243"), data(records(messages), "n499.node.home"));
@@ -185,10 +195,9 @@ class TransferTest {
   })
   void ixfrGetsTheZoneOnlyIfTheClientIsBehind(
       long client, long serial, Transport transport, boolean whole) throws IOException {
-    org.xbill.DNS.Message query = query(Type.IXFR);
+    Message query = query(Type.IXFR);
     query.addRecord(
-        new SOARecord(APEX, DClass.IN, 0, APEX, APEX, client, 0, 0, 0, 0),
-        org.xbill.DNS.Section.AUTHORITY);
+        new SOARecord(APEX, DClass.IN, 0, APEX, APEX, client, 0, 0, 0, 0), Section.AUTHORITY);
     List<Record> records = records(ask(query.toWire(), LISTED, transport, (int) serial));
     assertEquals(serial, ((SOARecord) records.getFirst()).getSerial());
     assertEquals(whole, records.size() > 1);
@@ -220,12 +229,62 @@ class TransferTest {
   void aBadSignatureIsRefusedEvenFromAListedAddress(
       String name, byte secret, long skew, String error, int macLength) throws IOException {
     byte[] bytes = Arrays.copyOf(new byte[] {secret}, SECRET.length);
-    org.xbill.DNS.Message answer =
-        first(signed(Type.AXFR, signer(name, bytes, NOW + skew)), LISTED);
+    Message answer = first(signed(Type.AXFR, signer(name, bytes, NOW + skew)), LISTED);
     assertEquals(Rcode.NOTAUTH, answer.getRcode());
     assertEquals(error, Rcode.TSIGstring(answer.getTSIG().getError()));
     assertEquals(macLength, answer.getTSIG().getSignature().length);
     assertEquals(List.of(), answer.getSection(ANSWER));
+  }
+
+  @Test
+  void aClientWithAWrongClockCanVerifyTheRefusal() throws IOException {
+    TSIG signer = signer("site.key.", SECRET, NOW + 1_000);
+    Message query = signed(Type.AXFR, signer);
+    byte[] answer = ask(query.toWire(), WITH_KEY, Transport.TCP, 7).getFirst();
+    assertNotEquals(Rcode.BADSIG, signer.verify(new Message(answer), answer, query.getTSIG()));
+    assertEquals(6, new Message(answer).getTSIG().getOther().length);
+  }
+
+  @Test
+  void aTruncatedSignatureIsRefused() throws IOException {
+    TSIGRecord whole = signed(Type.AXFR, signer("site.key.", SECRET, NOW)).getTSIG();
+    Message query = query(Type.AXFR);
+    query.getHeader().setID(whole.getOriginalID());
+    query.addRecord(
+        new TSIGRecord(
+            whole.getName(),
+            DClass.ANY,
+            0,
+            whole.getAlgorithm(),
+            whole.getTimeSigned(),
+            whole.getFudge(),
+            Arrays.copyOf(whole.getSignature(), 16),
+            whole.getOriginalID(),
+            Rcode.NOERROR,
+            null),
+        Section.ADDITIONAL);
+    Message answer = first(query, WITH_KEY);
+    assertEquals(Rcode.NOTAUTH, answer.getRcode());
+    assertEquals(Rcode.BADTRUNC, answer.getTSIG().getError());
+  }
+
+  @Test
+  void aDamagedSignatureIsAFormatError() throws IOException {
+    byte[] query = signed(Type.AXFR, signer("site.key.", SECRET, NOW)).toWire();
+    // The length of the other data, which would end after the record.
+    query[query.length - 1] = 1;
+    byte[] answer = ask(query, WITH_KEY, Transport.TCP, 7).getFirst();
+    assertEquals(Rcode.FORMERR, new Message(answer).getRcode());
+  }
+
+  @Test
+  void anAnswerRepeatsTheFlagsAndTheEdnsOfItsQuery() throws IOException {
+    Message query = query(Type.SOA);
+    query.addRecord(new OPTRecord(1232, 0, 0, ExtendedFlags.DO), Section.ADDITIONAL);
+    Message answer = first(query, LISTED);
+    assertEquals(query.getHeader().getID(), answer.getHeader().getID());
+    assertEquals("qr aa rd", answer.getHeader().printFlags().strip());
+    assertEquals(ExtendedFlags.DO, answer.getOPT().getFlags());
   }
 
   @Test
@@ -250,8 +309,7 @@ class TransferTest {
   @Test
   void otherQueriesAreLeftToTheOrdinaryResponder() {
     Record below = Record.newRecord(Name.fromConstantString("a.discovery."), Type.SOA, DClass.IN);
-    for (org.xbill.DNS.Message each :
-        List.of(query(Type.NS), org.xbill.DNS.Message.newQuery(below))) {
+    for (Message each : List.of(query(Type.NS), Message.newQuery(below))) {
       ByteBuffer bytes = ByteBuffer.wrap(each.toWire());
       assertNull(responder.read(bytes, LISTED, Transport.UDP, NOW));
       assertEquals(0, bytes.position());
@@ -261,7 +319,7 @@ class TransferTest {
   @Test
   void notifyNamesTheZoneAndIsSigned() throws IOException {
     byte[] bytes = responder.notification(1, 40_000, KEY, NOW);
-    org.xbill.DNS.Message notify = new org.xbill.DNS.Message(bytes);
+    Message notify = new Message(bytes);
     assertEquals(Opcode.NOTIFY, notify.getHeader().getOpcode());
     assertEquals("consul.", notify.getQuestion().getName().toString());
     assertEquals(Rcode.NOERROR, signer("site.key.", SECRET, NOW).verify(notify, bytes, null));
@@ -269,11 +327,10 @@ class TransferTest {
 
   @Test
   void theSerialRisesWithTheRegistryButNotWithKeys() {
-    long before = TransferResponder.index(catalog.snapshot());
-    assertEquals(before, TransferResponder.index(catalog.put("key").snapshot()));
-    long failed =
-        TransferResponder.index(catalog.check("b", "web", CheckStatus.CRITICAL).snapshot());
-    long removed = TransferResponder.index(catalog.withoutNode("b").snapshot());
+    long before = ZoneContent.index(catalog.snapshot());
+    assertEquals(before, ZoneContent.index(catalog.put("key").snapshot()));
+    long failed = ZoneContent.index(catalog.check("b", "web", CheckStatus.CRITICAL).snapshot());
+    long removed = ZoneContent.index(catalog.withoutNode("b").snapshot());
     assertTrue(before < failed && failed < removed);
   }
 }

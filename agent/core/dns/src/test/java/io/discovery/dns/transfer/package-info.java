@@ -1,0 +1,5 @@
+/** Tests of zone transfers. */
+@NullMarked
+package io.discovery.dns.transfer;
+
+import org.jspecify.annotations.NullMarked;
