@@ -35,7 +35,6 @@ final class ModuleMerger {
   static final String NAME = "discovery";
 
   private static final String DESCRIPTOR = "module-info.class";
-  private static final String OWN_CODE = "io/discovery/";
   private static final String META = "META-INF/";
   private static final String SERVICES = META + "services/";
 
@@ -105,12 +104,7 @@ final class ModuleMerger {
 
   /** Returns an entry in the form that an ahead-of-time cache covers best. */
   private static byte[] rewritten(ClassFile classFile, String name, byte[] content) {
-    if (!name.endsWith(".class")) {
-      return content;
-    }
-    return name.startsWith(OWN_CODE)
-        ? Desugaring.apply(classFile, content)
-        : ClassFileUpgrade.apply(classFile, content);
+    return name.endsWith(".class") ? ClassFileUpgrade.apply(classFile, content) : content;
   }
 
   private @Nullable InputStream open(ClassDesc type) {

@@ -10,8 +10,9 @@
  * 127.0.0.1 gets typical requests and is then stopped. Code that the training run does not execute
  * starts cold. If you add an interface, add a request to {@link
  * io.discovery.dist.TrainingRequests}, and a frequent one to {@link
- * io.discovery.dist.TrainingLoad}. Code that a cache cannot keep is rewritten beforehand ({@link
- * io.discovery.dist.ClassFileUpgrade}, {@link io.discovery.dist.Desugaring}).
+ * io.discovery.dist.TrainingLoad}. Library classes that are too old for a cache get a newer format
+ * ({@link io.discovery.dist.ClassFileUpgrade}). The project's own classes are shipped as they were
+ * compiled and tested.
  *
  * <p><b>Guarantees.</b> The finished directory is replaced by a rename, so that a running agent
  * keeps its open files. A step is skipped if its inputs have the same content as before. The
