@@ -35,6 +35,7 @@
     <module>config</module>
     <module>local</module>
     <module>api</module>
+    <module>command</module>
     <module>features/git</module>
     <module>features/jgit</module>
     <module>features/notify</module>

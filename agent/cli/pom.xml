@@ -23,6 +23,10 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-command</artifactId>
+    </dependency>
   </dependencies>
 
 </project>

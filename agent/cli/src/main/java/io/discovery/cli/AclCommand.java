@@ -1,5 +1,7 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiException;
+import io.discovery.command.HttpOptions;
 import io.discovery.os.FileFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

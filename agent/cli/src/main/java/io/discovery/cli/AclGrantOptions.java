@@ -1,5 +1,7 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
 import io.discovery.document.Value;
 import java.util.ArrayList;
 import java.util.List;

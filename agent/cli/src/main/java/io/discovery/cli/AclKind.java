@@ -2,6 +2,8 @@ package io.discovery.cli;
 
 import io.discovery.catalog.AclPolicy;
 import io.discovery.catalog.AclToken;
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
 import io.discovery.document.Value;
 import java.io.PrintWriter;
 import java.util.List;

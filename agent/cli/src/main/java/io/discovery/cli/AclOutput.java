@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import io.discovery.command.TerminalText;
 import io.discovery.document.Value;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;

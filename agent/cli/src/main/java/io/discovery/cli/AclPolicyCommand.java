@@ -1,5 +1,7 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiClient;
+import io.discovery.command.HttpOptions;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,8 @@ package io.discovery.cli;
 
 import io.discovery.agent.Version;
 import io.discovery.catalog.ShellWords;
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
 import io.discovery.document.Value;
 import io.discovery.os.HostPort;
 import io.discovery.os.Listeners;

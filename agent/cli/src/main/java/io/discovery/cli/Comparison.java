@@ -2,6 +2,8 @@ package io.discovery.cli;
 
 import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Mirrored;
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
 import io.discovery.document.Value;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiException;
 import io.discovery.document.url.HttpUrl;
 import java.io.DataInputStream;
 import java.io.IOException;

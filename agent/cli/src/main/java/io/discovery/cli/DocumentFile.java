@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiException;
 import io.discovery.document.DocumentException;
 import io.discovery.document.Documents;
 import io.discovery.document.Value;

@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiClient;
 import io.discovery.document.Value;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import io.discovery.command.Arguments;
 import io.discovery.config.AgentOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import io.discovery.command.HttpOptions;
 import io.discovery.document.Value;
 import java.io.PrintWriter;
 import java.util.TreeMap;

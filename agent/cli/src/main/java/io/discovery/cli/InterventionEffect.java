@@ -1,6 +1,9 @@
 package io.discovery.cli;
 
 import io.discovery.catalog.Check;
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.Deadline;
 import io.discovery.document.Value;
 import io.discovery.localstate.intervention.Intervention;
 import java.time.Duration;

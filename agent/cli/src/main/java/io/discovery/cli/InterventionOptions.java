@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiClient;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

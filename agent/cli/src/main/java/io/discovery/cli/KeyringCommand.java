@@ -1,5 +1,9 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.Deadline;
+import io.discovery.command.HttpOptions;
 import io.discovery.document.Value;
 import io.discovery.gossip.keys.Key;
 import java.io.PrintWriter;

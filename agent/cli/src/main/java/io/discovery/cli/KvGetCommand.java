@@ -1,5 +1,10 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.Columns;
+import io.discovery.command.HttpOptions;
+import io.discovery.command.Output;
 import io.discovery.document.Value;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

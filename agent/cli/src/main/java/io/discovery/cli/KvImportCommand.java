@@ -1,5 +1,8 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.HttpOptions;
 import io.discovery.document.DocumentException;
 import io.discovery.document.JsonDocument;
 import io.discovery.document.Value;

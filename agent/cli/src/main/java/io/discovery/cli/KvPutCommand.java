@@ -1,5 +1,8 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.HttpOptions;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.concurrent.Callable;

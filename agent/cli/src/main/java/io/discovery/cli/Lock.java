@@ -1,6 +1,8 @@
 package io.discovery.cli;
 
 import io.discovery.catalog.ShellWords;
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
 import io.discovery.document.Value;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,8 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiException;
+import io.discovery.command.Handler;
+import io.discovery.command.HttpOptions;
 import io.discovery.runtime.Threads;
 import java.io.File;
 import java.io.PrintWriter;

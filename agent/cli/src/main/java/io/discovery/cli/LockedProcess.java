@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiException;
 import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.io.PrintWriter;

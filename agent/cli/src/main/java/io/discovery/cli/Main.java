@@ -1,6 +1,10 @@
 package io.discovery.cli;
 
 import io.discovery.agent.Agent;
+import io.discovery.command.ApiException;
+import io.discovery.command.Arguments;
+import io.discovery.command.Output;
+import io.discovery.command.Usage;
 import io.discovery.config.AgentOptions;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

@@ -3,6 +3,7 @@ package io.discovery.cli;
 import io.discovery.catalog.Check;
 import io.discovery.catalog.Mirrored;
 import io.discovery.cli.ImportRun.Outcome;
+import io.discovery.command.ApiClient;
 import io.discovery.document.Durations;
 import io.discovery.document.Position;
 import io.discovery.document.Value;

@@ -1,6 +1,7 @@
 package io.discovery.cli;
 
 import io.discovery.catalog.Snapshot;
+import io.discovery.command.ApiException;
 import io.discovery.raft.Member;
 import io.discovery.raft.recovery.ClusterRecovery;
 import io.discovery.raft.recovery.SurvivingServer;

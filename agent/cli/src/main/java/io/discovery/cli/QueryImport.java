@@ -1,6 +1,7 @@
 package io.discovery.cli;
 
 import io.discovery.cli.ImportRun.Outcome;
+import io.discovery.command.ApiClient;
 import io.discovery.document.Value;
 import java.util.Map;
 

@@ -1,5 +1,7 @@
 package io.discovery.cli;
 
+import io.discovery.command.Columns;
+import io.discovery.command.HttpOptions;
 import io.discovery.document.Value;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -2,6 +2,10 @@ package io.discovery.cli;
 
 import io.discovery.catalog.AclToken;
 import io.discovery.catalog.ShellWords;
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.Deadline;
+import io.discovery.command.HttpOptions;
 import io.discovery.document.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,5 +1,8 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.Deadline;
 import io.discovery.document.Value;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,8 @@
 package io.discovery.cli;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.discovery.command.ApiException;
+import io.discovery.command.HttpOptions;
 import io.discovery.document.Value;
 import io.discovery.os.HostPort;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiException;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;

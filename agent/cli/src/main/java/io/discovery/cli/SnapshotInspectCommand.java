@@ -1,5 +1,7 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiException;
+import io.discovery.command.FormatOption;
 import io.discovery.os.FileFailure;
 import io.discovery.snapshots.archive.Archive;
 import io.discovery.snapshots.archive.ArchiveCorruption;

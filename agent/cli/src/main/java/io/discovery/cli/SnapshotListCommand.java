@@ -1,5 +1,8 @@
 package io.discovery.cli;
 
+import io.discovery.command.Columns;
+import io.discovery.command.HttpOptions;
+import io.discovery.command.TerminalText;
 import io.discovery.document.Value;
 import java.io.PrintWriter;
 import java.util.ArrayList;

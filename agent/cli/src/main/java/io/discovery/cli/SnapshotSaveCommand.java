@@ -1,5 +1,8 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.HttpOptions;
 import io.discovery.os.FileFailure;
 import io.discovery.snapshots.archive.Archive;
 import io.discovery.snapshots.archive.ArchiveCorruption;

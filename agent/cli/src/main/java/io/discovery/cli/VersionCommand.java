@@ -1,6 +1,7 @@
 package io.discovery.cli;
 
 import io.discovery.agent.Version;
+import io.discovery.command.FormatOption;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,5 +1,9 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.Handler;
+import io.discovery.command.HttpOptions;
 import io.discovery.watches.ChangeDetector;
 import io.discovery.watches.WatchQuery;
 import java.io.IOException;

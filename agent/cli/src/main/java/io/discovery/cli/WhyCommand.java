@@ -1,5 +1,9 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.HttpOptions;
+import io.discovery.command.TerminalText;
 import io.discovery.document.Value;
 import java.io.PrintWriter;
 import java.time.Duration;

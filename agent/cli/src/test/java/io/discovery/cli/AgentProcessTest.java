@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.discovery.command.AgentUrl;
+import io.discovery.command.ApiException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,4 +1,4 @@
-package io.discovery.cli;
+package io.discovery.command;
 
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -6,25 +6,25 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A table with a heading; columns are separated by two spaces. */
-final class Columns {
+public final class Columns {
   private final List<List<String>> rows = new ArrayList<>();
 
-  Columns(String... heading) {
+  public Columns(String... heading) {
     row(heading);
   }
 
   /** A table without a heading. */
-  static Columns plain() {
+  public static Columns plain() {
     Columns columns = new Columns();
     columns.rows.clear();
     return columns;
   }
 
-  void row(String... cells) {
+  public void row(String... cells) {
     rows.add(Stream.of(cells).map(TerminalText::of).toList());
   }
 
-  void print(PrintWriter out) {
+  public void print(PrintWriter out) {
     List<Integer> widths = new ArrayList<>();
     for (List<String> row : rows) {
       for (int i = 0; i < row.size(); i++) {

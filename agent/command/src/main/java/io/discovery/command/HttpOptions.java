@@ -1,4 +1,4 @@
-package io.discovery.cli;
+package io.discovery.command;
 
 import io.discovery.os.FileFailure;
 import io.discovery.tls.HttpsConnections;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Options for the connection to the agent, which every command that sends requests has. */
-final class HttpOptions {
+public final class HttpOptions {
   private static final String DEFAULT_ADDRESS = "127.0.0.1:8500";
 
   /** Largest token file, bytes: a hundred times the length of a UUID. */
@@ -99,12 +99,12 @@ final class HttpOptions {
   private @Nullable String serverName;
 
   /** Creates a client for the agent that these options name. */
-  ApiClient client() {
+  public ApiClient client() {
     return client("");
   }
 
   /** Like {@link #client()}, with a token for the case that the user gives none. */
-  ApiClient client(String defaultToken) {
+  public ApiClient client(String defaultToken) {
     String target = first(value(address, "HTTP_ADDR"), DEFAULT_ADDRESS);
     // As in Consul, either setting turns on TLS.
     boolean secure = AgentUrl.isSecure(target) || isTrue(value(null, "HTTP_SSL"));
@@ -131,7 +131,7 @@ final class HttpOptions {
     return secret;
   }
 
-  static String readToken(String file) {
+  public static String readToken(String file) {
     try (InputStream in = Files.newInputStream(Path.of(file))) {
       byte[] content = in.readNBytes(MAX_TOKEN_FILE_BYTES + 1);
       String secret = new String(content, StandardCharsets.UTF_8).strip();
@@ -156,7 +156,8 @@ final class HttpOptions {
         value(serverName, "TLS_SERVER_NAME"));
   }
 
-  static HttpsConnections tls(String authorities, String certificate, String key, String name) {
+  public static HttpsConnections tls(
+      String authorities, String certificate, String key, String name) {
     if (certificate.isEmpty() != key.isEmpty()) {
       throw new ApiException("-client-cert and -client-key must be given together.");
     }

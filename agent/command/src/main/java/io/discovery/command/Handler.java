@@ -1,10 +1,10 @@
-package io.discovery.cli;
+package io.discovery.command;
 
 import java.util.List;
 import picocli.CommandLine.Option;
 
 /** Runs the command that the user passes to {@code lock} or {@code watch}. */
-final class Handler {
+public final class Handler {
   @Option(
       names = "-shell",
       paramLabel = "<bool>",
@@ -13,7 +13,7 @@ final class Handler {
   private String shell;
 
   /** Returns a process that uses the standard streams of this one. */
-  ProcessBuilder of(List<String> command) {
+  public ProcessBuilder of(List<String> command) {
     List<String> words =
         shell.equals("false") ? command : List.of("/bin/sh", "-c", String.join(" ", command));
     return new ProcessBuilder(words).inheritIO();

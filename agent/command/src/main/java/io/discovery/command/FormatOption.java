@@ -1,9 +1,9 @@
-package io.discovery.cli;
+package io.discovery.command;
 
 import picocli.CommandLine.Option;
 
 /** The option {@code -format} of a command that prints text or JSON. */
-final class FormatOption {
+public final class FormatOption {
   @Option(
       names = "-format",
       paramLabel = "<format>",
@@ -11,7 +11,7 @@ final class FormatOption {
       description = "pretty (default) or json.")
   private String format = "pretty";
 
-  boolean isJson() {
+  public boolean isJson() {
     if (!format.equals("json") && !format.equals("pretty")) {
       throw new ApiException("Unknown format: " + format + "; use pretty or json.");
     }

@@ -1,4 +1,4 @@
-package io.discovery.cli;
+package io.discovery.command;
 
 import io.discovery.document.DocumentException;
 import io.discovery.document.JsonDocument;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * {@link HttpURLConnection}, which loads fastest, and never a proxy of the environment, because the
  * agent runs on this host or near it.
  */
-final class ApiClient {
+public final class ApiClient {
   private static final int CONNECT_TIMEOUT_MS = 5_000;
 
   /** Longer than any response takes, except that of a blocking query. */
@@ -61,7 +61,7 @@ final class ApiClient {
    * @param datacenter empty for the datacenter of the agent
    * @param tls for HTTPS; null for plain HTTP
    */
-  ApiClient(
+  public ApiClient(
       String address,
       String token,
       String datacenter,
@@ -87,44 +87,44 @@ final class ApiClient {
   }
 
   /** Returns a client with another read timeout; zero waits without limit. */
-  ApiClient withReadTimeout(Duration readTimeout) {
+  public ApiClient withReadTimeout(Duration readTimeout) {
     return new ApiClient(this, token, readTimeout);
   }
 
   /** Returns a client with another token. */
-  ApiClient withToken(String another) {
+  public ApiClient withToken(String another) {
     return new ApiClient(this, another, Duration.ofMillis(readTimeoutMs));
   }
 
   /** Address of the agent, {@code http://host:port}. */
-  String address() {
+  public String address() {
     return base;
   }
 
   /** Sends all further requests to another address, {@code host:port}. */
-  void moveTo(String address) {
+  public void moveTo(String address) {
     base = (base.startsWith("https://") ? "https://" : "http://") + address;
   }
 
   /** A response of the agent. */
-  record Answer(int status, byte[] body) {
-    String text() {
+  public record Answer(int status, byte[] body) {
+    public String text() {
       return new String(body, StandardCharsets.UTF_8);
     }
   }
 
   /** Percent-encodes one path segment or query value. */
-  static String encode(String text) {
+  public static String encode(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
   /** Percent-encodes a key, except its slashes. */
-  static String encodePath(String text) {
+  public static String encodePath(String text) {
     return encode(text).replace("%2F", "/");
   }
 
   /** Sends a GET request and returns the JSON of the response. */
-  Value json(String path) {
+  public Value json(String path) {
     Answer answer = send("GET", path, null);
     if (answer.status() != 200) {
       throw refused(answer);
@@ -133,7 +133,7 @@ final class ApiClient {
   }
 
   /** Parses the JSON of a response. */
-  static Value parse(Answer answer) {
+  public static Value parse(Answer answer) {
     try {
       return JsonDocument.read("response", answer.body(), MAX_RESPONSE_BYTES);
     } catch (DocumentException e) {
@@ -142,12 +142,12 @@ final class ApiClient {
   }
 
   /** Sends a PUT request with text; any status other than 200 is a failure. */
-  Answer put(String path, String body) {
+  public Answer put(String path, String body) {
     return put(path, body.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Sends a PUT request; any status other than 200 is a failure. */
-  Answer put(String path, byte[] body) {
+  public Answer put(String path, byte[] body) {
     Answer answer = send("PUT", path, body);
     if (answer.status() != 200) {
       throw refused(answer);
@@ -155,7 +155,7 @@ final class ApiClient {
     return answer;
   }
 
-  static ApiException refused(Answer answer) {
+  public static ApiException refused(Answer answer) {
     if (answer.status() == 401 && answer.body().length == 0) {
       // The JDK discards the body of this status if the request had a streamed body.
       return new ApiException(
@@ -167,7 +167,7 @@ final class ApiClient {
   }
 
   /** Sends any request and returns the response, whatever its status. */
-  Answer send(String method, String path, byte @Nullable [] body) {
+  public Answer send(String method, String path, byte @Nullable [] body) {
     try {
       HttpURLConnection connection = open(method, path);
       if (body != null) {
@@ -184,10 +184,10 @@ final class ApiClient {
   }
 
   /** A response and its {@code X-Consul-Index}. */
-  record Indexed(Answer answer, long index) {}
+  public record Indexed(Answer answer, long index) {}
 
   /** Sends a blocking query; {@link #withReadTimeout} sets how long it may take. */
-  Indexed await(String path) {
+  public Indexed await(String path) {
     try {
       HttpURLConnection connection = open("GET", path);
       Answer answer = answer(connection);
@@ -205,7 +205,7 @@ final class ApiClient {
    * @return the {@code X-Consul-Index} of the response
    * @throws UncheckedIOException when {@code to} cannot be written
    */
-  String download(String path, OutputStream to) {
+  public String download(String path, OutputStream to) {
     try {
       HttpURLConnection connection = open("GET", path);
       if (connection.getResponseCode() != 200) {
@@ -237,7 +237,7 @@ final class ApiClient {
    *
    * @param line returns whether to read on
    */
-  void follow(String path, Predicate<String> line) {
+  public void follow(String path, Predicate<String> line) {
     try {
       HttpURLConnection connection = open("GET", path);
       // The agent may send nothing for hours.
@@ -259,7 +259,7 @@ final class ApiClient {
   }
 
   /** Sends a PUT request with a streamed body; any status other than 200 is a failure. */
-  void upload(String path, InputStream body, long length) {
+  public void upload(String path, InputStream body, long length) {
     try {
       HttpURLConnection connection = open("PUT", path);
       connection.setReadTimeout(LONG_READ_TIMEOUT_MS);

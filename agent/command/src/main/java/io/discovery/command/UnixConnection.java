@@ -1,4 +1,4 @@
-package io.discovery.cli;
+package io.discovery.command;
 
 import java.io.BufferedInputStream;
 import java.io.EOFException;

@@ -1,10 +1,10 @@
-package io.discovery.cli;
+package io.discovery.command;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Prepares command-line arguments for picocli. */
-final class Arguments {
+public final class Arguments {
   private Arguments() {}
 
   /**
@@ -12,7 +12,7 @@ final class Arguments {
    * are declared here. Arguments after the options are data, such as the options of another
    * program, and stay unchanged.
    */
-  static String[] oneDash(CommandLine line, String[] args) {
+  public static String[] oneDash(CommandLine line, String[] args) {
     String[] words = args.clone();
     CommandLine command = line;
     for (int i = 0; i < words.length; i++) {
@@ -31,7 +31,7 @@ final class Arguments {
   }
 
   /** Rewrites one option. */
-  static String oneDash(String option) {
+  public static String oneDash(String option) {
     return option.startsWith("--") ? option.substring(1) : option;
   }
 

@@ -1,4 +1,4 @@
-package io.discovery.cli;
+package io.discovery.command;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,13 +8,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Help of a command: first its own options, then the options for the connection to the agent. */
-final class Usage extends Help {
+public final class Usage extends Help {
   private static final String CONNECTION_HEADING = "\nConnection to the agent:\n";
 
   private final List<OptionSpec> commandOptions;
   private final List<OptionSpec> connection = new ArrayList<>();
 
-  Usage(CommandSpec command, ColorScheme colours) {
+  public Usage(CommandSpec command, ColorScheme colours) {
     super(command, colours);
     // A full synopsis would consist mostly of connection options.
     command.usageMessage().abbreviateSynopsis(true);

@@ -1,14 +1,14 @@
-package io.discovery.cli;
+package io.discovery.command;
 
 /**
  * Text from other programs, such as the output of a check, made safe for a terminal: it must not
  * move the cursor, rename the window or hide other lines.
  */
-final class TerminalText {
+public final class TerminalText {
   private TerminalText() {}
 
   /** Escapes control characters, except tabs and line ends. */
-  static String of(String text) {
+  public static String of(String text) {
     StringBuilder shown = new StringBuilder(text.length());
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);

@@ -1,16 +1,16 @@
-package io.discovery.cli;
+package io.discovery.command;
 
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Limits how long a command polls for conditions. */
-final class Deadline {
+public final class Deadline {
   private static final long POLL_INTERVAL_NANOS = 200_000_000L;
 
   private final long end;
 
-  Deadline(Duration longest) {
+  public Deadline(Duration longest) {
     end = System.nanoTime() + longest.toNanos();
   }
 
@@ -18,7 +18,7 @@ final class Deadline {
    * Polls until the condition holds; returns false when the time is over. An agent that does not
    * answer is asked again.
    */
-  boolean until(BooleanSupplier condition) {
+  public boolean until(BooleanSupplier condition) {
     while (true) {
       try {
         if (condition.getAsBoolean()) {

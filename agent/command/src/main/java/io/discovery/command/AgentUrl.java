@@ -1,4 +1,4 @@
-package io.discovery.cli;
+package io.discovery.command;
 
 import io.discovery.document.url.HttpUrl;
 import java.net.URISyntaxException;
@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * @param base {@code http://host:port}, and the path that a proxy requires before those of the API
  * @param user {@code name:password} for a proxy in front of the agent; empty for none
  */
-record AgentUrl(String base, String user) {
+public record AgentUrl(String base, String user) {
   /** Prefix of the path of a Unix domain socket, which is the whole base then. */
   static final String UNIX = "unix://";
 
@@ -22,7 +22,7 @@ record AgentUrl(String base, String user) {
    *
    * @param tls whether to use HTTPS, even if the scheme is http
    */
-  static AgentUrl of(String address, boolean tls) {
+  public static AgentUrl of(String address, boolean tls) {
     if (address.startsWith(UNIX) && address.length() > UNIX.length()) {
       return new AgentUrl(address, "");
     }
@@ -50,7 +50,7 @@ record AgentUrl(String base, String user) {
   }
 
   /** Returns whether the scheme of an address is https. */
-  static boolean isSecure(String address) {
+  public static boolean isSecure(String address) {
     return address.strip().regionMatches(true, 0, "https://", 0, "https://".length());
   }
 }

@@ -1,4 +1,4 @@
-package io.discovery.cli;
+package io.discovery.command;
 
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -9,10 +9,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Standard output for text and raw bytes, which remembers why a write failed. */
-final class Output extends PrintWriter {
+public final class Output extends PrintWriter {
   private final Stream stream;
 
-  Output(OutputStream stream) {
+  public Output(OutputStream stream) {
     this(new Stream(stream));
   }
 
@@ -41,7 +41,7 @@ final class Output extends PrintWriter {
   }
 
   /** Prints raw bytes; a writer other than {@link Output} gets them decoded as UTF-8. */
-  static void print(byte[] value, PrintWriter to) {
+  public static void print(byte[] value, PrintWriter to) {
     if (to instanceof Output output) {
       output.print(value);
     } else {
@@ -59,7 +59,7 @@ final class Output extends PrintWriter {
   }
 
   /** Returns why output was lost; empty if the reader closed the pipe, as {@code head -1} does. */
-  static String loss(PrintWriter of) {
+  public static String loss(PrintWriter of) {
     IOException failure = of instanceof Output output ? output.stream.failure : null;
     String why = failure == null ? "the stream is closed" : String.valueOf(failure.getMessage());
     // The message of the operating system; translations usually contain the English text in

@@ -1,10 +1,10 @@
-package io.discovery.cli;
+package io.discovery.command;
 
 /** The agent did not answer or refused a request. The message is printed for the user. */
-class ApiException extends RuntimeException {
+public class ApiException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  ApiException(String message) {
+  public ApiException(String message) {
     super(message);
   }
 }

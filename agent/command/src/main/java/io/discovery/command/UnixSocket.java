@@ -1,4 +1,4 @@
-package io.discovery.cli;
+package io.discovery.command;
 
 import java.io.IOException;
 import java.io.InputStream;
