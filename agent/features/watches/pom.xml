@@ -20,5 +20,9 @@
       <groupId>io.discovery</groupId>
       <artifactId>discovery-checks</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-command</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -1,22 +1,17 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
-import io.discovery.command.HttpOptions;
-import java.util.concurrent.Callable;
+import io.discovery.command.ApiVerb;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code ack}. */
 @Command(
     name = "ack",
     description = "Acknowledges a failure: no further notification follows until it has recovered.")
-final class AckCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class AckCommand extends ApiVerb {
 
   @Option(
       names = "-reason",
@@ -34,19 +29,23 @@ final class AckCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NAME", description = "The service or machine.")
   private String name = "";
 
+  /** Operators often add options after the only argument. */
   @Override
-  public Integer call() {
+  protected void configure(CommandLine parser) {
+    parser.setStopAtPositional(false);
+  }
+
+  @Override
+  protected void run() {
     var _ =
-        http.client()
+        client()
             .put(
                 "/v1/notify/ack/"
                     + ApiClient.encode(name)
                     + "?reason="
                     + ApiClient.encode(reason)
                     + "&author="
-                    + ApiClient.encode(author),
-                "");
-    spec.commandLine().getOut().println(name + " is acknowledged until it recovers.");
-    return 0;
+                    + ApiClient.encode(author));
+    out().println(name + " is acknowledged until it recovers.");
   }
 }

@@ -61,6 +61,6 @@ final class AclBody {
 
   /** Sends the object and returns the response. */
   Value put(ApiClient client, String path) {
-    return ApiClient.parse(client.put(path, Json.write(value())));
+    return client.put(path, Json.write(value())).json();
   }
 }

@@ -1,15 +1,13 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiException;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
 import io.discovery.os.FileFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code acl}: tokens, policies and roles. */
 @Command(
@@ -27,34 +25,30 @@ final class AclCommand {
   @Command(
       name = "bootstrap",
       description = "Creates the first management token. Works once for each cluster.")
-  static final class Bootstrap implements Runnable {
-    @Mixin private HttpOptions http;
+  static final class Bootstrap extends ApiVerb {
     @Mixin private AclOutput output;
 
     @Parameters(
         arity = "0..1",
         paramLabel = "FILE",
-        defaultValue = "",
         description =
             "File with the UUID to use as secret, or - for standard input; default a random one.")
-    private String file;
+    private String file = "";
 
     @Override
-    public void run() {
+    protected void run() {
       String secret = file.isEmpty() ? "" : text(file.equals("-") ? file : "@" + file).strip();
       if (secret.isEmpty() && !file.isEmpty()) {
         throw new ApiException(
             file + " is empty; write a UUID to it, or omit it to get a random secret.");
       }
       output.token(
-          new AclBody().text("BootstrapSecret", secret).put(http.client(), "/v1/acl/bootstrap"));
+          new AclBody().text("BootstrapSecret", secret).put(client(), "/v1/acl/bootstrap"));
     }
   }
 
   @Command(name = "set-agent-token", description = "Sets a token that the agent itself uses.")
-  static final class SetAgentToken implements Runnable {
-    @Mixin private HttpOptions http;
-    @Spec private CommandSpec spec;
+  static final class SetAgentToken extends ApiVerb {
 
     @Parameters(
         index = "0",
@@ -69,7 +63,7 @@ final class AclCommand {
     private String token;
 
     @Override
-    public void run() {
+    protected void run() {
       String kind =
           switch (type) {
             case "default", "agent", "dns", "replication" -> type;
@@ -79,11 +73,11 @@ final class AclCommand {
                 throw new ApiException(
                     "Unknown token type; write default, agent, dns or recovery before the token.");
           };
-      http.client()
+      client()
           .put(
               "/v1/agent/token/" + kind,
               Json.write(new AclBody().text("Token", text(token).strip()).value()));
-      spec.commandLine().getOut().println("ACL token \"" + type + "\" set successfully");
+      out().println("ACL token \"" + type + "\" set successfully");
     }
   }
 

@@ -2,6 +2,7 @@ package io.discovery.cli;
 
 import io.discovery.cli.ImportRun.Outcome;
 import io.discovery.command.ApiClient;
+import io.discovery.command.Response;
 import io.discovery.document.Value;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -47,7 +48,7 @@ final class AclImport {
     if (state.tokens.isEmpty() && state.policies.isEmpty()) {
       return;
     }
-    ApiClient.Answer answer = run.ours.send("GET", "/v1/acl/policies", null);
+    Response answer = run.ours.send("GET", "/v1/acl/policies");
     if (answer.status() == 401) {
       String why = ": ACLs are off here; set acl.enabled (docs/acl.md), and import again";
       state.policies.forEach(each -> run.omitted("policies" + why, Json.text(each, "Name")));
@@ -70,7 +71,7 @@ final class AclImport {
   }
 
   private List<Value> list(String kind) {
-    return Json.items(run.ours.json("/v1/acl/" + kind));
+    return Json.items(run.ours.get("/v1/acl/" + kind).json());
   }
 
   private void policy(Value theirs, Map<String, Value> existing) {
@@ -84,7 +85,7 @@ final class AclImport {
     String path = "/v1/acl/policy" + (listed == null ? "" : "/" + Json.text(listed, "ID"));
     Value wanted = content.apply(theirs);
     Outcome outcome =
-        Outcome.of(wanted, listed == null ? null : content.apply(run.ours.json(path)));
+        Outcome.of(wanted, listed == null ? null : content.apply(run.ours.get(path).json()));
     if (!run.write("policies", name, outcome, path, wanted)) {
       refused.add(Json.text(theirs, "ID"));
     }
@@ -151,7 +152,7 @@ final class AclImport {
 
   /** So it is if both clusters have the same initial management token in their configuration. */
   private boolean isValidHere(String secret) {
-    return run.ours.withToken(secret).send("GET", "/v1/acl/token/self", null).status() == 200;
+    return run.ours.withToken(secret).send("GET", "/v1/acl/token/self").status() == 200;
   }
 
   private static String name(Value token) {

@@ -4,6 +4,7 @@ import io.discovery.catalog.AclPolicy;
 import io.discovery.catalog.AclToken;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
+import io.discovery.command.Response;
 import io.discovery.document.Value;
 import java.io.PrintWriter;
 import java.util.List;
@@ -42,7 +43,7 @@ enum AclKind {
   }
 
   Value list(ApiClient client) {
-    return client.json("/v1/acl/" + plural);
+    return client.get("/v1/acl/" + plural).json();
   }
 
   /**
@@ -90,23 +91,18 @@ enum AclKind {
   }
 
   private Value get(ApiClient client, String path, String selector) {
-    ApiClient.Answer answer = client.send("GET", path, null);
+    Response answer = client.send("GET", path);
     if (answer.status() == 404) {
       throw new ApiException(
           "%s not found with %s; see `discovery acl %s list`."
               .formatted(label, selector, singular()));
     }
-    if (answer.status() != 200) {
-      throw ApiClient.refused(answer);
-    }
-    return ApiClient.parse(answer);
+    answer.ok();
+    return answer.json();
   }
 
   void delete(ApiClient client, String id, PrintWriter out) {
-    ApiClient.Answer answer = client.send("DELETE", path(id), null);
-    if (answer.status() != 200) {
-      throw ApiClient.refused(answer);
-    }
+    Response answer = client.delete(path(id));
     out.println(label + " \"" + id + "\" deleted successfully");
   }
 

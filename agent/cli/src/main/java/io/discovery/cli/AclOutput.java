@@ -24,11 +24,7 @@ final class AclOutput {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
-  @Option(
-      names = "-meta",
-      arity = "0..1",
-      fallbackValue = "true",
-      description = "Also prints the hash and the Raft indexes.")
+  @Option(names = "-meta", description = "Also prints the hash and the Raft indexes.")
   private boolean meta;
 
   private boolean json;

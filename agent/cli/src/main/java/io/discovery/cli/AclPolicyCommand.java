@@ -1,15 +1,12 @@
 package io.discovery.cli;
 
-import io.discovery.command.ApiClient;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code acl policy}. */
 @Command(
@@ -53,8 +50,7 @@ final class AclPolicyCommand {
   }
 
   @Command(name = "create", description = "Creates a policy.")
-  static final class Create implements Runnable {
-    @Mixin private HttpOptions http;
+  static final class Create extends ApiVerb {
     @Mixin private AclOutput output;
     @Mixin private Content content;
 
@@ -62,67 +58,58 @@ final class AclPolicyCommand {
     private String name;
 
     @Override
-    public void run() {
+    protected void run() {
       AclBody body = new AclBody().text("Name", name);
       content.addTo(body);
-      output.policy(body.put(http.client(), AclKind.POLICY.path()));
+      output.policy(body.put(client(), AclKind.POLICY.path()));
     }
   }
 
   @Command(name = "update", description = "Changes the given properties of a policy.")
-  static final class Update implements Runnable {
-    @Mixin private HttpOptions http;
+  static final class Update extends ApiVerb {
     @Mixin private AclOutput output;
     @Mixin private AclSelection selection;
     @Mixin private Content content;
 
     @Option(
         names = "-no-merge",
-        arity = "0..1",
-        fallbackValue = "true",
         description = "Removes everything that is not given, except the name.")
     private boolean noMerge;
 
     @Override
-    public void run() {
-      output.policy(selection.update(AclKind.POLICY, http.client(), !noMerge, content::addTo));
+    protected void run() {
+      output.policy(selection.update(AclKind.POLICY, client(), !noMerge, content::addTo));
     }
   }
 
   @Command(name = "read", description = "Prints a policy.")
-  static final class Read implements Runnable {
-    @Mixin private HttpOptions http;
+  static final class Read extends ApiVerb {
     @Mixin private AclOutput output;
     @Mixin private AclSelection selection;
 
     @Override
-    public void run() {
-      output.policy(selection.read(AclKind.POLICY, http.client()));
+    protected void run() {
+      output.policy(selection.read(AclKind.POLICY, client()));
     }
   }
 
   @Command(name = "list", description = "Lists the policies.")
-  static final class ListAll implements Runnable {
-    @Mixin private HttpOptions http;
+  static final class ListAll extends ApiVerb {
     @Mixin private AclOutput output;
 
     @Override
-    public void run() {
-      output.named(AclKind.POLICY, AclKind.POLICY.list(http.client()));
+    protected void run() {
+      output.named(AclKind.POLICY, AclKind.POLICY.list(client()));
     }
   }
 
   @Command(name = "delete", description = "Deletes a policy.")
-  static final class Delete implements Runnable {
-    @Mixin private HttpOptions http;
-    @Spec private CommandSpec spec;
+  static final class Delete extends ApiVerb {
     @Mixin private AclSelection selection;
 
     @Override
-    public void run() {
-      ApiClient client = http.client();
-      AclKind.POLICY.delete(
-          client, selection.id(AclKind.POLICY, client), spec.commandLine().getOut());
+    protected void run() {
+      AclKind.POLICY.delete(client(), selection.id(AclKind.POLICY, client()), out());
     }
   }
 }

@@ -1,13 +1,10 @@
 package io.discovery.cli;
 
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code acl role}. */
 @Command(
@@ -23,8 +20,7 @@ import picocli.CommandLine.Spec;
 final class AclRoleCommand {
 
   @Command(name = "create", description = "Creates a role.")
-  static final class Create implements Runnable {
-    @Mixin private HttpOptions http;
+  static final class Create extends ApiVerb {
     @Mixin private AclOutput output;
     @Mixin private AclGrantOptions grants;
 
@@ -32,76 +28,66 @@ final class AclRoleCommand {
     private String name;
 
     @Override
-    public void run() {
-      ApiClient client = http.client();
+    protected void run() {
       if (grants.grantsNothing()) {
         throw new ApiException(
             "A role needs -policy-name, -policy-id, -service-identity or -node-identity.");
       }
       AclBody body = new AclBody().text("Name", name);
-      grants.addTo(body, client, /* merge= */ false);
-      output.role(body.put(client, AclKind.ROLE.path()));
+      grants.addTo(body, client(), /* merge= */ false);
+      output.role(body.put(client(), AclKind.ROLE.path()));
     }
   }
 
   @Command(
       name = "update",
       description = "Adds policies and identities to a role, or changes its name or description.")
-  static final class Update implements Runnable {
-    @Mixin private HttpOptions http;
+  static final class Update extends ApiVerb {
     @Mixin private AclOutput output;
     @Mixin private AclSelection selection;
     @Mixin private AclGrantOptions grants;
 
     @Option(
         names = "-no-merge",
-        arity = "0..1",
-        fallbackValue = "true",
         description = "Removes everything that is not given, except the name.")
     private boolean noMerge;
 
     @Override
-    public void run() {
-      ApiClient client = http.client();
+    protected void run() {
       output.role(
           selection.update(
-              AclKind.ROLE, client, !noMerge, body -> grants.addTo(body, client, !noMerge)));
+              AclKind.ROLE, client(), !noMerge, body -> grants.addTo(body, client(), !noMerge)));
     }
   }
 
   @Command(name = "read", description = "Prints a role.")
-  static final class Read implements Runnable {
-    @Mixin private HttpOptions http;
+  static final class Read extends ApiVerb {
     @Mixin private AclOutput output;
     @Mixin private AclSelection selection;
 
     @Override
-    public void run() {
-      output.role(selection.read(AclKind.ROLE, http.client()));
+    protected void run() {
+      output.role(selection.read(AclKind.ROLE, client()));
     }
   }
 
   @Command(name = "list", description = "Lists the roles.")
-  static final class ListAll implements Runnable {
-    @Mixin private HttpOptions http;
+  static final class ListAll extends ApiVerb {
     @Mixin private AclOutput output;
 
     @Override
-    public void run() {
-      output.named(AclKind.ROLE, AclKind.ROLE.list(http.client()));
+    protected void run() {
+      output.named(AclKind.ROLE, AclKind.ROLE.list(client()));
     }
   }
 
   @Command(name = "delete", description = "Deletes a role.")
-  static final class Delete implements Runnable {
-    @Mixin private HttpOptions http;
-    @Spec private CommandSpec spec;
+  static final class Delete extends ApiVerb {
     @Mixin private AclSelection selection;
 
     @Override
-    public void run() {
-      ApiClient client = http.client();
-      AclKind.ROLE.delete(client, selection.id(AclKind.ROLE, client), spec.commandLine().getOut());
+    protected void run() {
+      AclKind.ROLE.delete(client(), selection.id(AclKind.ROLE, client()), out());
     }
   }
 }

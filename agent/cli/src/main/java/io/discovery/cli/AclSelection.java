@@ -8,8 +8,8 @@ import picocli.CommandLine.Option;
 
 /** Options that select a policy or a role. */
 final class AclSelection {
-  @Option(names = "-id", defaultValue = "", description = "Its ID, or a unique prefix of it.")
-  private String id;
+  @Option(names = "-id", description = "Its ID, or a unique prefix of it.")
+  private String id = "";
 
   @Option(names = "-name", description = "Its name. In an update with -id: the new name.")
   private @Nullable String name;

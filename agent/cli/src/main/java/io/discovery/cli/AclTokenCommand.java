@@ -2,7 +2,7 @@ package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
 import io.discovery.document.Position;
 import io.discovery.document.Value;
 import java.util.ArrayList;
@@ -10,9 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code acl token}. */
 @Command(
@@ -31,9 +29,8 @@ final class AclTokenCommand {
   static final class Accessor {
     @Option(
         names = {"-id", "-accessor-id"},
-        defaultValue = "",
         description = "Its AccessorID, a unique prefix of it, or anonymous.")
-    private String id;
+    private String id = "";
 
     String id(ApiClient client) {
       return AclKind.TOKEN.id(client, id);
@@ -59,8 +56,7 @@ final class AclTokenCommand {
   @Command(
       name = "create",
       description = "Creates a token. Save its secret: the servers keep only a hash.")
-  static final class Create implements Runnable {
-    @Mixin private HttpOptions http;
+  static final class Create extends ApiVerb {
     @Mixin private AclOutput output;
     @Mixin private AclGrantOptions grants;
     @Mixin private RoleLinks roles;
@@ -83,17 +79,12 @@ final class AclTokenCommand {
         description = "How long it is valid, default without limit.")
     private @Nullable String ttl;
 
-    @Option(
-        names = "-local",
-        arity = "0..1",
-        fallbackValue = "true",
-        description = "Marks it as local to this datacenter.")
+    @Option(names = "-local", description = "Marks it as local to this datacenter.")
     private boolean local;
 
     @Override
-    public void run() {
-      ApiClient client = http.client();
-      List<Value> linkedRoles = roles.links(client);
+    protected void run() {
+      List<Value> linkedRoles = roles.links(client());
       if (grants.grantsNothing() && linkedRoles.isEmpty()) {
         throw new ApiException(
             "A token needs -policy-name, -policy-id, -role-name, -role-id, -service-identity or"
@@ -105,9 +96,9 @@ final class AclTokenCommand {
               .text("SecretID", secret)
               .text("ExpirationTTL", ttl)
               .set("Local", new Value.Bool(Position.START, local));
-      grants.addTo(body, client, /* merge= */ false);
+      grants.addTo(body, client(), /* merge= */ false);
       body.links("Roles", linkedRoles, /* merge= */ false);
-      output.token(body.put(client, AclKind.TOKEN.path()));
+      output.token(body.put(client(), AclKind.TOKEN.path()));
     }
   }
 
@@ -115,57 +106,40 @@ final class AclTokenCommand {
       name = "update",
       description =
           "Replaces the policies, roles and identities of a token; the -merge options keep them.")
-  static final class Update implements Runnable {
-    @Mixin private HttpOptions http;
+  static final class Update extends ApiVerb {
     @Mixin private AclOutput output;
     @Mixin private Accessor accessor;
     @Mixin private AclGrantOptions grants;
     @Mixin private RoleLinks roles;
 
-    @Option(
-        names = "-merge-policies",
-        arity = "0..1",
-        fallbackValue = "true",
-        description = "Keeps its present policies.")
+    @Option(names = "-merge-policies", description = "Keeps its present policies.")
     private boolean mergePolicies;
 
-    @Option(
-        names = "-merge-roles",
-        arity = "0..1",
-        fallbackValue = "true",
-        description = "Keeps its present roles.")
+    @Option(names = "-merge-roles", description = "Keeps its present roles.")
     private boolean mergeRoles;
 
     @Option(
         names = "-merge-service-identities",
-        arity = "0..1",
-        fallbackValue = "true",
         description = "Keeps its present service identities.")
     private boolean mergeServices;
 
-    @Option(
-        names = "-merge-node-identities",
-        arity = "0..1",
-        fallbackValue = "true",
-        description = "Keeps its present node identities.")
+    @Option(names = "-merge-node-identities", description = "Keeps its present node identities.")
     private boolean mergeNodes;
 
     @Override
-    public void run() {
-      ApiClient client = http.client();
-      String id = accessor.id(client);
-      AclBody body = AclBody.copyOf(AclKind.TOKEN.read(client, id));
-      grants.addTo(body, client, mergePolicies, mergeServices, mergeNodes);
-      body.links("Roles", roles.links(client), mergeRoles);
-      output.token(body.put(client, AclKind.TOKEN.path(id)));
+    protected void run() {
+      String id = accessor.id(client());
+      AclBody body = AclBody.copyOf(AclKind.TOKEN.read(client(), id));
+      grants.addTo(body, client(), mergePolicies, mergeServices, mergeNodes);
+      body.links("Roles", roles.links(client()), mergeRoles);
+      output.token(body.put(client(), AclKind.TOKEN.path(id)));
     }
   }
 
   @Command(
       name = "clone",
       description = "Creates a token with the same permissions and expiration time.")
-  static final class Clone implements Runnable {
-    @Mixin private HttpOptions http;
+  static final class Clone extends ApiVerb {
     @Mixin private AclOutput output;
     @Mixin private Accessor accessor;
 
@@ -176,54 +150,43 @@ final class AclTokenCommand {
     private @Nullable String description;
 
     @Override
-    public void run() {
-      ApiClient client = http.client();
-      String path = AclKind.TOKEN.path(accessor.id(client)) + "/clone";
-      output.token(new AclBody().text("Description", description).put(client, path));
+    protected void run() {
+      String path = AclKind.TOKEN.path(accessor.id(client())) + "/clone";
+      output.token(new AclBody().text("Description", description).put(client(), path));
     }
   }
 
   @Command(name = "read", description = "Prints a token.")
-  static final class Read implements Runnable {
-    @Mixin private HttpOptions http;
+  static final class Read extends ApiVerb {
     @Mixin private AclOutput output;
     @Mixin private Accessor accessor;
 
-    @Option(
-        names = "-self",
-        arity = "0..1",
-        fallbackValue = "true",
-        description = "Prints the token that this command uses.")
+    @Option(names = "-self", description = "Prints the token that this command uses.")
     private boolean self;
 
     @Override
-    public void run() {
-      ApiClient client = http.client();
-      output.token(AclKind.TOKEN.read(client, self ? "self" : accessor.id(client)));
+    protected void run() {
+      output.token(AclKind.TOKEN.read(client(), self ? "self" : accessor.id(client())));
     }
   }
 
   @Command(name = "list", description = "Lists the tokens without their secrets.")
-  static final class ListAll implements Runnable {
-    @Mixin private HttpOptions http;
+  static final class ListAll extends ApiVerb {
     @Mixin private AclOutput output;
 
     @Override
-    public void run() {
-      output.tokens(AclKind.TOKEN.list(http.client()));
+    protected void run() {
+      output.tokens(AclKind.TOKEN.list(client()));
     }
   }
 
   @Command(name = "delete", description = "Deletes a token, which ends its access.")
-  static final class Delete implements Runnable {
-    @Mixin private HttpOptions http;
-    @Spec private CommandSpec spec;
+  static final class Delete extends ApiVerb {
     @Mixin private Accessor accessor;
 
     @Override
-    public void run() {
-      ApiClient client = http.client();
-      AclKind.TOKEN.delete(client, accessor.id(client), spec.commandLine().getOut());
+    protected void run() {
+      AclKind.TOKEN.delete(client(), accessor.id(client()), out());
     }
   }
 }

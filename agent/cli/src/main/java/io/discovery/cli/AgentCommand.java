@@ -1,27 +1,24 @@
 package io.discovery.cli;
 
 import io.discovery.agent.Agent;
+import io.discovery.command.Verb;
 import io.discovery.config.AgentOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code agent}: runs the agent until SIGINT or SIGTERM. */
 @Command(
     name = "agent",
     description = "Runs the agent until SIGINT or SIGTERM.",
     sortOptions = true)
-final class AgentCommand implements Callable<Integer> {
+final class AgentCommand extends Verb {
   private final ConsulOptions consulOptions = new ConsulOptions();
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "-config-file",
@@ -45,8 +42,6 @@ final class AgentCommand implements Callable<Integer> {
 
   @Option(
       names = "-dev",
-      arity = "0..1",
-      fallbackValue = "true",
       description =
           "Development mode: runs one server on 127.0.0.1. Without -data-dir its data is deleted at"
               + " the end.")
@@ -82,18 +77,10 @@ final class AgentCommand implements Callable<Integer> {
       description = "Addresses on which HTTP and DNS listen, separated by spaces.")
   private @Nullable String client;
 
-  @Option(
-      names = "-server",
-      arity = "0..1",
-      fallbackValue = "true",
-      description = "Runs this agent as a server.")
+  @Option(names = "-server", description = "Runs this agent as a server.")
   private @Nullable Boolean server;
 
-  @Option(
-      names = "-bootstrap",
-      arity = "0..1",
-      fallbackValue = "true",
-      description = "Lets this server form a new cluster alone.")
+  @Option(names = "-bootstrap", description = "Lets this server form a new cluster alone.")
   private @Nullable Boolean bootstrap;
 
   @Option(
@@ -144,8 +131,6 @@ final class AgentCommand implements Callable<Integer> {
 
   @Option(
       names = "-rejoin",
-      arity = "0..1",
-      fallbackValue = "true",
       description = "Rejoins the last known members, even if this agent has left the cluster.")
   private @Nullable Boolean rejoin;
 
@@ -156,18 +141,18 @@ final class AgentCommand implements Callable<Integer> {
   private @Nullable String logLevel;
 
   /** Adds the options of Consul that only set a configuration key. */
-  void addConsulOptions(CommandSpec agent) {
-    consulOptions.addTo(agent);
+  @Override
+  protected void configure(CommandLine parser) {
+    consulOptions.addTo(parser.getCommandSpec());
   }
 
   @Override
-  public Integer call() {
+  protected void run() {
     AgentOptions options = new AgentOptions();
     options.configFiles.addAll(configFiles);
     for (Path directory : configDirectories) {
       if (Files.exists(directory) && !Files.isDirectory(directory)) {
-        throw new ParameterException(
-            spec.commandLine(), "-config-dir " + directory + " is a file; use -config-file");
+        throw usageError("-config-dir " + directory + " is a file; use -config-file");
       }
       options.configDirectories.add(directory);
     }
@@ -193,6 +178,6 @@ final class AgentCommand implements Callable<Integer> {
     options.serfLanPort = serfLanPort;
     options.encrypt = encrypt;
     options.rejoin = rejoin;
-    return Agent.run(options, spec.commandLine().getErr());
+    setExitStatus(Agent.run(options, err()));
   }
 }

@@ -4,6 +4,7 @@ import io.discovery.agent.Version;
 import io.discovery.catalog.ShellWords;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
+import io.discovery.command.Response;
 import io.discovery.document.Value;
 import io.discovery.os.HostPort;
 import io.discovery.os.Listeners;
@@ -71,14 +72,14 @@ final class AgentProcess {
    * Fails if the agent runs and refuses this caller, which must not be taken for a stopped agent.
    */
   void requireAccess() {
-    ApiClient.Answer answer;
+    Response answer;
     try {
-      answer = client.withReadTimeout(PROBE_TIMEOUT).send("GET", "/v1/agent/self", null);
+      answer = client.withReadTimeout(PROBE_TIMEOUT).send("GET", "/v1/agent/self");
     } catch (ApiException unreachable) {
       return;
     }
     if (answer.status() == 403) {
-      throw ApiClient.refused(answer);
+      throw new ApiException(answer.refusal());
     }
   }
 
@@ -102,7 +103,7 @@ final class AgentProcess {
   }
 
   private static String stat(ApiClient client, String group, String name) {
-    Value stats = Json.member(client.json("/v1/agent/self"), "Stats");
+    Value stats = Json.member(client.get("/v1/agent/self").json(), "Stats");
     Value groups = stats == null ? null : Json.member(stats, group);
     return groups == null ? "" : Json.text(groups, name);
   }
@@ -116,7 +117,7 @@ final class AgentProcess {
 
   /** Returns whether the agent is a server, whose vote the cluster may need. */
   boolean isServer() {
-    Value config = Json.member(client.json("/v1/agent/self"), "Config");
+    Value config = Json.member(client.get("/v1/agent/self").json(), "Config");
     return config != null && Json.text(config, "Server").equals("true");
   }
 
@@ -124,7 +125,7 @@ final class AgentProcess {
   boolean hasRestarted(String before) {
     return answers()
         && !run().equals(before)
-        && (!isServer() || client.send("GET", "/v1/status/leader", null).text().contains(":"));
+        && (!isServer() || client.send("GET", "/v1/status/leader").text().contains(":"));
   }
 
   /**
@@ -164,7 +165,7 @@ final class AgentProcess {
     if (!stat(client, "build", "version").equals(Version.CURRENT)) {
       return;
     }
-    ApiClient.Answer answer = client.send("GET", "/v1/agent/restart", null);
+    Response answer = client.send("GET", "/v1/agent/restart");
     if (answer.status() == REFUSED) {
       throw new ApiException(answer.text().strip());
     }
@@ -176,7 +177,7 @@ final class AgentProcess {
       systemd.run("restart", unit);
     } else {
       pid = runtime(client, "pid");
-      client.put("/v1/agent/restart", new byte[0]);
+      client.put("/v1/agent/restart");
     }
   }
 

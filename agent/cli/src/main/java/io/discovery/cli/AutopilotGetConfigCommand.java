@@ -1,27 +1,19 @@
 package io.discovery.cli;
 
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
 import io.discovery.document.Value;
-import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code operator autopilot get-config}. */
 @Command(
     name = "get-config",
     description = "Shows the settings by which the leader manages servers.")
-final class AutopilotGetConfigCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class AutopilotGetConfigCommand extends ApiVerb {
 
   @Override
-  public Integer call() {
-    Value config = http.client().json(OperatorAutopilotCommand.CONFIGURATION);
-    PrintWriter out = spec.commandLine().getOut();
+  protected void run() {
+    Value config = client().get(OperatorAutopilotCommand.CONFIGURATION).json();
     for (String name :
         List.of(
             "CleanupDeadServers",
@@ -29,8 +21,7 @@ final class AutopilotGetConfigCommand implements Callable<Integer> {
             "MaxTrailingLogs",
             "MinQuorum",
             "ServerStabilizationTime")) {
-      out.println(name + " = " + Json.text(config, name));
+      out().println(name + " = " + Json.text(config, name));
     }
-    return 0;
   }
 }

@@ -1,20 +1,15 @@
 package io.discovery.cli;
 
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.Response;
 import io.discovery.document.Durations;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code operator autopilot set-config}. */
 @Command(
@@ -22,9 +17,7 @@ import picocli.CommandLine.Spec;
     description =
         "Changes the settings by which the leader manages servers. Options that are not given keep"
             + " their values.")
-final class AutopilotSetConfigCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class AutopilotSetConfigCommand extends ApiVerb {
 
   @Option(
       names = "-cleanup-dead-servers",
@@ -60,7 +53,7 @@ final class AutopilotSetConfigCommand implements Callable<Integer> {
   private @Nullable String serverStabilizationTime;
 
   @Override
-  public Integer call() {
+  protected void run() {
     List<String> changes = new ArrayList<>();
     add(changes, "CleanupDeadServers", cleanupDeadServers);
     add(changes, "LastContactThreshold", lastContactThreshold);
@@ -68,29 +61,27 @@ final class AutopilotSetConfigCommand implements Callable<Integer> {
     add(changes, "MinQuorum", minQuorum);
     add(changes, "ServerStabilizationTime", serverStabilizationTime);
     if (changes.isEmpty()) {
-      throw new ParameterException(
-          spec.commandLine(), "Name a setting to change, such as -last-contact-threshold=1s.");
+      throw usageError("Name a setting to change, such as -last-contact-threshold=1s.");
     }
-    ApiClient client = http.client();
-    String read = Json.text(client.json(OperatorAutopilotCommand.CONFIGURATION), "ModifyIndex");
+    String read =
+        Json.text(client().get(OperatorAutopilotCommand.CONFIGURATION).json(), "ModifyIndex");
     String body = "{" + String.join(",", changes) + "}";
-    ApiClient.Answer answer =
-        client.put(
-            OperatorAutopilotCommand.CONFIGURATION + "?cas=" + read,
-            body.getBytes(StandardCharsets.UTF_8));
-    if (!answer.text().strip().equals("true")) {
+    Response answer =
+        client()
+            .put(
+                OperatorAutopilotCommand.CONFIGURATION + "?cas=" + read,
+                body.getBytes(StandardCharsets.UTF_8));
+    if (!answer.isTrue()) {
       throw new ApiException(
           "Not updated: the configuration was changed at the same time. Run the command again.");
     }
-    spec.commandLine().getOut().println("Configuration updated!");
-    return 0;
+    out().println("Configuration updated!");
   }
 
   private void add(List<String> changes, String name, @Nullable Object value) {
     if (value instanceof String duration) {
       if (Durations.parse(duration).isEmpty()) {
-        throw new ParameterException(
-            spec.commandLine(), "\"" + duration + "\" is not a duration; write 200ms, 10s or 2m.");
+        throw usageError("\"" + duration + "\" is not a duration; write 200ms, 10s or 2m.");
       }
       changes.add("\"%s\":\"%s\"".formatted(name, duration));
     } else if (value != null) {

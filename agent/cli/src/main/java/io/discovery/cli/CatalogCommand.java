@@ -1,9 +1,7 @@
 package io.discovery.cli;
 
+import io.discovery.command.VerbGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code catalog}: datacenters, nodes and services. */
 @Command(
@@ -14,12 +12,4 @@ import picocli.CommandLine.Spec;
       CatalogNodesCommand.class,
       CatalogServicesCommand.class
     })
-final class CatalogCommand implements Runnable {
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "Name a subcommand: datacenters, nodes or services.");
-  }
-}
+final class CatalogCommand extends VerbGroup {}

@@ -1,22 +1,15 @@
 package io.discovery.cli;
 
-import io.discovery.command.HttpOptions;
-import java.util.concurrent.Callable;
+import io.discovery.command.ApiVerb;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code catalog datacenters}. */
 @Command(name = "datacenters", description = "Lists the known datacenters.")
-final class CatalogDatacentersCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class CatalogDatacentersCommand extends ApiVerb {
 
   @Override
-  public Integer call() {
-    Json.items(http.client().json("/v1/catalog/datacenters"))
-        .forEach(name -> spec.commandLine().getOut().println(Json.text(name)));
-    return 0;
+  protected void run() {
+    Json.items(client().get("/v1/catalog/datacenters").json())
+        .forEach(name -> out().println(Json.text(name)));
   }
 }

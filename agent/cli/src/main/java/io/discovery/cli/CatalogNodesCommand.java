@@ -1,36 +1,25 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
+import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
-import io.discovery.command.HttpOptions;
 import io.discovery.document.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code catalog nodes}. */
 @Command(name = "nodes", description = "Lists the nodes of the catalog.")
-final class CatalogNodesCommand implements Callable<Integer> {
+final class CatalogNodesCommand extends ApiVerb {
   /** Number of characters of a node id that are shown without {@code -detailed}. */
   private static final int SHORT_ID = 8;
 
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
-
-  @Option(
-      names = "-service",
-      paramLabel = "<name>",
-      defaultValue = "",
-      description = "Only nodes with this service.")
-  private String service;
+  @Option(names = "-service", paramLabel = "<name>", description = "Only nodes with this service.")
+  private String service = "";
 
   @Option(
       names = "-node-meta",
@@ -41,40 +30,31 @@ final class CatalogNodesCommand implements Callable<Integer> {
   @Option(
       names = "-near",
       paramLabel = "<node>",
-      defaultValue = "",
       description = "Sorts by round trip time to this node; _agent means the node of the agent.")
-  private String near;
+  private String near = "";
 
   @Option(
       names = "-filter",
       paramLabel = "<expression>",
-      defaultValue = "",
       description = {"Only nodes that match an expression, such as", "'Meta.os == linux'."})
-  private String filter;
+  private String filter = "";
 
-  @Option(
-      names = "-detailed",
-      arity = "0..1",
-      fallbackValue = "true",
-      description = "Prints full ids, all addresses and metadata.")
+  @Option(names = "-detailed", description = "Prints full ids, all addresses and metadata.")
   private boolean detailed;
 
   @Override
-  public Integer call() {
-    List<Value> nodes = new ArrayList<>(Json.items(http.client().json(path())));
+  protected void run() {
+    List<Value> nodes = new ArrayList<>(Json.items(client().get(path()).json()));
     Map<String, Value> byName = new LinkedHashMap<>();
     if (near.isEmpty()) {
       nodes.sort(Comparator.comparing(node -> Json.text(node, "Node")));
     }
     nodes.forEach(node -> byName.putIfAbsent(Json.text(node, "Node"), node));
     if (byName.isEmpty()) {
-      spec.commandLine()
-          .getErr()
-          .println("No nodes match the given query - try expanding your search.");
-      return 0;
+      err().println("No nodes match the given query - try expanding your search.");
+      return;
     }
-    (detailed ? detailed(byName) : standard(byName)).print(spec.commandLine().getOut());
-    return 0;
+    (detailed ? detailed(byName) : standard(byName)).print(out());
   }
 
   private String path() {

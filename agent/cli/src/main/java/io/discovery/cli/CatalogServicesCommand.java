@@ -1,8 +1,8 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
+import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
-import io.discovery.command.HttpOptions;
 import io.discovery.document.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,32 +10,18 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code catalog services}. */
 @Command(name = "services", description = "Lists the services of the catalog.")
-final class CatalogServicesCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class CatalogServicesCommand extends ApiVerb {
 
-  @Option(
-      names = "-node",
-      paramLabel = "<name>",
-      defaultValue = "",
-      description = "Only services on this node.")
-  private String node;
+  @Option(names = "-node", paramLabel = "<name>", description = "Only services on this node.")
+  private String node = "";
 
-  @Option(
-      names = "-tags",
-      arity = "0..1",
-      fallbackValue = "true",
-      description = "Prints the tags of each service.")
+  @Option(names = "-tags", description = "Prints the tags of each service.")
   private boolean tags;
 
   @Option(
@@ -45,36 +31,33 @@ final class CatalogServicesCommand implements Callable<Integer> {
   private List<String> meta = new ArrayList<>();
 
   @Override
-  public Integer call() {
+  protected void run() {
     Map<String, List<String>> services = node.isEmpty() ? all() : onNode();
     if (services.isEmpty()) {
-      spec.commandLine()
-          .getErr()
-          .println("No services match the given query - try expanding your search.");
-      return 0;
+      err().println("No services match the given query - try expanding your search.");
+      return;
     }
     if (tags) {
       Columns table = Columns.plain();
       services.forEach((name, itsTags) -> table.row(name, String.join(",", itsTags)));
-      table.print(spec.commandLine().getOut());
+      table.print(out());
     } else {
-      services.keySet().forEach(spec.commandLine().getOut()::println);
+      services.keySet().forEach(out()::println);
     }
-    return 0;
   }
 
   private Map<String, List<String>> all() {
     Map<String, List<String>> found = new TreeMap<>();
     StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
     meta.forEach(pair -> query.add("node-meta=" + ApiClient.encode(pair.replaceFirst("=", ":"))));
-    Json.members(http.client().json("/v1/catalog/services" + query))
+    Json.members(client().get("/v1/catalog/services" + query).json())
         .forEach((name, itsTags) -> found.put(name, sorted(itsTags)));
     return found;
   }
 
   private Map<String, List<String>> onNode() {
     Map<String, List<String>> found = new TreeMap<>();
-    Value answer = http.client().json("/v1/catalog/node/" + ApiClient.encode(node));
+    Value answer = client().get("/v1/catalog/node/" + ApiClient.encode(node)).json();
     Json.members(Json.member(answer, "Services"))
         .values()
         .forEach(s -> found.put(Json.text(s, "Service"), sorted(Json.member(s, "Tags"))));

@@ -2,24 +2,20 @@ package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
 import io.discovery.command.TerminalText;
 import io.discovery.document.Value;
 import io.discovery.document.secret.Secret;
 import io.discovery.document.url.HttpUrl;
 import io.discovery.migration.ConsulClient;
 import io.discovery.migration.ConsulFailure;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code compare}: whether clients get the same answers from Consul and from discovery. */
 @Command(
@@ -30,13 +26,11 @@ import picocli.CommandLine.Spec;
       "Exits with 1 if an answer differs. The service consul, which lists the servers, is not"
           + " compared."
     })
-final class CompareCommand implements Callable<Integer> {
+final class CompareCommand extends ApiVerb {
   /** A difference must last this long; the mirror takes about a second to follow a change. */
   private static final Duration SETTLE = Duration.ofSeconds(3);
 
-  @Mixin private HttpOptions http;
   @Mixin private ConsulAccess access;
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "-with",
@@ -64,8 +58,8 @@ final class CompareCommand implements Callable<Integer> {
   private @Nullable String domain;
 
   @Override
-  public Integer call() {
-    ApiClient ours = ConsulAccess.requireDiscovery(http.client());
+  protected void run() {
+    ApiClient ours = ConsulAccess.requireDiscovery(client());
     ConsulClient consul = access.client(with);
     try {
       consul.requireConsul();
@@ -80,20 +74,20 @@ final class CompareCommand implements Callable<Integer> {
             throw failed(e);
           }
         };
+    Comparison.Api ourApi = path -> ours.get(path).json();
     String option = "-consul-dns-addr";
     try (DnsProbe theirNames = probe(consulDns, consul.address(), theirs, option);
-        DnsProbe ourNames = probe(ourDns, ours.address(), ours::json, "-dns-addr")) {
+        DnsProbe ourNames = probe(ourDns, ours.address(), ourApi, "-dns-addr")) {
       String zone = domain != null ? domain : setting(theirs, "DNSDomain", "-domain");
-      return report(
+      report(
           new Comparison(
               new Comparison.Side(theirs, theirNames),
-              new Comparison.Side(ours::json, ourNames),
+              new Comparison.Side(ourApi, ourNames),
               zone.replaceAll("^\\.|\\.$", "")));
     }
   }
 
-  private int report(Comparison comparison) {
-    PrintWriter out = spec.commandLine().getOut();
+  private void report(Comparison comparison) {
     List<Comparison.Question> all = comparison.questions();
     List<Comparison.Question> suspects =
         all.stream().filter(each -> !each.differences().get().isEmpty()).toList();
@@ -105,18 +99,16 @@ final class CompareCommand implements Callable<Integer> {
       List<String> lines = each.differences().get();
       if (!lines.isEmpty()) {
         differing++;
-        out.println(TerminalText.of(each.title()));
-        lines.forEach(line -> out.println("  " + TerminalText.of(line)));
+        show(each.title());
+        lines.forEach(line -> out().println("  " + TerminalText.of(line)));
       }
     }
-    comparison.truncated().forEach(each -> out.println(each + " is too long to be compared."));
+    comparison.truncated().forEach(each -> out().println(each + " is too long to be compared."));
     for (String name : comparison.refusedNames()) {
-      out.println(
-          TerminalText.of(
-              "Consul's API cannot be asked for the service " + name + "; it is not compared."));
+      show("Consul's API cannot be asked for the service " + name + "; it is not compared.");
     }
-    out.printf("%s%d of %d answers differ.%n", differing == 0 ? "" : "\n", differing, all.size());
-    return differing == 0 ? 0 : Main.FAILED;
+    out().printf("%s%d of %d answers differ.%n", differing == 0 ? "" : "\n", differing, all.size());
+    failIf(differing > 0);
   }
 
   private static DnsProbe probe(

@@ -3,6 +3,7 @@ package io.discovery.cli;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.HttpOptions;
+import io.discovery.command.Response;
 import io.discovery.document.url.HttpUrl;
 import io.discovery.migration.ConsulClient;
 import java.net.URISyntaxException;
@@ -82,15 +83,13 @@ final class ConsulAccess {
 
   /** Fails unless the agent is discovery's: by default the command reaches Consul's port. */
   static ApiClient requireDiscovery(ApiClient client) {
-    ApiClient.Answer answer = client.send("GET", ConsulClient.ONLY_DISCOVERY, null);
+    Response answer = client.send("GET", ConsulClient.ONLY_DISCOVERY);
     if (answer.status() == 404) {
       throw new ApiException(
           "The agent at %s is not a discovery agent; give the address of one with -http-addr."
               .formatted(client.address()));
     }
-    if (answer.status() != 200) {
-      throw ApiClient.refused(answer);
-    }
+    answer.ok();
     return client;
   }
 

@@ -97,10 +97,7 @@ final class ConsulOptions {
                           return value;
                         }
                       });
-          agent.addOption(
-              key.type == ValueType.BOOLEAN
-                  ? option.arity("0..1").fallbackValue("true").build()
-                  : option.arity("1").build());
+          agent.addOption(option.build());
         });
   }
 

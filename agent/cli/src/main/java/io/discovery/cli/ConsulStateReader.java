@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.document.Value;
 import io.discovery.migration.ConsulClient;
@@ -162,7 +163,7 @@ final class ConsulStateReader {
   }
 
   private static String id(Value of, String key) {
-    return ConsulClient.encode(Json.text(of, key));
+    return ApiClient.encode(Json.text(of, key));
   }
 
   private List<Value> list(String path) throws ConsulFailure {

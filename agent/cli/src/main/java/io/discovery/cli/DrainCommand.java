@@ -2,16 +2,11 @@ package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.HttpOptions;
-import io.discovery.command.TerminalText;
+import io.discovery.command.ApiVerb;
 import io.discovery.localstate.intervention.Intervention;
-import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code drain}: takes traffic from one instance without raising an alarm. */
 @Command(
@@ -22,12 +17,9 @@ import picocli.CommandLine.Spec;
           + " drained services.",
       "Exits with 1 if the servers do not show the change."
     })
-final class DrainCommand implements Callable<Integer> {
-  private static final byte[] EMPTY_BODY = {};
+final class DrainCommand extends ApiVerb {
 
-  @Mixin private HttpOptions http;
   @Mixin private InterventionOptions intervention;
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "-service",
@@ -44,37 +36,30 @@ final class DrainCommand implements Callable<Integer> {
               + " HAProxy needs multiples of 256.")
   private int weight;
 
-  @Option(
-      names = "-disable",
-      arity = "0..1",
-      fallbackValue = "true",
-      description = "Restores the weight of the definition.")
+  @Option(names = "-disable", description = "Restores the weight of the definition.")
   private boolean disable;
 
   @Override
-  public Integer call() {
+  protected void run() {
     String path = "/v1/agent/service/weight/" + ApiClient.encode(service);
     String wanted =
         disable ? "?enable=false" : "?enable=true&weight=" + weight + intervention.query();
-    ApiClient client = http.client();
-    client.put(path + wanted, EMPTY_BODY);
+    client().put(path + wanted);
     InterventionEffect effect =
-        new InterventionEffect(client, new Intervention.Key(Intervention.Kind.WEIGHT, service));
+        new InterventionEffect(client(), new Intervention.Key(Intervention.Kind.WEIGHT, service));
     String pending = effect.awaitCatalog();
     if (!pending.isEmpty()) {
       throw new ApiException(pending);
     }
     String now = disable ? "the one in its definition" : Integer.toString(weight);
-    spec.commandLine().getOut().println("The weight of \"" + service + "\" is now " + now);
-    PrintWriter err = spec.commandLine().getErr();
+    out().println("The weight of \"" + service + "\" is now " + now);
     if (disable) {
-      effect.remaining().forEach(each -> err.println(TerminalText.of(each)));
+      effect.remaining().forEach(this::warn);
     } else if (weight > 0) {
       String why = effect.whyIneffective(weight);
       if (!why.isEmpty()) {
-        err.println(why);
+        err().println(why);
       }
     }
-    return 0;
   }
 }

@@ -1,18 +1,13 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code event}: sends a user event to all agents. */
 @Command(
@@ -22,37 +17,28 @@ import picocli.CommandLine.Spec;
       "An event has a name and an optional short payload. Clients receive it from /v1/event/list of"
           + " any agent, for instance with \"discovery watch\"."
     })
-final class EventCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class EventCommand extends ApiVerb {
 
-  @Option(
-      names = "-name",
-      paramLabel = "<name>",
-      defaultValue = "",
-      description = "Name of the event.")
-  private String name;
+  @Option(names = "-name", paramLabel = "<name>", description = "Name of the event.")
+  private String name = "";
 
   @Option(
       names = "-node",
       paramLabel = "<regexp>",
-      defaultValue = "",
       description = "Only agents whose node name matches.")
-  private String node;
+  private String node = "";
 
   @Option(
       names = "-service",
       paramLabel = "<regexp>",
-      defaultValue = "",
       description = "Only agents with a service whose name matches.")
-  private String service;
+  private String service = "";
 
   @Option(
       names = "-tag",
       paramLabel = "<regexp>",
-      defaultValue = "",
       description = "With -service: only if that service has a matching tag.")
-  private String tag;
+  private String tag = "";
 
   @Parameters(
       arity = "0..*",
@@ -62,13 +48,12 @@ final class EventCommand implements Callable<Integer> {
   private List<String> payload = new ArrayList<>();
 
   @Override
-  public Integer call() {
+  protected void run() {
     if (name.isEmpty()) {
-      throw new ParameterException(spec.commandLine(), "Event name must be specified: -name");
+      throw usageError("Event name must be specified: -name");
     }
     if (payload.size() > 1) {
-      throw new ParameterException(
-          spec.commandLine(), "Only one payload is allowed; quote it if it contains spaces.");
+      throw usageError("Only one payload is allowed; quote it if it contains spaces.");
     }
     String path =
         "/v1/event/fire/"
@@ -80,8 +65,7 @@ final class EventCommand implements Callable<Integer> {
             + "&tag="
             + ApiClient.encode(tag);
     byte[] body = String.join("", payload).getBytes(StandardCharsets.UTF_8);
-    String id = Json.text(ApiClient.parse(http.client().put(path, body)), "ID");
-    spec.commandLine().getOut().println("Event ID: " + id);
-    return 0;
+    String id = Json.text(client().put(path, body).json(), "ID");
+    out().println("Event ID: " + id);
   }
 }

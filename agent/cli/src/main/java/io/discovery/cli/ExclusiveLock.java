@@ -1,6 +1,7 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
+import io.discovery.command.Response;
 import io.discovery.document.Value;
 import java.util.List;
 
@@ -38,7 +39,7 @@ final class ExclusiveLock extends Lock {
   }
 
   private boolean change(String how) {
-    return client.put(path + "?" + flags() + how, "").text().strip().equals("true");
+    return client.put(path + "?" + flags() + how).isTrue();
   }
 
   @Override
@@ -49,11 +50,11 @@ final class ExclusiveLock extends Lock {
   @Override
   void release() {
     boolean _ = change("&release=" + session);
-    ApiClient.Answer left = client.send("GET", path, null);
+    Response left = client.send("GET", path);
     if (left.status() == 200) {
-      Value entry = Json.items(ApiClient.parse(left)).getFirst();
+      Value entry = Json.items(left.json()).getFirst();
       if (Json.text(entry, "Session").isEmpty()) {
-        client.send("DELETE", path + "?cas=" + Json.text(entry, "ModifyIndex"), null);
+        client.send("DELETE", path + "?cas=" + Json.text(entry, "ModifyIndex"));
       }
     }
   }

@@ -3,23 +3,19 @@ package io.discovery.cli;
 import io.discovery.catalog.ShellWords;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
+import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.Response;
 import io.discovery.command.TerminalText;
+import io.discovery.command.Verb;
 import io.discovery.document.Value;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code git}: the Git sources of the key/value store. */
 @Command(
@@ -33,18 +29,15 @@ import picocli.CommandLine.Spec;
       GitCommand.Status.class,
       GitCommand.Sync.class
     })
-final class GitCommand implements Runnable {
+final class GitCommand extends Verb {
   /** Longer than a server waits for the leader's fetch. */
   static final Duration TIMEOUT = Duration.ofMinutes(6);
 
   private static final int SHORT_ID = 12;
 
-  @Spec private CommandSpec spec;
-
   @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "Name a subcommand: accept, diff, forget, reset, status or sync.");
+  protected void run() {
+    throw usageError("Name a subcommand: accept, diff, forget, reset, status or sync.");
   }
 
   /** The beginning of the id in the member {@code Commit}. */
@@ -54,24 +47,15 @@ final class GitCommand implements Runnable {
   }
 
   /** What all subcommands have. */
-  abstract static class Subcommand implements Callable<Integer> {
-    @Mixin private HttpOptions http;
-    @Spec private CommandSpec spec;
+  abstract static class Subcommand extends ApiVerb {
 
-    ApiClient client() {
-      return http.client().withReadTimeout(TIMEOUT);
-    }
-
-    PrintWriter out() {
-      return spec.commandLine().getOut();
-    }
-
-    void warn(String text) {
-      spec.commandLine().getErr().println(TerminalText.of(text));
+    @Override
+    protected ApiClient client() {
+      return super.client().withReadTimeout(TIMEOUT);
     }
 
     List<Value> sources() {
-      return Json.items(client().json("/v1/git/status"));
+      return Json.items(client().get("/v1/git/status").json());
     }
 
     /** The given names; if there are none, those of all sources. */
@@ -89,24 +73,19 @@ final class GitCommand implements Runnable {
 
     /** Lets the leader fetch, and prints the result. Returns whether it succeeded. */
     boolean fetch(String path) {
-      ApiClient.Answer answer = client().send("PUT", path, null);
+      Response answer = client().send("PUT", path);
       if (answer.status() != 200) {
-        warn(
-            answer.status() == 409
-                ? answer.text()
-                : String.valueOf(ApiClient.refused(answer).getMessage()));
+        warn(answer.status() == 409 ? answer.text() : String.valueOf(answer.refusal()));
         return false;
       }
-      Value source = ApiClient.parse(answer);
-      out()
-          .println(
-              TerminalText.of(
-                  "%s is at commit %s (%s), %s keys"
-                      .formatted(
-                          Json.text(source, "Name"),
-                          commit(source),
-                          Json.text(source, "Subject"),
-                          Json.text(source, "Keys"))));
+      Value source = answer.json();
+      show(
+          "%s is at commit %s (%s), %s keys"
+              .formatted(
+                  Json.text(source, "Name"),
+                  commit(source),
+                  Json.text(source, "Subject"),
+                  Json.text(source, "Keys")));
       return true;
     }
   }
@@ -119,7 +98,7 @@ final class GitCommand implements Runnable {
       })
   static final class Status extends Subcommand {
     @Override
-    public Integer call() {
+    protected void run() {
       Columns table = new Columns("Name", "Prefix", "Commit", "Time", "Keys", "Edited", "State");
       List<String> findings = new ArrayList<>();
       for (Value each : sources()) {
@@ -136,7 +115,7 @@ final class GitCommand implements Runnable {
       }
       table.print(out());
       findings.forEach(each -> out().println("\n" + TerminalText.of(each)));
-      return findings.isEmpty() ? 0 : Main.FAILED;
+      failIf(!findings.isEmpty());
     }
 
     private static String state(Value source, @Nullable Value problem) {
@@ -176,12 +155,12 @@ final class GitCommand implements Runnable {
     private List<String> names = new ArrayList<>();
 
     @Override
-    public Integer call() {
+    protected void run() {
       boolean all = true;
       for (String name : namesOrAll(names)) {
         all &= fetch("/v1/git/sync/" + ApiClient.encodePath(name));
       }
-      return all ? 0 : Main.FAILED;
+      failIf(!all);
     }
   }
 
@@ -201,7 +180,7 @@ final class GitCommand implements Runnable {
     private List<String> names = new ArrayList<>();
 
     @Override
-    public Integer call() {
+    protected void run() {
       List<String> chosen = names.isEmpty() ? waiting() : names;
       if (chosen.isEmpty()) {
         throw new ApiException(
@@ -218,7 +197,7 @@ final class GitCommand implements Runnable {
                     + "?commit="
                     + ApiClient.encode(commit));
       }
-      return all ? 0 : Main.FAILED;
+      failIf(!all);
     }
 
     private List<String> waiting() {
@@ -240,21 +219,19 @@ final class GitCommand implements Runnable {
     private List<String> names = new ArrayList<>();
 
     @Override
-    public Integer call() {
+    protected void run() {
       for (String name : namesOrAll(names)) {
-        Value plan = client().json("/v1/git/diff/" + ApiClient.encodePath(name));
+        Value plan = client().get("/v1/git/diff/" + ApiClient.encodePath(name)).json();
         List<Value> changes = Json.items(Json.member(plan, "Changes"));
         int total = Integer.parseInt(Json.text(plan, "Total"));
-        out()
-            .println(
-                TerminalText.of(
-                    "%s: commit %s by %s (%s) changes %d keys"
-                        .formatted(
-                            name,
-                            commit(plan),
-                            Json.text(plan, "Author"),
-                            Json.text(plan, "Subject"),
-                            total)));
+        show(
+            "%s: commit %s by %s (%s) changes %d keys"
+                .formatted(
+                    name,
+                    commit(plan),
+                    Json.text(plan, "Author"),
+                    Json.text(plan, "Subject"),
+                    total));
         Columns table = Columns.plain();
         changes.forEach(each -> table.row(Json.text(each, "Action"), Json.text(each, "Key")));
         table.print(out());
@@ -262,7 +239,6 @@ final class GitCommand implements Runnable {
           out().println("and " + (total - changes.size()) + " more");
         }
       }
-      return 0;
     }
   }
 
@@ -274,10 +250,9 @@ final class GitCommand implements Runnable {
     private String name = "";
 
     @Override
-    public Integer call() {
-      var _ = client().put("/v1/git/reset/" + ApiClient.encodePath(name), "");
+    protected void run() {
+      var _ = client().put("/v1/git/reset/" + ApiClient.encodePath(name));
       out().println("The keys of " + name + " have their values from Git.");
-      return 0;
     }
   }
 
@@ -290,14 +265,9 @@ final class GitCommand implements Runnable {
     private String name = "";
 
     @Override
-    public Integer call() {
-      ApiClient.Answer answer =
-          client().send("DELETE", "/v1/git/source/" + ApiClient.encodePath(name), null);
-      if (answer.status() != 200) {
-        throw ApiClient.refused(answer);
-      }
+    protected void run() {
+      Response answer = client().delete("/v1/git/source/" + ApiClient.encodePath(name));
       out().println("The source " + name + " is removed; its keys stay.");
-      return 0;
     }
   }
 }

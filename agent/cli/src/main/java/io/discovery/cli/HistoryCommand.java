@@ -1,19 +1,15 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
+import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
-import io.discovery.command.HttpOptions;
 import io.discovery.document.Value;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code history}: the last results of a check. */
 @Command(
@@ -22,9 +18,7 @@ import picocli.CommandLine.Spec;
       "Lists the last results of a check, the newest first.",
       "CHECK is the check id that /v1/agent/checks shows."
     })
-final class HistoryCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class HistoryCommand extends ApiVerb {
 
   @Option(
       names = "-node",
@@ -39,10 +33,16 @@ final class HistoryCommand implements Callable<Integer> {
       description = "Id of the check.")
   private List<String> checks = new ArrayList<>();
 
+  /** Operators often add options after the only argument. */
   @Override
-  public Integer call() {
+  protected void configure(CommandLine parser) {
+    parser.setStopAtPositional(false);
+  }
+
+  @Override
+  protected void run() {
     if (checks.size() != 1) {
-      throw new ParameterException(spec.commandLine(), "One check id must be specified.");
+      throw usageError("One check id must be specified.");
     }
     String path =
         "/v1/agent/check/"
@@ -50,13 +50,12 @@ final class HistoryCommand implements Callable<Integer> {
             + "/history"
             + (node.isEmpty() ? "" : "?node=" + ApiClient.encode(node));
     Columns table = new Columns("Time", "Status", "Output");
-    for (Value each : Json.items(http.client().json(path))) {
+    for (Value each : Json.items(client().get(path).json())) {
       String output = Json.text(each, "Output");
       String line = output.lines().findFirst().orElse("");
       String flapping = Json.text(each, "Flapping").equals("true") ? ", flapping" : "";
       table.row(Json.text(each, "Time"), Json.text(each, "Status") + flapping, line);
     }
-    table.print(spec.commandLine().getOut());
-    return 0;
+    table.print(out());
   }
 }

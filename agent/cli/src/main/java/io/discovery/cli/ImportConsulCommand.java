@@ -2,21 +2,17 @@ package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
 import io.discovery.migration.ConsulFailure;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code import consul}: copies what only Consul's servers have. */
 @Command(
@@ -27,10 +23,8 @@ import picocli.CommandLine.Spec;
       "Writes only what differs, and deletes nothing. Exits with 1 if an entry was refused,"
           + " or if Consul's token may not read everything."
     })
-final class ImportConsulCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
+final class ImportConsulCommand extends ApiVerb {
   @Mixin private ConsulAccess consul;
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "-from",
@@ -59,13 +53,13 @@ final class ImportConsulCommand implements Callable<Integer> {
   private boolean detailed;
 
   @Override
-  public Integer call() {
+  protected void run() {
     Set<ConsulState.Part> parts = parts();
     if ((from == null) == (snapshot == null)) {
-      throw new ParameterException(spec.commandLine(), "Give either -from or -snapshot.");
+      throw usageError("Give either -from or -snapshot.");
     }
-    ApiClient ours = ConsulAccess.requireDiscovery(http.client());
-    ImportRun run = new ImportRun(ours, dryRun, detailed, spec.commandLine().getOut());
+    ApiClient ours = ConsulAccess.requireDiscovery(client());
+    ImportRun run = new ImportRun(ours, dryRun, detailed, out());
     // Everything is read before anything is written.
     ConsulState state = read(parts, run);
     try {
@@ -87,7 +81,7 @@ final class ImportConsulCommand implements Callable<Integer> {
                   + " entries without an error. Give a management token with -consul-token-file.")
               .formatted(String.join(", ", state.hidden)));
     }
-    return run.hasRefusals() ? Main.FAILED : 0;
+    failIf(run.hasRefusals());
   }
 
   private ConsulState read(Set<ConsulState.Part> parts, ImportRun run) {
@@ -107,8 +101,7 @@ final class ImportConsulCommand implements Callable<Integer> {
       try {
         parts.add(ConsulState.Part.valueOf(each.toUpperCase(Locale.ROOT)));
       } catch (IllegalArgumentException e) {
-        throw new ParameterException(
-            spec.commandLine(),
+        throw usageError(
             "-only has the unknown part \"" + each + "\"; write keys, nodes, queries or acls.");
       }
     }

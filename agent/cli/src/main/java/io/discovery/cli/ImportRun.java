@@ -1,6 +1,7 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
+import io.discovery.command.Response;
 import io.discovery.command.TerminalText;
 import io.discovery.document.Value;
 import java.io.PrintWriter;
@@ -60,7 +61,7 @@ final class ImportRun {
     if (dryRun) {
       return "";
     }
-    ApiClient.Answer answer = ours.send("PUT", path, body);
+    Response answer = ours.send("PUT", path, body);
     return answer.status() == 200
         ? ""
         : "status " + answer.status() + " (" + answer.text().strip() + ")";

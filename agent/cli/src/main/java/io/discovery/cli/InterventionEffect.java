@@ -4,6 +4,7 @@ import io.discovery.catalog.Check;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.Deadline;
+import io.discovery.command.Response;
 import io.discovery.document.Value;
 import io.discovery.localstate.intervention.Intervention;
 import java.time.Duration;
@@ -42,7 +43,7 @@ final class InterventionEffect {
 
   private @Nullable Value readable(String path) {
     try {
-      return client.json(path);
+      return client.get(path).json();
     } catch (ApiException e) {
       return null;
     }
@@ -63,13 +64,13 @@ final class InterventionEffect {
   }
 
   private boolean isInCatalog() {
-    ApiClient.Answer answer = client.send("GET", "/v1/health/node/" + ApiClient.encode(node), null);
+    Response answer = client.send("GET", "/v1/health/node/" + ApiClient.encode(node));
     if (answer.status() != 200) {
       return answer.status() < SERVER_ERROR;
     }
-    List<Value> checks = Json.items(ApiClient.parse(answer));
+    List<Value> checks = Json.items(answer.json());
     // Meanwhile it may have expired, or another operator may have changed it.
-    localChecks = client.json(LOCAL_CHECKS);
+    localChecks = client.get(LOCAL_CHECKS).json();
     Value wanted = local(key);
     for (Value each : checks) {
       if (Json.text(each, "CheckID").equals(key.checkId())) {

@@ -3,6 +3,7 @@ package io.discovery.cli;
 import io.discovery.catalog.Command;
 import io.discovery.cli.ImportRun.Outcome;
 import io.discovery.command.ApiClient;
+import io.discovery.command.Response;
 import io.discovery.document.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -69,13 +70,9 @@ final class KeyImport {
   }
 
   private Map<String, Value> existing() {
-    ApiClient.Answer answer = run.ours.send("GET", "/v1/kv/?recurse", null);
-    if (answer.status() != 200 && answer.status() != 404) {
-      throw ApiClient.refused(answer);
-    }
-    return answer.status() == 404
-        ? Map.of()
-        : JsonEntries.by("Key", Json.items(ApiClient.parse(answer)));
+    Response answer = run.ours.send("GET", "/v1/kv/?recurse");
+    answer.okOr(404);
+    return answer.status() == 404 ? Map.of() : JsonEntries.by("Key", Json.items(answer.json()));
   }
 
   private void add(Write write) {

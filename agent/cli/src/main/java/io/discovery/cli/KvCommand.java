@@ -1,15 +1,13 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiException;
+import io.discovery.command.VerbGroup;
 import io.discovery.os.FileFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code kv}: the key/value store. */
 @Command(
@@ -23,14 +21,7 @@ import picocli.CommandLine.Spec;
       KvImportCommand.class,
       KvPutCommand.class
     })
-final class KvCommand implements Runnable {
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "Name a subcommand: delete, export, get, history, import or put.");
-  }
+final class KvCommand extends VerbGroup {
 
   /** Removes a leading slash, which users of paths often type; keys have none. */
   static String key(String given) {

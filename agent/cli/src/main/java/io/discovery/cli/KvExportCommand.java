@@ -1,15 +1,12 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.Response;
 import io.discovery.document.Value;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kv export}, in Consul's format. */
 @Command(
@@ -18,27 +15,21 @@ import picocli.CommandLine.Spec;
       "Prints all keys below a prefix with their values as JSON.",
       "\"discovery kv import\" stores them, in this or another cluster."
     })
-final class KvExportCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class KvExportCommand extends ApiVerb {
 
-  @Parameters(arity = "0..1", paramLabel = "KEY_OR_PREFIX", defaultValue = "")
-  private String prefix;
+  @Parameters(arity = "0..1", paramLabel = "KEY_OR_PREFIX")
+  private String prefix = "";
 
   @Override
-  public Integer call() {
+  protected void run() {
     String path = "/v1/kv/" + ApiClient.encodePath(KvCommand.key(prefix)) + "?recurse=";
-    ApiClient.Answer answer = http.client().send("GET", path, null);
-    if (answer.status() != 200 && answer.status() != 404) {
-      throw ApiClient.refused(answer);
-    }
+    Response answer = client().send("GET", path).okOr(404);
     List<String> entries =
         answer.status() == 404
             ? List.of()
-            : Json.items(ApiClient.parse(answer)).stream().map(KvExportCommand::entry).toList();
+            : Json.items(answer.json()).stream().map(KvExportCommand::entry).toList();
     String text = entries.isEmpty() ? "[]" : "[\n" + String.join(",\n", entries) + "\n]";
-    spec.commandLine().getOut().println(text);
-    return 0;
+    out().println(text);
   }
 
   private static String entry(Value of) {

@@ -3,22 +3,17 @@ package io.discovery.cli;
 import io.discovery.catalog.ShellWords;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
 import io.discovery.command.TerminalText;
 import io.discovery.document.Value;
-import java.io.PrintWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kv history}. */
 @Command(
@@ -27,9 +22,7 @@ import picocli.CommandLine.Spec;
       "Shows the values that a key has had in Git, newest first, with commit, author and time.",
       "To return to an earlier value, revert the commit in Git."
     })
-final class KvHistoryCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class KvHistoryCommand extends ApiVerb {
 
   @Option(
       names = "-limit",
@@ -41,24 +34,25 @@ final class KvHistoryCommand implements Callable<Integer> {
   private String key = "";
 
   @Override
-  public Integer call() {
+  protected void run() {
     String name = KvCommand.key(key);
     Value history =
-        http.client()
+        client()
             .withReadTimeout(GitCommand.TIMEOUT)
-            .json("/v1/git/history/" + ApiClient.encodePath(name) + "?limit=" + limit);
+            .get("/v1/git/history/" + ApiClient.encodePath(name) + "?limit=" + limit)
+            .json();
     String source = Json.text(history, "Source");
     List<Value> versions = Json.items(Json.member(history, "Versions"));
     if (versions.isEmpty()) {
       throw new ApiException(
           "No commit of the Git source " + source + " has set the key " + name + ".");
     }
-    PrintWriter out = spec.commandLine().getOut();
     if (Json.text(history, "Edited").equals("true")) {
-      out.println(
-          "The key was edited by hand since; "
-              + ShellWords.of("discovery", "git", "reset", source)
-              + " undoes that.\n");
+      out()
+          .println(
+              "The key was edited by hand since; "
+                  + ShellWords.of("discovery", "git", "reset", source)
+                  + " undoes that.\n");
     }
     String separator = "";
     for (Value each : versions) {
@@ -69,14 +63,13 @@ final class KvHistoryCommand implements Callable<Integer> {
               Json.text(each, "Time"),
               Json.text(each, "Author"),
               Json.text(each, "Subject"));
-      out.print(TerminalText.of(separator + heading + "\n" + value(each).indent(4)));
+      out().print(TerminalText.of(separator + heading + "\n" + value(each).indent(4)));
       separator = "\n";
     }
     if (Json.text(history, "Complete").equals("false")) {
-      out.println("\nOlder commits are not shown.");
+      out().println("\nOlder commits are not shown.");
     }
-    out.flush();
-    return 0;
+    out().flush();
   }
 
   private static String value(Value version) {

@@ -2,7 +2,7 @@ package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
 import io.discovery.document.DocumentException;
 import io.discovery.document.JsonDocument;
 import io.discovery.document.Value;
@@ -10,12 +10,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kv import}: stores the output of {@code kv export}. */
 @Command(
@@ -24,30 +20,26 @@ import picocli.CommandLine.Spec;
       "Stores the output of \"discovery kv export\". Other keys are not changed.",
       "DATA is @FILE to read a file, - to read standard input, or the text itself."
     })
-final class KvImportCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class KvImportCommand extends ApiVerb {
 
-  @Parameters(arity = "0..1", paramLabel = "DATA", defaultValue = "")
-  private String data;
+  @Parameters(arity = "0..1", paramLabel = "DATA")
+  private String data = "";
 
   private record Entry(String key, String flags, byte[] value) {}
 
   @Override
-  public Integer call() throws IOException {
+  protected void run() throws IOException {
     if (data.isEmpty()) {
       throw new ApiException("Error! Missing DATA argument");
     }
     // All entries are parsed before the first is stored.
     List<Entry> entries = entries(KvCommand.data(data));
-    ApiClient client = http.client();
     for (Entry each : entries) {
       String path =
           "/v1/kv/" + ApiClient.encodePath(each.key()) + "?flags=" + ApiClient.encode(each.flags());
-      client.put(path, each.value());
-      spec.commandLine().getOut().println("Imported: " + each.key());
+      client().put(path, each.value());
+      out().println("Imported: " + each.key());
     }
-    return 0;
   }
 
   private static List<Entry> entries(byte[] text) {

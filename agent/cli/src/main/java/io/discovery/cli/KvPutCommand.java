@@ -2,18 +2,13 @@ package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
 import java.io.IOException;
 import java.util.Base64;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kv put}. */
 @Command(
@@ -22,27 +17,19 @@ import picocli.CommandLine.Spec;
       "Stores a value under a key.",
       "DATA may be @FILE to read it from a file, or - to read standard input."
     })
-final class KvPutCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class KvPutCommand extends ApiVerb {
 
   @Parameters(index = "0", paramLabel = "KEY")
   private String key;
 
-  @Parameters(index = "1", arity = "0..1", paramLabel = "DATA", defaultValue = "")
-  private String data;
+  @Parameters(index = "1", arity = "0..1", paramLabel = "DATA")
+  private String data = "";
 
-  @Option(
-      names = "-base64",
-      arity = "0..1",
-      fallbackValue = "true",
-      description = "DATA is base64.")
+  @Option(names = "-base64", description = "DATA is base64.")
   private boolean base64;
 
   @Option(
       names = "-cas",
-      arity = "0..1",
-      fallbackValue = "true",
       description =
           "Stores the value only if the index of the key still is -modify-index; 0: only if the key"
               + " does not exist.")
@@ -53,33 +40,23 @@ final class KvPutCommand implements Callable<Integer> {
 
   @Option(
       names = "-flags",
-      defaultValue = "0",
       description = "64-bit number that is stored with the value, for your own use.")
-  private String flags;
+  private String flags = "0";
 
-  @Option(
-      names = "-acquire",
-      arity = "0..1",
-      fallbackValue = "true",
-      description = "Locks the key for the session of -session.")
+  @Option(names = "-acquire", description = "Locks the key for the session of -session.")
   private boolean acquire;
 
-  @Option(
-      names = "-release",
-      arity = "0..1",
-      fallbackValue = "true",
-      description = "Releases the lock of the session of -session.")
+  @Option(names = "-release", description = "Releases the lock of the session of -session.")
   private boolean release;
 
   @Option(
       names = "-session",
       paramLabel = "ID",
-      defaultValue = "",
       description = "Session id, for -acquire and -release.")
-  private String session;
+  private String session = "";
 
   @Override
-  public Integer call() throws IOException {
+  protected void run() throws IOException {
     String name = KvCommand.key(key);
     if (name.isEmpty()) {
       throw new ApiException("Error! Missing KEY argument");
@@ -100,14 +77,13 @@ final class KvPutCommand implements Callable<Integer> {
             + (cas ? "&cas=" + modifyIndex : "")
             + (acquire ? "&acquire=" + ApiClient.encode(session) : "")
             + (release ? "&release=" + ApiClient.encode(session) : "");
-    String stored = http.client().put(path, content()).text().strip();
+    String stored = client().put(path, content()).text().strip();
     if (!stored.equals("true")) {
       throw new ApiException(refused(name, stored));
     }
     String done =
         acquire ? "Lock acquired on: " : release ? "Lock released on: " : "Data written to: ";
-    spec.commandLine().getOut().println("Success! " + done + name);
-    return 0;
+    out().println("Success! " + done + name);
   }
 
   private String refused(String name, String answer) {
@@ -130,8 +106,7 @@ final class KvPutCommand implements Callable<Integer> {
     try {
       return Base64.getMimeDecoder().decode(raw);
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(
-          spec.commandLine(), "DATA is not base64: " + e.getMessage(), e, null, data);
+      throw usageError("DATA is not base64: " + e.getMessage());
     }
   }
 }

@@ -3,6 +3,7 @@ package io.discovery.cli;
 import io.discovery.catalog.ShellWords;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
+import io.discovery.command.Response;
 import io.discovery.document.Value;
 import java.time.Duration;
 import java.util.List;
@@ -34,8 +35,6 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
 
   private static final long RETRY_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
-  private static final byte[] EMPTY_BODY = {};
-
   final ApiClient client;
   final String session;
   private final long flags;
@@ -63,7 +62,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
               out.writeEndArray();
               out.writeEndObject();
             });
-    this.session = Json.text(ApiClient.parse(client.put("/v1/session/create", request)), "ID");
+    this.session = Json.text(client.put("/v1/session/create", request).json(), "ID");
   }
 
   /**
@@ -133,7 +132,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
     if (acquired) {
       release();
     }
-    client.put("/v1/session/destroy/" + session, "");
+    client.put("/v1/session/destroy/" + session);
   }
 
   private List<Value> query(Duration longest) {
@@ -141,16 +140,13 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
       try {
         renew();
         long millis = Math.max(1, longest.toMillis());
-        ApiClient.Indexed now =
+        Response now =
             client
                 .withReadTimeout(longest.plus(RESPONSE_TIMEOUT))
-                .await(holdersQuery() + "index=" + index + "&wait=" + millis + "ms");
-        int status = now.answer().status();
-        if (status != 200 && status != 404) {
-          throw ApiClient.refused(now.answer());
-        }
+                .send("GET", holdersQuery() + "index=" + index + "&wait=" + millis + "ms")
+                .okOr(404);
         index = now.index();
-        return status == 404 ? List.of() : checkFlags(Json.items(ApiClient.parse(now.answer())));
+        return now.status() == 404 ? List.of() : checkFlags(Json.items(now.json()));
       } catch (ApiException e) {
         if (e instanceof PermanentFailure
             || (acquired && retries >= monitorRetries)
@@ -165,16 +161,12 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
 
   private void renew() {
     long sentAt = System.nanoTime();
-    ApiClient.Answer answer =
-        client
-            .withReadTimeout(RESPONSE_TIMEOUT)
-            .send("PUT", "/v1/session/renew/" + session, EMPTY_BODY);
+    Response answer =
+        client.withReadTimeout(RESPONSE_TIMEOUT).send("PUT", "/v1/session/renew/" + session);
     if (answer.status() == 404) {
       throw new PermanentFailure("the session has ended");
     }
-    if (answer.status() != 200) {
-      throw ApiClient.refused(answer);
-    }
+    answer.ok();
     renewedAt = sentAt;
   }
 
@@ -199,6 +191,8 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
 
   /** A failure that a retry cannot fix. */
   private static final class PermanentFailure extends ApiException {
+    private static final long serialVersionUID = 1L;
+
     PermanentFailure(String why) {
       super(why);
     }

@@ -1,23 +1,18 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiException;
+import io.discovery.command.ApiVerb;
 import io.discovery.command.Handler;
-import io.discovery.command.HttpOptions;
 import io.discovery.runtime.Threads;
 import java.io.File;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code lock}: runs a command while it holds a lock of the cluster. */
 @Command(
@@ -27,12 +22,10 @@ import picocli.CommandLine.Spec;
       "The command runs on one machine at a time, or with -n on several.",
       "If the lock is lost, the command gets SIGTERM, and SIGKILL 5 s later."
     })
-final class LockCommand implements Callable<Integer> {
+final class LockCommand extends ApiVerb {
   private static final int CHILD_FAILED = 2;
 
-  @Mixin private HttpOptions http;
   @Mixin private Handler handler;
-  @Spec private CommandSpec spec;
 
   @Parameters(
       index = "0",
@@ -50,9 +43,8 @@ final class LockCommand implements Callable<Integer> {
   @Option(
       names = "-n",
       paramLabel = "<number>",
-      defaultValue = "1",
       description = "Number of holders at a time, default 1. All holders must use the same number.")
-  private int limit;
+  private int limit = 1;
 
   @Option(
       names = {"-timeout", "-try"},
@@ -69,34 +61,24 @@ final class LockCommand implements Callable<Integer> {
               + " many as fit into 11 seconds.")
   private int monitorRetries = Integer.MAX_VALUE;
 
-  @Option(names = "-name", defaultValue = "", description = "Name of the lock's session.")
-  private String name;
+  @Option(names = "-name", description = "Name of the lock's session.")
+  private String name = "";
 
   @Option(
       names = "-child-exit-code",
-      arity = "0..1",
-      fallbackValue = "true",
       description = "Exits with 2 if the command fails, instead of 0.")
   private boolean childExitCode;
 
-  @Option(
-      names = "-pass-stdin",
-      arity = "0..1",
-      fallbackValue = "true",
-      description = "Passes standard input on to the command.")
+  @Option(names = "-pass-stdin", description = "Passes standard input on to the command.")
   private boolean passStdin;
 
-  @Option(
-      names = "-verbose",
-      arity = "0..1",
-      fallbackValue = "true",
-      description = "Prints each step.")
+  @Option(names = "-verbose", description = "Prints each step.")
   private boolean verbose;
 
   @Override
-  public Integer call() throws InterruptedException {
+  protected void run() throws InterruptedException {
     if (limit < 1) {
-      throw new ParameterException(spec.commandLine(), "-n=" + limit + ": must be at least 1");
+      throw usageError("-n=" + limit + ": must be at least 1");
     }
     String path = KvCommand.key(prefix).replaceAll("/+$", "");
     String sessionName =
@@ -105,11 +87,10 @@ final class LockCommand implements Callable<Integer> {
             : name;
     Lock lock =
         limit == 1
-            ? new ExclusiveLock(http.client(), path, sessionName)
-            : new Semaphore(http.client(), path, sessionName, limit);
+            ? new ExclusiveLock(client(), path, sessionName)
+            : new Semaphore(client(), path, sessionName, limit);
     lock.limitMonitorRetries(monitorRetries);
-    PrintWriter err = spec.commandLine().getErr();
-    LockedProcess run = new LockedProcess(lock, err);
+    LockedProcess run = new LockedProcess(lock, err());
     // On SIGTERM the lock is released, so that others need not wait for the session to expire.
     Threads.atExit(run::end);
     try {
@@ -121,13 +102,15 @@ final class LockCommand implements Callable<Integer> {
       printStep("Starting handler");
       int status = run.run(prepared());
       if (run.isLost()) {
-        return Main.FAILED;
+        setExitStatus(FAILED);
+        return;
       }
       printStep("Child terminated, releasing lock");
       if (status != 0) {
-        err.println("Error running handler: exit status " + status);
+        err().println("Error running handler: exit status " + status);
+        setExitStatus(childExitCode ? CHILD_FAILED : 0);
       }
-      return childExitCode && status != 0 ? CHILD_FAILED : 0;
+
     } finally {
       run.end();
     }
@@ -135,7 +118,7 @@ final class LockCommand implements Callable<Integer> {
 
   private void printStep(String step) {
     if (verbose) {
-      spec.commandLine().getOut().println(step);
+      out().println(step);
     }
   }
 

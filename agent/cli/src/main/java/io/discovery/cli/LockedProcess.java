@@ -1,6 +1,7 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiException;
+import io.discovery.command.Verb;
 import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -33,7 +34,7 @@ final class LockedProcess {
   int run(ProcessBuilder builder) throws InterruptedException {
     Process started = start(builder);
     if (started == null) {
-      return Main.FAILED;
+      return Verb.FAILED;
     }
     Threads.startVirtual("lock-watch", () -> watch(started));
     return started.waitFor();

@@ -1,19 +1,14 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
-import io.discovery.command.HttpOptions;
-import io.discovery.command.TerminalText;
+import io.discovery.command.ApiVerb;
 import io.discovery.document.Value;
 import io.discovery.localstate.intervention.Intervention;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code maint}: maintenance mode of the node or of a service. */
 @Command(
@@ -23,25 +18,14 @@ import picocli.CommandLine.Spec;
       "Services in maintenance are not in DNS. The mode is kept across restarts.",
       "Without -enable or -disable: lists maintenance modes and drained services of this node."
     })
-final class MaintCommand implements Callable<Integer> {
-  private static final byte[] EMPTY_BODY = {};
+final class MaintCommand extends ApiVerb {
 
-  @Mixin private HttpOptions http;
   @Mixin private InterventionOptions intervention;
-  @Spec private CommandSpec spec;
 
-  @Option(
-      names = "-enable",
-      arity = "0..1",
-      fallbackValue = "true",
-      description = "Enables maintenance mode.")
+  @Option(names = "-enable", description = "Enables maintenance mode.")
   private boolean enable;
 
-  @Option(
-      names = "-disable",
-      arity = "0..1",
-      fallbackValue = "true",
-      description = "Disables maintenance mode.")
+  @Option(names = "-disable", description = "Disables maintenance mode.")
   private boolean disable;
 
   @Option(
@@ -51,7 +35,7 @@ final class MaintCommand implements Callable<Integer> {
   private String service = "";
 
   @Override
-  public Integer call() {
+  protected void run() {
     if (enable && disable) {
       throw usageError("Only one of -enable or -disable may be provided.");
     }
@@ -61,48 +45,40 @@ final class MaintCommand implements Callable<Integer> {
     if (!enable && !disable && !service.isEmpty()) {
       throw usageError("-service requires either -enable or -disable.");
     }
-    ApiClient client = http.client();
-    PrintWriter out = spec.commandLine().getOut();
     if (!enable && !disable) {
-      list(client, out);
-      return 0;
+      list(client(), out());
+      return;
     }
     String path =
         service.isEmpty()
             ? "/v1/agent/maintenance"
             : "/v1/agent/service/maintenance/" + ApiClient.encode(service);
-    client.put(path + "?enable=" + enable + (enable ? intervention.query() : ""), EMPTY_BODY);
+    client().put(path + "?enable=" + enable + (enable ? intervention.query() : ""));
     String now = "maintenance is now " + (enable ? "enabled" : "disabled");
-    out.println(service.isEmpty() ? "Node " + now : "Service " + now + " for \"" + service + '"');
+    out().println(service.isEmpty() ? "Node " + now : "Service " + now + " for \"" + service + '"');
     warn(
         new InterventionEffect(
-            client, new Intervention.Key(Intervention.Kind.MAINTENANCE, service)));
-    return 0;
+            client(), new Intervention.Key(Intervention.Kind.MAINTENANCE, service)));
   }
 
   /** As in Consul, the command succeeds without servers: scripts run it at boot and shutdown. */
   private void warn(InterventionEffect effect) {
-    PrintWriter err = spec.commandLine().getErr();
     String pending = effect.awaitCatalog();
     if (!pending.isEmpty()) {
-      err.println(pending);
+      err().println(pending);
     }
     if (disable) {
-      effect.remaining().forEach(each -> err.println(TerminalText.of(each)));
+      effect.remaining().forEach(this::warn);
     }
-  }
-
-  private ParameterException usageError(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 
   /** Prints Consul's list, extended by author and end. */
   private static void list(ApiClient client, PrintWriter out) {
-    List<Value> all = Json.items(client.json("/v1/agent/interventions"));
+    List<Value> all = Json.items(client.get("/v1/agent/interventions").json());
     for (Value entry : all) {
       String id = Json.text(entry, "ServiceID");
       if (id.isEmpty()) {
-        Value config = Json.member(client.json("/v1/agent/self"), "Config");
+        Value config = Json.member(client.get("/v1/agent/self").json(), "Config");
         out.println("Node:");
         out.println("  Name:   " + (config == null ? "" : Json.text(config, "NodeName")));
       } else {

@@ -1,71 +1,53 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
-import io.discovery.command.HttpOptions;
 import io.discovery.document.Value;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code members}: the members of the cluster. */
 @Command(name = "members", description = "Lists the members of the cluster.")
-final class MembersCommand implements Callable<Integer> {
+final class MembersCommand extends ApiVerb {
   /** Serf's member status by number. */
   private static final List<String> STATUS = List.of("none", "alive", "leaving", "left", "failed");
 
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
-
-  @Option(
-      names = "-detailed",
-      arity = "0..1",
-      fallbackValue = "true",
-      description = "Prints all tags.")
+  @Option(names = "-detailed", description = "Prints all tags.")
   private boolean detailed;
 
-  @Option(
-      names = "-wan",
-      arity = "0..1",
-      fallbackValue = "true",
-      description = "Lists the servers of all datacenters.")
+  @Option(names = "-wan", description = "Lists the servers of all datacenters.")
   private boolean wan;
 
   @Option(
       names = "-status",
       paramLabel = "<regexp>",
-      defaultValue = ".*",
       description = "Only members whose status matches.")
-  private String status;
+  private String status = ".*";
 
   @Override
-  public Integer call() {
+  protected void run() {
     Pattern wanted;
     try {
       wanted = Pattern.compile("^(" + status + ")$");
     } catch (PatternSyntaxException e) {
-      throw new ParameterException(
-          spec.commandLine(), "-status is not a regular expression: " + e.getDescription());
+      throw usageError("-status is not a regular expression: " + e.getDescription());
     }
     List<Value> members =
-        Json.items(http.client().json("/v1/agent/members?segment=_all" + (wan ? "&wan=1" : "")))
+        Json.items(client().get("/v1/agent/members?segment=_all" + (wan ? "&wan=1" : "")).json())
             .stream()
             .filter(member -> wanted.matcher(statusOf(member)).matches())
             .sorted(Comparator.comparing(member -> Json.text(member, "Name")))
             .toList();
     if (members.isEmpty()) {
-      return 2;
+      setExitStatus(2);
+      return;
     }
     Columns table = detailed ? withTags(members) : standard(members);
-    table.print(spec.commandLine().getOut());
-    return 0;
+    table.print(out());
   }
 
   private static Columns standard(List<Value> members) {

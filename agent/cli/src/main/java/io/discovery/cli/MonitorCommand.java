@@ -2,15 +2,9 @@ package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.HttpOptions;
-import io.discovery.command.TerminalText;
-import java.io.PrintWriter;
-import java.util.concurrent.Callable;
+import io.discovery.command.ApiVerb;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code monitor}: follows the agent's log. */
 @Command(
@@ -19,39 +13,31 @@ import picocli.CommandLine.Spec;
       "Prints new lines of the agent's log until it is interrupted.",
       "-log-level may be lower than that of the agent itself."
     })
-final class MonitorCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class MonitorCommand extends ApiVerb {
 
   @Option(
       names = "-log-level",
       paramLabel = "<level>",
-      defaultValue = "info",
       description = "Lowest level to print: trace, debug, info (default), warn or error.")
-  private String level;
+  private String level = "info";
 
-  @Option(
-      names = "-log-json",
-      arity = "0..1",
-      fallbackValue = "true",
-      description = "Prints each line as a JSON object.")
+  @Option(names = "-log-json", description = "Prints each line as a JSON object.")
   private boolean json;
 
   @Override
-  public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
-    http.client()
+  protected void run() {
+    client()
         .follow(
             "/v1/agent/monitor?loglevel=" + ApiClient.encode(level) + (json ? "&logjson=true" : ""),
             line -> {
-              out.println(TerminalText.of(line));
-              return !out.checkError();
+              show(line);
+              return !out().checkError();
             });
-    if (out.checkError()) {
-      // The reader has closed the pipe, or Main reports the write error.
-      return Main.FAILED;
+
+    // The reader may have closed the pipe; a write error is reported after the verb.
+    if (!out().checkError()) {
+      throw new ApiException(
+          "The agent closed the connection. It may have stopped; see \"discovery info\".");
     }
-    throw new ApiException(
-        "The agent closed the connection. It may have stopped; see \"discovery info\".");
   }
 }

@@ -62,8 +62,9 @@ final class NodeImport {
   }
 
   private void copy(String name, ConsulState.Machine theirs) {
-    Value entry = run.ours.json("/v1/catalog/node/" + ApiClient.encode(name));
-    List<Value> checks = Json.items(run.ours.json("/v1/health/node/" + ApiClient.encode(name)));
+    Value entry = run.ours.get("/v1/catalog/node/" + ApiClient.encode(name)).json();
+    List<Value> checks =
+        Json.items(run.ours.get("/v1/health/node/" + ApiClient.encode(name)).json());
     if (hasAgent(checks)) {
       run.omitted("nodes that have an agent of discovery: define their services there", name);
       return;

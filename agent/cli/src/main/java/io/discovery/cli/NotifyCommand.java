@@ -1,22 +1,17 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
 import io.discovery.command.TerminalText;
 import io.discovery.document.Value;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code notify}. */
 @Command(
@@ -25,12 +20,9 @@ import picocli.CommandLine.Spec;
       "Lists the open incidents, and the contacts that notifications do not reach.",
       "The exit status is 1 if there is such a contact, or if notifications are off."
     })
-final class NotifyCommand implements Callable<Integer> {
+final class NotifyCommand extends ApiVerb {
   /** Several contacts may each take a minute to fail. */
   private static final Duration TEST_TIMEOUT = Duration.ofMinutes(10);
-
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "-test",
@@ -43,26 +35,27 @@ final class NotifyCommand implements Callable<Integer> {
   private List<String> contacts = new ArrayList<>();
 
   @Override
-  public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
+  protected void run() {
     if (test) {
-      return test(out);
+      test(out());
+      return;
     }
     if (!contacts.isEmpty()) {
-      throw new ParameterException(spec.commandLine(), "Contacts need -test.");
+      throw usageError("Contacts need -test.");
     }
-    Value status = http.client().json("/v1/notify/status");
+    Value status = client().get("/v1/notify/status").json();
     boolean configured = Json.text(status, "Configured").equals("true");
     if (!configured) {
-      out.println(
-          "Notifications are off on "
-              + Json.text(status, "Server")
-              + ": set notify on all servers.");
+      out()
+          .println(
+              "Notifications are off on "
+                  + Json.text(status, "Server")
+                  + ": set notify on all servers.");
     } else if (Json.items(Json.member(status, "Incidents")).isEmpty()) {
-      out.println("No incident is open.");
+      out().println("No incident is open.");
     }
-    print(status, out);
-    return configured && Json.items(Json.member(status, "Failures")).isEmpty() ? 0 : Main.FAILED;
+    print(status, out());
+    failIf(!configured || !Json.items(Json.member(status, "Failures")).isEmpty());
   }
 
   /** Prints the incidents and failed deliveries of a status. */
@@ -104,14 +97,13 @@ final class NotifyCommand implements Callable<Integer> {
     out.println("  " + label + " ".repeat(9 - label.length()) + TerminalText.of(text));
   }
 
-  private int test(PrintWriter out) {
+  private void test(PrintWriter out) {
     String query =
         contacts.stream()
             .map(each -> "contact=" + ApiClient.encode(each))
             .collect(Collectors.joining("&"));
-    Value answer =
-        ApiClient.parse(
-            http.client().withReadTimeout(TEST_TIMEOUT).put("/v1/notify/test?" + query, ""));
+    Value answer = client().withReadTimeout(TEST_TIMEOUT).put("/v1/notify/test?" + query).json();
+
     boolean all = true;
     for (Value each : Json.items(Json.member(answer, "Results"))) {
       Json.items(Json.member(each, "Dialogue"))
@@ -127,6 +119,6 @@ final class NotifyCommand implements Callable<Integer> {
                       Json.text(answer, "Server"),
                       failure.isEmpty() ? "" : ": " + failure)));
     }
-    return all ? 0 : Main.FAILED;
+    failIf(!all);
   }
 }

@@ -1,9 +1,7 @@
 package io.discovery.cli;
 
+import io.discovery.command.VerbGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code operator}: manages the servers. */
 @Command(
@@ -16,13 +14,4 @@ import picocli.CommandLine.Spec;
       OperatorRecoverCommand.class,
       OperatorSnapshotsCommand.class
     })
-final class OperatorCommand implements Runnable {
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(),
-        "Name a subcommand: autopilot, datacenters, raft, recover or snapshots.");
-  }
-}
+final class OperatorCommand extends VerbGroup {}

@@ -2,21 +2,15 @@ package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
+import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
-import io.discovery.command.HttpOptions;
-import io.discovery.command.TerminalText;
+import io.discovery.command.Response;
 import io.discovery.document.Value;
-import java.io.PrintWriter;
-import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code operator datacenters}: state of the other datacenters; forgets one. */
 @Command(
@@ -25,12 +19,9 @@ import picocli.CommandLine.Spec;
       "Shows the other datacenters as a server sees them, the nearest first.",
       "Exits with 1 if one is unreachable, and prints the reason."
     })
-final class OperatorDatacentersCommand implements Callable<Integer> {
+final class OperatorDatacentersCommand extends ApiVerb {
   private static final String PATH = "/v1/operator/datacenters";
   private static final double MILLIS = 1e3;
-
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "-remove",
@@ -39,16 +30,19 @@ final class OperatorDatacentersCommand implements Callable<Integer> {
   private String remove = "";
 
   @Override
-  public Integer call() {
-    return remove.isEmpty() ? list() : remove();
+  protected void run() {
+    if (remove.isEmpty()) {
+      list();
+    } else {
+      remove();
+    }
   }
 
-  private int list() {
-    List<Value> all = Json.items(http.client().json(PATH));
-    PrintWriter out = spec.commandLine().getOut();
+  private void list() {
+    List<Value> all = Json.items(client().get(PATH).json());
     if (all.isEmpty()) {
-      out.println("No other datacenter is known.");
-      return 0;
+      out().println("No other datacenter is known.");
+      return;
     }
     Columns table = new Columns("Datacenter", "State", "Connected", "RTT", "Topics", "Age");
     List<String> problems = new ArrayList<>();
@@ -73,26 +67,21 @@ final class OperatorDatacentersCommand implements Callable<Integer> {
           String.format(
               Locale.ROOT, "%.0fs", Long.parseLong(Json.text(each, "AgeMillis")) / MILLIS));
     }
-    table.print(out);
-    problems.forEach(each -> out.println(TerminalText.of(each)));
-    return problems.isEmpty() ? 0 : Main.FAILED;
+    table.print(out());
+    problems.forEach(this::show);
+    failIf(!problems.isEmpty());
   }
 
   private static boolean is(Value object, String flag) {
     return Json.text(object, flag).equals("true");
   }
 
-  private int remove() {
-    ApiClient.Answer answer =
-        http.client().send("DELETE", PATH + "/" + ApiClient.encode(remove), null);
-    if (answer.status() != HttpURLConnection.HTTP_OK) {
-      throw ApiClient.refused(answer);
-    }
-    Value result = ApiClient.parse(answer);
+  private void remove() {
+    Response answer = client().delete(PATH + "/" + ApiClient.encode(remove));
+    Value result = answer.json();
     List<String> unconfirmed =
         Json.items(Json.member(result, "Unconfirmed")).stream().map(Json::text).toList();
-    spec.commandLine()
-        .getOut()
+    out()
         .println(
             is(result, "Known")
                 ? "Removed datacenter " + remove + "."
@@ -103,6 +92,5 @@ final class OperatorDatacentersCommand implements Callable<Integer> {
               + String.join(", ", unconfirmed)
               + ". Repeat the command when they run.");
     }
-    return 0;
   }
 }

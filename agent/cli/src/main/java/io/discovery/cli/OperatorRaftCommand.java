@@ -1,9 +1,7 @@
 package io.discovery.cli;
 
+import io.discovery.command.VerbGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code operator raft}: the servers that replicate the log. */
 @Command(
@@ -14,12 +12,4 @@ import picocli.CommandLine.Spec;
       RaftRemovePeerCommand.class,
       RaftTransferLeaderCommand.class
     })
-final class OperatorRaftCommand implements Runnable {
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "Name a subcommand: list-peers, remove-peer or transfer-leader.");
-  }
-}
+final class OperatorRaftCommand extends VerbGroup {}

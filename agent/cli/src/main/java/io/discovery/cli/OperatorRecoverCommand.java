@@ -2,6 +2,7 @@ package io.discovery.cli;
 
 import io.discovery.catalog.Snapshot;
 import io.discovery.command.ApiException;
+import io.discovery.command.Verb;
 import io.discovery.raft.Member;
 import io.discovery.raft.recovery.ClusterRecovery;
 import io.discovery.raft.recovery.SurvivingServer;
@@ -17,13 +18,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code operator recover}: rebuilds a cluster that has lost most of its servers for good. */
 @Command(
@@ -37,13 +34,10 @@ import picocli.CommandLine.Spec;
           + " other directories are only read.",
       "The other servers join again by themselves if their data directories are empty."
     })
-final class OperatorRecoverCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+final class OperatorRecoverCommand extends Verb {
 
   @Option(
       names = "-yes",
-      arity = "0..1",
-      fallbackValue = "true",
       description = "Does not ask for confirmation. Required if there is no terminal.")
   private boolean yes;
 
@@ -54,20 +48,18 @@ final class OperatorRecoverCommand implements Callable<Integer> {
   private List<Path> directories = new ArrayList<>();
 
   @Override
-  public Integer call() {
+  protected void run() {
     if (directories.isEmpty()) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "Name the data directory of this server, such as /var/lib/discovery.");
+      throw usageError("Name the data directory of this server, such as /var/lib/discovery.");
     }
     try {
-      return recover(spec.commandLine().getOut());
+      recover(out());
     } catch (IOException | IllegalArgumentException e) {
       throw new ApiException("Nothing was changed: " + e.getMessage());
     }
   }
 
-  private int recover(PrintWriter out) throws IOException {
+  private void recover(PrintWriter out) throws IOException {
     List<SurvivingDataDirectory> found = new ArrayList<>();
     for (int i = 0; i < directories.size(); i++) {
       try {
@@ -94,13 +86,12 @@ final class OperatorRecoverCommand implements Callable<Integer> {
     SurvivingState state = new SurvivingState(best.survivingLog());
     explain(recovery, found, state.snapshot(), out);
     if (!confirmed(out)) {
-      return 0;
+      return;
     }
     RecoveredCluster rebuilt = RecoveredCluster.in(directories.getFirst(), recovery, best, state);
     out.println();
     out.println("Cluster " + rebuilt.identity().cluster() + " is ready. Start the agent now.");
     rebuilt.kept().ifPresent(kept -> out.println("The old log is kept in " + kept + "."));
-    return 0;
   }
 
   private static void show(SurvivingDataDirectory survivor, PrintWriter out) {

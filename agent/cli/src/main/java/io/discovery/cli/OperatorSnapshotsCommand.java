@@ -1,17 +1,11 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
-import io.discovery.command.HttpOptions;
-import io.discovery.command.TerminalText;
 import io.discovery.document.Value;
-import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code operator snapshots}: state of the automatic backups. */
 @Command(
@@ -20,13 +14,11 @@ import picocli.CommandLine.Spec;
       "Shows the last automatic snapshot of each server and when the next one is due.",
       "Exits with 1 if a snapshot is overdue, and prints the reason."
     })
-final class OperatorSnapshotsCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class OperatorSnapshotsCommand extends ApiVerb {
 
   @Override
-  public Integer call() {
-    List<Value> servers = Json.items(http.client().json("/v1/snapshot/list"));
+  protected void run() {
+    List<Value> servers = Json.items(client().get("/v1/snapshot/list").json());
     Columns table = new Columns("Server", "Last", "Size", "Kept", "Next", "Directory");
     boolean overdue = false;
     for (Value server : servers) {
@@ -42,15 +34,14 @@ final class OperatorSnapshotsCommand implements Callable<Integer> {
           late ? "overdue" : Json.text(server, "Due"),
           Json.text(server, "Directory"));
     }
-    PrintWriter out = spec.commandLine().getOut();
-    table.print(out);
+    table.print(out());
     for (Value server : servers) {
       String problem = Json.text(server, "Trouble");
       if (!problem.isEmpty()) {
-        out.println(TerminalText.of(Json.text(server, "Server") + ": " + problem));
+        show(Json.text(server, "Server") + ": " + problem);
       }
     }
-    return overdue ? Main.FAILED : 0;
+    failIf(overdue);
   }
 
   /** Returns the newest complete snapshot. */

@@ -21,7 +21,8 @@ final class QueryImport {
     if (state.queries.isEmpty()) {
       return;
     }
-    Map<String, Value> existing = JsonEntries.by("ID", Json.items(run.ours.json("/v1/query")));
+    Map<String, Value> existing =
+        JsonEntries.by("ID", Json.items(run.ours.get("/v1/query").json()));
     for (Value each : state.queries) {
       String id = Json.text(each, "ID");
       String name = Json.text(each, "Name").isEmpty() ? id : Json.text(each, "Name");

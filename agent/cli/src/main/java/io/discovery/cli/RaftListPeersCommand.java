@@ -1,23 +1,17 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
-import io.discovery.command.HttpOptions;
 import io.discovery.document.Value;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code operator raft list-peers}. */
 @Command(name = "list-peers", description = "Lists the servers and shows the leader.")
-final class RaftListPeersCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class RaftListPeersCommand extends ApiVerb {
 
   @Override
-  public Integer call() {
-    Value servers = Json.member(http.client().json("/v1/operator/raft/configuration"), "Servers");
+  protected void run() {
+    Value servers = Json.member(client().get("/v1/operator/raft/configuration").json(), "Servers");
     Columns table = new Columns("Node", "ID", "Address", "State", "Voter", "RaftProtocol");
     if (servers != null) {
       for (Value server : Json.items(servers)) {
@@ -30,7 +24,6 @@ final class RaftListPeersCommand implements Callable<Integer> {
             Json.text(server, "ProtocolVersion"));
       }
     }
-    table.print(spec.commandLine().getOut());
-    return 0;
+    table.print(out());
   }
 }

@@ -1,20 +1,14 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
-import io.discovery.command.HttpOptions;
-import java.util.concurrent.Callable;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.Response;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code operator raft remove-peer}. */
 @Command(name = "remove-peer", description = "Removes a server from the cluster.")
-final class RaftRemovePeerCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class RaftRemovePeerCommand extends ApiVerb {
 
   @Option(names = "-address", paramLabel = "<ip:port>", description = "The server's address.")
   private String address = "";
@@ -23,24 +17,17 @@ final class RaftRemovePeerCommand implements Callable<Integer> {
   private String id = "";
 
   @Override
-  public Integer call() {
+  protected void run() {
     if (address.isEmpty() == id.isEmpty()) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "Name the server with either -id or -address; list-peers shows both.");
+      throw usageError("Name the server with either -id or -address; list-peers shows both.");
     }
     String query =
         id.isEmpty() ? "address=" + ApiClient.encode(address) : "id=" + ApiClient.encode(id);
-    ApiClient.Answer answer = http.client().send("DELETE", "/v1/operator/raft/peer?" + query, null);
-    if (answer.status() != 200) {
-      throw ApiClient.refused(answer);
-    }
-    spec.commandLine()
-        .getOut()
+    Response answer = client().delete("/v1/operator/raft/peer?" + query);
+    out()
         .println(
             id.isEmpty()
                 ? "Removed peer with address \"" + address + "\""
                 : "Removed peer with id \"" + id + "\"");
-    return 0;
   }
 }

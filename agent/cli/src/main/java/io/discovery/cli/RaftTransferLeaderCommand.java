@@ -1,19 +1,13 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
-import io.discovery.command.HttpOptions;
-import java.util.concurrent.Callable;
+import io.discovery.command.ApiVerb;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code operator raft transfer-leader}. */
 @Command(name = "transfer-leader", description = "Transfers leadership to another server.")
-final class RaftTransferLeaderCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class RaftTransferLeaderCommand extends ApiVerb {
 
   @Option(
       names = "-id",
@@ -22,10 +16,9 @@ final class RaftTransferLeaderCommand implements Callable<Integer> {
   private String id = "";
 
   @Override
-  public Integer call() {
+  protected void run() {
     String query = id.isEmpty() ? "" : "?id=" + ApiClient.encode(id);
-    http.client().put("/v1/operator/raft/transfer-leader" + query, new byte[0]);
-    spec.commandLine().getOut().println("Success");
-    return 0;
+    client().put("/v1/operator/raft/transfer-leader" + query);
+    out().println("Success");
   }
 }

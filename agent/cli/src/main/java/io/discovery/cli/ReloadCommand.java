@@ -1,11 +1,7 @@
 package io.discovery.cli;
 
-import io.discovery.command.HttpOptions;
-import java.util.concurrent.Callable;
+import io.discovery.command.ApiVerb;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code reload}: makes the agent read its files now. It follows most of them by itself. */
 @Command(
@@ -16,17 +12,14 @@ import picocli.CommandLine.Spec;
           + " take effect without this command.",
       "Prints the configuration changes that need a restart."
     })
-final class ReloadCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class ReloadCommand extends ApiVerb {
 
   @Override
-  public Integer call() {
-    String quarantined = http.client().put("/v1/agent/reload", new byte[0]).text();
-    spec.commandLine().getOut().println("Configuration reload triggered");
+  protected void run() {
+    String quarantined = client().put("/v1/agent/reload").text();
+    out().println("Configuration reload triggered");
     if (!quarantined.isEmpty()) {
-      spec.commandLine().getErr().println(quarantined);
+      err().println(quarantined);
     }
-    return 0;
   }
 }

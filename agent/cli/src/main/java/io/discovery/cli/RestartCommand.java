@@ -2,20 +2,15 @@ package io.discovery.cli;
 
 import io.discovery.catalog.AclToken;
 import io.discovery.catalog.ShellWords;
-import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
+import io.discovery.command.ApiVerb;
 import io.discovery.command.Deadline;
-import io.discovery.command.HttpOptions;
 import io.discovery.document.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code restart}: restarts the agent; with {@code -safe} one server after the other. */
 @Command(
@@ -28,14 +23,10 @@ import picocli.CommandLine.Spec;
           + " without it. A leader first transfers leadership. So this command can be run on all"
           + " servers at once."
     })
-final class RestartCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class RestartCommand extends ApiVerb {
 
   @Option(
       names = "-safe",
-      arity = "0..1",
-      fallbackValue = "true",
       description = "Waits until the other servers have a quorum without this one.")
   private boolean safe;
 
@@ -53,31 +44,34 @@ final class RestartCommand implements Callable<Integer> {
   @Option(
       names = "-unit",
       paramLabel = "<name>",
-      defaultValue = "discovery",
       description = "systemd unit of the agent, default discovery.")
-  private String unit;
+  private String unit = "discovery";
+
+  /** Puppet runs this command as root and has no token. */
+  @Override
+  protected String defaultToken() {
+    return AclToken.LOCAL_SECRET;
+  }
 
   @Override
-  public Integer call() throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
-    // Puppet runs this command as root and has no token.
-    ApiClient client = http.client(AclToken.LOCAL_SECRET);
+  protected void run() throws IOException {
     Deadline deadline = new Deadline(wait);
-    AgentProcess agent = new AgentProcess(client, unit, Systemd.OF_THIS_HOST);
+    AgentProcess agent = new AgentProcess(client(), unit, Systemd.OF_THIS_HOST);
     agent.requireAccess();
     if (!agent.answers()) {
       agent.start(safe);
-      out.println("The agent did not answer. It was started through systemd.");
-      return 0;
+      out().println("The agent did not answer. It was started through systemd.");
+      return;
     }
     agent.requireValidConfiguration();
-    String addressBefore = client.address();
-    RestartLock lock = new RestartLock(client, deadline, out);
+    String addressBefore = client().address();
+    RestartLock lock = new RestartLock(client(), deadline, out());
     // Client agents need no lock: the cluster does not depend on them, and there may be thousands.
     boolean exclusive = safe && agent.isServer();
     if (exclusive && !lock.await()) {
       lock.end();
-      return continueInBackground(agent, lock, out);
+      continueInBackground(agent, lock, out());
+      return;
     }
     String runBefore = agent.run();
     agent.restart();
@@ -99,14 +93,14 @@ final class RestartCommand implements Callable<Integer> {
           "Restarted with the last good configuration, because the current one was refused: "
               + refused);
     }
-    out.println(
-        client.address().equals(addressBefore)
-            ? "Restarted."
-            : "Restarted. The agent now answers at " + client.address() + ".");
-    return 0;
+    out()
+        .println(
+            client().address().equals(addressBefore)
+                ? "Restarted."
+                : "Restarted. The agent now answers at " + client().address() + ".");
   }
 
-  private int continueInBackground(AgentProcess agent, RestartLock lock, PrintWriter out)
+  private void continueInBackground(AgentProcess agent, RestartLock lock, PrintWriter out)
       throws IOException {
     if (!agent.restartInBackground()) {
       throw new ApiException(
@@ -119,6 +113,5 @@ final class RestartCommand implements Callable<Integer> {
                 Durations.format(wait),
                 lock.waitsFor(),
                 ShellWords.of("journalctl", "-u", AgentProcess.backgroundUnit(unit))));
-    return 0;
   }
 }

@@ -63,35 +63,35 @@ final class RestartLock {
       out.println("The cluster has no leader, so it does not depend on this server.");
       return true;
     }
-    Value servers = Json.member(client.json("/v1/operator/raft/configuration"), "Servers");
+    Value servers = Json.member(client.get("/v1/operator/raft/configuration").json(), "Servers");
     long voters =
         Json.items(servers).stream().filter(e -> Json.text(e, "Voter").equals("true")).count();
     return voters < 2;
   }
 
   private String leader() {
-    return client.send("GET", "/v1/status/leader", null).text().replace("\"", "").strip();
+    return client.send("GET", "/v1/status/leader").text().replace("\"", "").strip();
   }
 
   private boolean isLocked() {
     if (session.isEmpty()) {
       byte[] request = SESSION_REQUEST.getBytes(StandardCharsets.UTF_8);
-      session = Json.text(ApiClient.parse(client.put("/v1/session/create", request)), "ID");
+      session = Json.text(client.put("/v1/session/create", request).json(), "ID");
       renewedAt = System.nanoTime();
     } else {
       renew();
     }
     byte[] holder = node().getBytes(StandardCharsets.UTF_8);
-    if (client.put(LOCK_PATH + "?acquire=" + session, holder).text().strip().equals("true")) {
+    if (client.put(LOCK_PATH + "?acquire=" + session, holder).isTrue()) {
       return true;
     }
-    return waiting(client.send("GET", LOCK_PATH + "?raw", null).text() + " restarts first");
+    return waiting(client.send("GET", LOCK_PATH + "?raw").text() + " restarts first");
   }
 
   private void renew() {
     if (System.nanoTime() - renewedAt > RENEWAL_INTERVAL_NANOS) {
       renewedAt = System.nanoTime();
-      if (client.send("PUT", "/v1/session/renew/" + session, new byte[0]).status() == 404) {
+      if (client.send("PUT", "/v1/session/renew/" + session).status() == 404) {
         session = "";
         throw new ApiException("the session has ended");
       }
@@ -123,14 +123,13 @@ final class RestartLock {
   /** The response lists the servers even if its status reports an unhealthy cluster. */
   private List<Value> health() {
     return Json.items(
-        Json.member(
-            ApiClient.parse(client.send("GET", "/v1/operator/autopilot/health", null)), "Servers"));
+        Json.member(client.send("GET", "/v1/operator/autopilot/health").json(), "Servers"));
   }
 
   private boolean anotherServerLeads() {
     for (Value each : health()) {
       if (Json.text(each, "Name").equals(node()) && Json.text(each, "Leader").equals("true")) {
-        client.put("/v1/operator/raft/transfer-leader", new byte[0]);
+        client.put("/v1/operator/raft/transfer-leader");
         return waiting("leadership is being transferred to another server");
       }
     }
@@ -138,7 +137,7 @@ final class RestartLock {
   }
 
   private String node() {
-    Value config = Json.member(client.json("/v1/agent/self"), "Config");
+    Value config = Json.member(client.get("/v1/agent/self").json(), "Config");
     return config == null ? "" : Json.text(config, "NodeName");
   }
 
@@ -164,7 +163,7 @@ final class RestartLock {
   /** Releases the lock for the next server. */
   void end() {
     if (!session.isEmpty()) {
-      client.put("/v1/session/destroy/" + session, new byte[0]);
+      client.put("/v1/session/destroy/" + session);
       session = "";
     }
   }

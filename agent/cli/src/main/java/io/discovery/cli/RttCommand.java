@@ -2,20 +2,15 @@ package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
 import io.discovery.document.Value;
 import io.discovery.gossip.coordinate.CoordinateSpace;
 import io.discovery.gossip.message.Coordinate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code rtt}: estimated round trip time between two nodes. */
 @Command(
@@ -25,11 +20,8 @@ import picocli.CommandLine.Spec;
       "The estimate is based on their network coordinates. The default for the second node is that"
           + " of the agent."
     })
-final class RttCommand implements Callable<Integer> {
+final class RttCommand extends ApiVerb {
   private static final double NANOS_PER_MILLI = 1e6;
-
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
 
   @Parameters(
       arity = "0..*",
@@ -39,17 +31,15 @@ final class RttCommand implements Callable<Integer> {
   private List<String> nodes = new ArrayList<>();
 
   @Override
-  public Integer call() {
+  protected void run() {
     if (nodes.isEmpty() || nodes.size() > 2) {
-      throw new ParameterException(spec.commandLine(), "One or two node names must be specified.");
+      throw usageError("One or two node names must be specified.");
     }
-    ApiClient client = http.client();
     String first = nodes.getFirst();
-    String second = nodes.size() > 1 ? nodes.getLast() : nodeOf(client);
-    List<Value> known = Json.items(client.json("/v1/coordinate/nodes"));
+    String second = nodes.size() > 1 ? nodes.getLast() : nodeOf(client());
+    List<Value> known = Json.items(client().get("/v1/coordinate/nodes").json());
     long nanos = CoordinateSpace.nanosBetween(coordinate(known, first), coordinate(known, second));
-    spec.commandLine()
-        .getOut()
+    out()
         .println(
             String.format(
                 Locale.ROOT,
@@ -57,11 +47,10 @@ final class RttCommand implements Callable<Integer> {
                 first,
                 second,
                 nanos / NANOS_PER_MILLI));
-    return 0;
   }
 
   private static String nodeOf(ApiClient client) {
-    Value config = Json.member(client.json("/v1/agent/self"), "Config");
+    Value config = Json.member(client.get("/v1/agent/self").json(), "Config");
     return config == null ? "" : Json.text(config, "NodeName");
   }
 

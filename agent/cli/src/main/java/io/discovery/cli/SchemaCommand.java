@@ -1,10 +1,8 @@
 package io.discovery.cli;
 
+import io.discovery.command.Verb;
 import io.discovery.localstate.definition.DefinitionSchema;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code schema}: the JSON Schema of definition files, for editors and pipelines. Needs no agent.
@@ -12,12 +10,10 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "schema",
     description = "Prints the JSON Schema of definition files, for editors and pipelines.")
-final class SchemaCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+final class SchemaCommand extends Verb {
 
   @Override
-  public Integer call() {
-    spec.commandLine().getOut().print(DefinitionSchema.json());
-    return 0;
+  protected void run() {
+    out().print(DefinitionSchema.json());
   }
 }

@@ -2,6 +2,7 @@ package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
+import io.discovery.command.Response;
 import io.discovery.document.DocumentException;
 import io.discovery.document.JsonDocument;
 import io.discovery.document.Value;
@@ -31,7 +32,7 @@ final class Semaphore extends Lock {
     super(client, name, "delete", FLAGS);
     this.directory = "/v1/kv/" + ApiClient.encodePath(prefix);
     this.limit = limit;
-    client.put(contenderKey() + "?" + flags() + "&acquire=" + session, "");
+    client.put(contenderKey() + "?" + flags() + "&acquire=" + session);
   }
 
   private String contenderKey() {
@@ -118,9 +119,7 @@ final class Semaphore extends Lock {
             });
     return client
         .put(directory + KEY + "?" + flags() + "&cas=" + index(before), holderList)
-        .text()
-        .strip()
-        .equals("true");
+        .isTrue();
   }
 
   private static String index(List<Value> entries) {
@@ -132,19 +131,19 @@ final class Semaphore extends Lock {
   void release() {
     boolean done = false;
     while (!done) {
-      ApiClient.Answer answer = client.send("GET", directory + "/?recurse=", null);
-      List<Value> now = answer.status() == 200 ? Json.items(ApiClient.parse(answer)) : List.of();
+      Response answer = client.send("GET", directory + "/?recurse=");
+      List<Value> now = answer.status() == 200 ? Json.items(answer.json()) : List.of();
       Set<String> holders = holders(now);
       boolean held = holders.remove(session);
       if (entry(now) == null || (!held && !holders.isEmpty())) {
         done = true;
       } else if (holders.isEmpty()) {
         String path = directory + KEY + "?cas=" + index(now);
-        done = client.send("DELETE", path, null).text().strip().equals("true");
+        done = client.send("DELETE", path).isTrue();
       } else {
         done = write(holders, now);
       }
     }
-    client.send("DELETE", contenderKey(), null);
+    client.send("DELETE", contenderKey());
   }
 }

@@ -1,14 +1,12 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiException;
+import io.discovery.command.VerbGroup;
 import io.discovery.document.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code services}: registers services with the local agent, for scripts. */
 @Command(
@@ -18,13 +16,7 @@ import picocli.CommandLine.Spec;
       "Permanent services need no command: put a definition file into a directory of -config-dir."
     },
     subcommands = {ServicesDeregisterCommand.class, ServicesRegisterCommand.class})
-final class ServicesCommand implements Runnable {
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(spec.commandLine(), "Name a subcommand: deregister or register.");
-  }
+final class ServicesCommand extends VerbGroup {
 
   /** Returns the services that definition files declare, unchanged. */
   static List<Value> in(List<Path> files) {

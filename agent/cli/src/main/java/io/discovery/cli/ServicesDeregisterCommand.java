@@ -2,18 +2,14 @@ package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
 import io.discovery.document.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code services deregister}. */
 @Command(
@@ -22,18 +18,16 @@ import picocli.CommandLine.Spec;
       "Deregisters the services that files declare, or one service by its id.",
       "Use the agent with which the services were registered."
     })
-final class ServicesDeregisterCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class ServicesDeregisterCommand extends ApiVerb {
 
   @Parameters(arity = "0..*", paramLabel = "FILE")
   private List<Path> files = new ArrayList<>();
 
-  @Option(names = "-id", defaultValue = "", description = "The service's id.")
-  private String id;
+  @Option(names = "-id", description = "The service's id.")
+  private String id = "";
 
   @Override
-  public Integer call() {
+  protected void run() {
     if (files.isEmpty() == id.isEmpty()) {
       throw new ApiException(
           files.isEmpty()
@@ -42,22 +36,21 @@ final class ServicesDeregisterCommand implements Callable<Integer> {
     }
     if (files.isEmpty()) {
       deregister(id);
-      return 0;
+      return;
     }
     for (Value service : ServicesCommand.in(files)) {
       String own = Json.text(service, "id");
       deregister(own.isEmpty() ? Json.text(service, "name") : own);
     }
-    return 0;
   }
 
   private void deregister(String service) {
-    ApiClient agent = http.client();
+    ApiClient agent = client();
     String id = ApiClient.encode(service);
     // Deregistering an unknown service succeeds, so a mistyped id is reported here.
-    boolean known = agent.send("GET", "/v1/agent/service/" + id, null).status() != 404;
-    agent.put("/v1/agent/service/deregister/" + id, "");
+    boolean known = agent.send("GET", "/v1/agent/service/" + id).status() != 404;
+    agent.put("/v1/agent/service/deregister/" + id);
     String result = known ? "Deregistered service: " : "Not registered with this agent: ";
-    spec.commandLine().getOut().println(result + service);
+    out().println(result + service);
   }
 }

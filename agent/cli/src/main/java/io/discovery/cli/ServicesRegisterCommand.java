@@ -2,7 +2,7 @@ package io.discovery.cli;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.discovery.command.ApiException;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
 import io.discovery.document.Value;
 import io.discovery.os.HostPort;
 import java.io.IOException;
@@ -11,13 +11,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code services register}. */
 @Command(
@@ -26,27 +22,22 @@ import picocli.CommandLine.Spec;
       "Registers the services that files declare, or one service that the options describe.",
       "They stay registered until \"discovery services deregister\"."
     })
-final class ServicesRegisterCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class ServicesRegisterCommand extends ApiVerb {
 
   @Parameters(arity = "0..*", paramLabel = "FILE")
   private List<Path> files = new ArrayList<>();
 
-  @Option(names = "-name", defaultValue = "", description = "The service's name.")
-  private String name;
+  @Option(names = "-name", description = "The service's name.")
+  private String name = "";
 
-  @Option(names = "-id", defaultValue = "", description = "The service's id, default its name.")
-  private String id;
+  @Option(names = "-id", description = "The service's id, default its name.")
+  private String id = "";
 
-  @Option(names = "-port", defaultValue = "0", description = "The service's port.")
+  @Option(names = "-port", description = "The service's port.")
   private int port;
 
-  @Option(
-      names = "-address",
-      defaultValue = "",
-      description = "The service's address, default that of the node.")
-  private String address;
+  @Option(names = "-address", description = "The service's address, default that of the node.")
+  private String address = "";
 
   @Option(names = "-tag", paramLabel = "<tag>", description = "A tag; may be repeated.")
   private List<String> tags = new ArrayList<>();
@@ -61,7 +52,7 @@ final class ServicesRegisterCommand implements Callable<Integer> {
   private Map<String, String> taggedAddresses = new LinkedHashMap<>();
 
   @Override
-  public Integer call() {
+  protected void run() {
     if (files.isEmpty() == name.isEmpty()) {
       throw new ApiException(
           files.isEmpty()
@@ -70,17 +61,16 @@ final class ServicesRegisterCommand implements Callable<Integer> {
     }
     if (files.isEmpty()) {
       register(name, definition());
-      return 0;
+      return;
     }
     for (Value service : ServicesCommand.in(files)) {
       register(Json.text(service, "name"), Json.write(service));
     }
-    return 0;
   }
 
   private void register(String service, String body) {
-    http.client().put("/v1/agent/service/register", body);
-    spec.commandLine().getOut().println("Registered service: " + service);
+    client().put("/v1/agent/service/register", body);
+    out().println("Registered service: " + service);
   }
 
   private void writeTaggedAddresses(JsonGenerator out) throws IOException {

@@ -1,12 +1,10 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiException;
+import io.discovery.command.VerbGroup;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code snapshot}: backups of the cluster's data. */
 @Command(
@@ -18,14 +16,7 @@ import picocli.CommandLine.Spec;
       SnapshotRestoreCommand.class,
       SnapshotSaveCommand.class
     })
-final class SnapshotCommand implements Runnable {
-  @Spec private CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        spec.commandLine(), "Name a subcommand: inspect, list, restore or save.");
-  }
+final class SnapshotCommand extends VerbGroup {
 
   /** Returns the only argument of a subcommand as a file. */
   static Path file(List<String> arguments) {

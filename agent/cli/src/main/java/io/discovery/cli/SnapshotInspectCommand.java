@@ -2,6 +2,7 @@ package io.discovery.cli;
 
 import io.discovery.command.ApiException;
 import io.discovery.command.FormatOption;
+import io.discovery.command.Verb;
 import io.discovery.os.FileFailure;
 import io.discovery.snapshots.archive.Archive;
 import io.discovery.snapshots.archive.ArchiveCorruption;
@@ -10,17 +11,13 @@ import io.discovery.snapshots.archive.ArchiveOrigin;
 import io.discovery.snapshots.archive.ArchiveReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code snapshot inspect}. */
 @Command(
@@ -29,8 +26,7 @@ import picocli.CommandLine.Spec;
       "Verifies a snapshot file and prints its metadata.",
       "Needs no agent. Also reads snapshots of Consul."
     })
-final class SnapshotInspectCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+final class SnapshotInspectCommand extends Verb {
   @Mixin private FormatOption format;
 
   @Parameters(
@@ -41,7 +37,7 @@ final class SnapshotInspectCommand implements Callable<Integer> {
   private List<String> arguments = new ArrayList<>();
 
   @Override
-  public Integer call() {
+  protected void run() {
     Path file = SnapshotCommand.file(arguments);
     Archive archive;
     try (InputStream in = Files.newInputStream(file)) {
@@ -51,25 +47,21 @@ final class SnapshotInspectCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw cannotOpen(e);
     }
-    PrintWriter out = spec.commandLine().getOut();
     ArchiveMeta meta = archive.meta();
     if (format.isJson()) {
-      out.println(json(meta));
+      out().println(json(meta));
     } else {
       // The format is that of Consul, with its empty line at the end.
-      out.println("ID           " + meta.id());
-      out.println("Size         " + meta.size());
-      out.println("Index        " + Long.toUnsignedString(meta.index()));
-      out.println("Term         " + Long.toUnsignedString(meta.term()));
-      out.println("Version      " + meta.version());
-      out.println();
+      out().println("ID           " + meta.id());
+      out().println("Size         " + meta.size());
+      out().println("Index        " + Long.toUnsignedString(meta.index()));
+      out().println("Term         " + Long.toUnsignedString(meta.term()));
+      out().println("Version      " + meta.version());
+      out().println();
     }
     if (archive.origin() != ArchiveOrigin.DISCOVERY) {
-      spec.commandLine()
-          .getErr()
-          .println("This snapshot cannot be restored here: " + archive.origin().refusal());
+      err().println("This snapshot cannot be restored here: " + archive.origin().refusal());
     }
-    return 0;
   }
 
   private static String json(ArchiveMeta meta) {

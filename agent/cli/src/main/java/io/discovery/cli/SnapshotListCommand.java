@@ -1,18 +1,12 @@
 package io.discovery.cli;
 
+import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
-import io.discovery.command.HttpOptions;
-import io.discovery.command.TerminalText;
 import io.discovery.document.Value;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code snapshot list}. */
 @Command(
@@ -22,17 +16,14 @@ import picocli.CommandLine.Spec;
       "\"earlier\" marks snapshots of a previous cluster, from before the data of all servers was"
           + " lost."
     })
-final class SnapshotListCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class SnapshotListCommand extends ApiVerb {
 
   private record Row(String name, String[] cells) {}
 
   @Override
-  public Integer call() {
-    List<Value> servers = Json.items(http.client().json("/v1/snapshot/list"));
+  protected void run() {
+    List<Value> servers = Json.items(client().get("/v1/snapshot/list").json());
     List<Row> rows = new ArrayList<>();
-    PrintWriter err = spec.commandLine().getErr();
     for (Value server : servers) {
       String name = Json.text(server, "Server");
       for (Value each : Json.items(Json.member(server, "Snapshots"))) {
@@ -40,14 +31,13 @@ final class SnapshotListCommand implements Callable<Integer> {
       }
       String problem = Json.text(server, "Trouble");
       if (!problem.isEmpty()) {
-        err.println(TerminalText.of(name + ": " + problem));
+        warn(name + ": " + problem);
       }
     }
     rows.sort(Comparator.comparing(Row::name).reversed());
     Columns table = new Columns("Name", "Time", "Size", "Index", "Server", "Cluster", "Verified");
     rows.forEach(each -> table.row(each.cells()));
-    table.print(spec.commandLine().getOut());
-    return 0;
+    table.print(out());
   }
 
   private static Row row(String server, Value of) {

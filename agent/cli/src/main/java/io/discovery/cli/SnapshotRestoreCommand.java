@@ -2,7 +2,8 @@ package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.Response;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -10,12 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code snapshot restore}. */
 @Command(
@@ -26,15 +23,12 @@ import picocli.CommandLine.Spec;
       "The snapshot is a local file, or a name that \"discovery snapshot list\" shows.",
       "A damaged snapshot is refused and changes nothing."
     })
-final class SnapshotRestoreCommand implements Callable<Integer> {
+final class SnapshotRestoreCommand extends ApiVerb {
   /** Every server writes all of the data to its log before the response. */
   private static final Duration READ_TIMEOUT = Duration.ofMinutes(10);
 
   private static final int OK = 200;
   private static final int NOT_FOUND = 404;
-
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
 
   @Parameters(
       arity = "0..*",
@@ -44,41 +38,39 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
   private List<String> arguments = new ArrayList<>();
 
   @Override
-  public Integer call() {
+  protected void run() {
     Path file = SnapshotCommand.file(arguments);
-    ApiClient client = http.client();
     if (file.getNameCount() == 1 && !file.isAbsolute() && Files.notExists(file)) {
-      restore(client, file.toString());
+      restore(client(), file.toString());
     } else {
       try (InputStream in = Files.newInputStream(file)) {
-        restore(client, in, Files.size(file));
+        restore(client(), in, Files.size(file));
       } catch (IOException e) {
         throw SnapshotInspectCommand.cannotOpen(e);
       }
     }
-    spec.commandLine().getOut().println("Restored snapshot");
-    return 0;
+    out().println("Restored snapshot");
   }
 
   /** Restores an automatic snapshot of a server. */
   private static void restore(ApiClient client, String name) {
-    ApiClient.Answer answer =
+    Response answer =
         client
             .withReadTimeout(READ_TIMEOUT)
-            .send("PUT", "/v1/snapshot/restore/" + ApiClient.encode(name), new byte[0]);
+            .send("PUT", "/v1/snapshot/restore/" + ApiClient.encode(name));
     if (answer.status() == NOT_FOUND) {
       throw new ApiException(
           "Error restoring snapshot: there is no file %s here, and %s"
               .formatted(name, answer.text().strip()));
     }
     if (answer.status() != OK) {
-      throw new ApiException("Error restoring snapshot: " + ApiClient.refused(answer).getMessage());
+      throw new ApiException("Error restoring snapshot: " + answer.refusal());
     }
   }
 
   private static void restore(ApiClient client, InputStream in, long length) {
     try {
-      client.upload("/v1/snapshot", in, length);
+      client.withReadTimeout(READ_TIMEOUT).upload("/v1/snapshot", in, length);
     } catch (ApiException e) {
       throw new ApiException("Error restoring snapshot: " + e.getMessage());
     }

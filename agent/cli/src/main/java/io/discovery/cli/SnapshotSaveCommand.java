@@ -2,7 +2,7 @@ package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
 import io.discovery.os.FileFailure;
 import io.discovery.snapshots.archive.Archive;
 import io.discovery.snapshots.archive.ArchiveCorruption;
@@ -20,13 +20,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code snapshot save}: writes and verifies a temporary file beside the target and then renames
@@ -38,9 +33,7 @@ import picocli.CommandLine.Spec;
       "Saves the cluster's data as a snapshot file and verifies it.",
       "Only the owner can read the file."
     })
-final class SnapshotSaveCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
+final class SnapshotSaveCommand extends ApiVerb {
 
   @Parameters(
       arity = "0..*",
@@ -50,30 +43,28 @@ final class SnapshotSaveCommand implements Callable<Integer> {
   private List<String> arguments = new ArrayList<>();
 
   @Override
-  public Integer call() {
+  protected void run() {
     Path file = SnapshotCommand.file(arguments).toAbsolutePath();
     boolean stream = Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file);
-    ApiClient client = http.client();
-    String index;
+    long index;
     try {
-      index = stream ? send(client, file) : save(client, file);
+      index = stream ? send(client(), file) : save(client(), file);
     } catch (IOException e) {
       throw new ApiException("Error writing unverified snapshot file: " + FileFailure.why(e));
     }
-    CommandLine line = spec.commandLine();
+
     // Standard output may be the pipe into which the snapshot was written.
-    PrintWriter messages = stream ? line.getErr() : line.getOut();
+    PrintWriter messages = stream ? err() : out();
     messages.println("Saved and verified snapshot to index " + index);
-    return 0;
   }
 
   /**
    * Writes into a pipe or a device such as {@code /dev/stdout}, which cannot be replaced by a file.
    */
-  private static String send(ApiClient client, Path pipe) throws IOException {
+  private static long send(ApiClient client, Path pipe) throws IOException {
     Path unverified = Files.createTempFile("discovery.", ".unverified");
     try {
-      String index = fetch(client, unverified);
+      long index = fetch(client, unverified);
       verify(unverified);
       try (OutputStream out = Files.newOutputStream(pipe, StandardOpenOption.WRITE)) {
         Files.copy(unverified, out);
@@ -84,7 +75,7 @@ final class SnapshotSaveCommand implements Callable<Integer> {
     }
   }
 
-  private static String save(ApiClient client, Path named) throws IOException {
+  private static long save(ApiClient client, Path named) throws IOException {
     // A symbolic link is kept; its target is replaced.
     Path file = Files.exists(named) ? named.toRealPath() : named;
     Path parent = file.getParent();
@@ -94,7 +85,7 @@ final class SnapshotSaveCommand implements Callable<Integer> {
     // The JDK creates temporary files that only their owner can read.
     Path unverified = Files.createTempFile(parent, file.getFileName() + ".", ".unverified");
     try {
-      String index = fetch(client, unverified);
+      long index = fetch(client, unverified);
       verify(unverified);
       Files.move(unverified, file, StandardCopyOption.ATOMIC_MOVE);
       sync(parent);
@@ -104,10 +95,10 @@ final class SnapshotSaveCommand implements Callable<Integer> {
     }
   }
 
-  private static String fetch(ApiClient client, Path to) throws IOException {
+  private static long fetch(ApiClient client, Path to) throws IOException {
     try (FileChannel file = FileChannel.open(to, StandardOpenOption.WRITE);
         OutputStream out = Channels.newOutputStream(file)) {
-      String index = client.download("/v1/snapshot", out);
+      long index = client.download("/v1/snapshot", out);
       file.force(true);
       return index;
     } catch (ApiException e) {

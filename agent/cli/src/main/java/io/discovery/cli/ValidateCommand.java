@@ -1,21 +1,17 @@
 package io.discovery.cli;
 
+import io.discovery.command.Verb;
 import io.discovery.config.ConfigKeys;
 import io.discovery.config.ConfigReader;
 import io.discovery.config.files.Validator;
 import io.discovery.document.Problem;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code validate}: checks files with the rules of the agent. Needs no agent. */
 @Command(
@@ -24,14 +20,9 @@ import picocli.CommandLine.Spec;
       "Checks definition and configuration files with the rules of the agent.",
       "Exits with 0 if the agent would accept all of them, else with 1 and a line for each problem."
     })
-final class ValidateCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+final class ValidateCommand extends Verb {
 
-  @Option(
-      names = "-quiet",
-      arity = "0..1",
-      fallbackValue = "true",
-      description = "Prints problems only.")
+  @Option(names = "-quiet", description = "Prints problems only.")
   private boolean quiet;
 
   @Option(
@@ -59,23 +50,21 @@ final class ValidateCommand implements Callable<Integer> {
   private List<Path> paths = new ArrayList<>();
 
   @Override
-  public Integer call() {
+  protected void run() {
     if (asDefinition && asConfiguration) {
-      throw new ParameterException(
-          spec.commandLine(), "-as-definition and -as-configuration cannot be combined");
+      throw usageError("-as-definition and -as-configuration cannot be combined");
     }
     if (whole && !asConfiguration) {
-      throw new ParameterException(spec.commandLine(), "-whole requires -as-configuration");
+      throw usageError("-whole requires -as-configuration");
     }
     if (asDefinition) {
-      return report(
-          paths.stream().map(path -> Validator.definition(path, ConfigKeys.names())).toList());
+      report(paths.stream().map(path -> Validator.definition(path, ConfigKeys.names())).toList());
+    } else if (asConfiguration) {
+      report(paths.stream().map(this::configuration).toList());
+    } else {
+      Set<String> keys = Set.copyOf(ConfigKeys.names());
+      report(List.of(with(ConfigReader.validate(paths), Validator.validate(paths, keys))));
     }
-    if (asConfiguration) {
-      return report(paths.stream().map(this::configuration).toList());
-    }
-    Set<String> keys = Set.copyOf(ConfigKeys.names());
-    return report(List.of(with(ConfigReader.validate(paths), Validator.validate(paths, keys))));
   }
 
   /**
@@ -98,28 +87,23 @@ final class ValidateCommand implements Callable<Integer> {
     return new Validator.Verdict(problems, verdict.notices(), verdict.services(), verdict.checks());
   }
 
-  private int report(List<Validator.Verdict> verdicts) {
-    PrintWriter out = spec.commandLine().getOut();
-    PrintWriter err = spec.commandLine().getErr();
+  private void report(List<Validator.Verdict> verdicts) {
     boolean valid = true;
     int services = 0;
     int checks = 0;
     for (Validator.Verdict verdict : verdicts) {
-      verdict.problems().forEach(problem -> err.println(shown(problem)));
+      verdict.problems().forEach(problem -> err().println(shown(problem)));
       if (!quiet) {
-        verdict.notices().forEach(notice -> out.println(shown(notice)));
+        verdict.notices().forEach(notice -> out().println(shown(notice)));
       }
       valid &= verdict.problems().isEmpty();
       services += verdict.services();
       checks += verdict.checks();
     }
-    if (!valid) {
-      return Main.FAILED;
+    failIf(!valid);
+    if (valid && !quiet) {
+      out().println("Valid: " + count(services, "service") + ", " + count(checks, "check"));
     }
-    if (!quiet) {
-      out.println("Valid: " + count(services, "service") + ", " + count(checks, "check"));
-    }
-    return 0;
   }
 
   private Problem shown(Problem problem) {

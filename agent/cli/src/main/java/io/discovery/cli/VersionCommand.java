@@ -2,22 +2,18 @@ package io.discovery.cli;
 
 import io.discovery.agent.Version;
 import io.discovery.command.FormatOption;
+import io.discovery.command.Verb;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code version}. */
 @Command(name = "version", description = "Prints the version.")
-final class VersionCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+final class VersionCommand extends Verb {
   @Mixin private FormatOption format;
 
   @Option(
@@ -26,26 +22,25 @@ final class VersionCommand implements Callable<Integer> {
   private boolean verbose;
 
   @Override
-  public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
+  protected void run() {
     if (format.isJson()) {
-      out.println(
-          Json.text(
-              json -> {
-                json.writeStartObject();
-                json.writeStringField("Version", Version.CURRENT);
-                json.writeStringField("Revision", "");
-                json.writeStringField("Prerelease", "");
-                json.writeEndObject();
-              }));
-      return 0;
+      out()
+          .println(
+              Json.text(
+                  json -> {
+                    json.writeStartObject();
+                    json.writeStringField("Version", Version.CURRENT);
+                    json.writeStringField("Revision", "");
+                    json.writeStringField("Prerelease", "");
+                    json.writeEndObject();
+                  }));
+      return;
     }
-    out.println("discovery v" + Version.CURRENT);
+    out().println("discovery v" + Version.CURRENT);
     if (verbose) {
-      out.println("Runtime    " + Runtime.version());
-      out.println("AOT cache  " + (aotCacheInUse() ? "in use" : "not in use"));
+      out().println("Runtime    " + Runtime.version());
+      out().println("AOT cache  " + (aotCacheInUse() ? "in use" : "not in use"));
     }
-    return 0;
   }
 
   /** The Java runtime maps the cache into memory only if it accepts it. */

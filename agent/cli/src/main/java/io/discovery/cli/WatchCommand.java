@@ -2,8 +2,9 @@ package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
+import io.discovery.command.ApiVerb;
 import io.discovery.command.Handler;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.Response;
 import io.discovery.watches.ChangeDetector;
 import io.discovery.watches.WatchQuery;
 import java.io.IOException;
@@ -14,15 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code watch}: runs a command whenever a part of the cluster's data changes. */
 @Command(
@@ -32,17 +29,14 @@ import picocli.CommandLine.Spec;
       "The command gets the new data as JSON on standard input and the index in CONSUL_INDEX.",
       "Without a command, prints the current data and exits."
     })
-final class WatchCommand implements Callable<Integer> {
-  @Mixin private HttpOptions http;
+final class WatchCommand extends ApiVerb {
   @Mixin private Handler handler;
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "-type",
       paramLabel = "<type>",
-      defaultValue = "",
       description = "What to watch: key, keyprefix, services, nodes, service, checks or event.")
-  private String type;
+  private String type = "";
 
   @Option(names = "-key", paramLabel = "<key>", description = "For type key: the key.")
   private @Nullable String key;
@@ -89,20 +83,18 @@ final class WatchCommand implements Callable<Integer> {
   private List<String> command = new ArrayList<>();
 
   @Override
-  public Integer call() throws InterruptedException {
+  protected void run() throws InterruptedException {
     WatchQuery query = query();
-    ApiClient client = http.client();
     if (command.isEmpty()) {
-      print(query, client.send("GET", query.with("pretty="), null));
-      return 0;
+      print(query, client().send("GET", query.with("pretty=")));
+      return;
     }
     // The watched data may not change for hours.
-    client = client.withReadTimeout(Duration.ZERO);
+    ApiClient client = client().withReadTimeout(Duration.ZERO);
     ChangeDetector changes = new ChangeDetector(query.type(), "");
     while (true) {
-      ApiClient.Indexed now = client.await(query.since(changes.index(), "10m"));
-      ApiClient.Answer answer = checked(now.answer());
-      String change = changes.seen(now.index(), query.shown(answer.status(), answer.body()));
+      Response now = client.send("GET", query.since(changes.index(), "10m")).okOr(404);
+      String change = changes.seen(now.index(), query.shown(now.status(), now.body()));
       if (change != null) {
         run(change, now.index());
         changes.handled();
@@ -122,7 +114,7 @@ final class WatchCommand implements Callable<Integer> {
     try {
       return WatchQuery.of(type, given);
     } catch (WatchQuery.InvalidWatch e) {
-      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+      throw usageError(String.valueOf(e.getMessage()));
     }
   }
 
@@ -131,18 +123,11 @@ final class WatchCommand implements Callable<Integer> {
     given.put(name, value == null ? List.of() : List.of(value));
   }
 
-  private void print(WatchQuery query, ApiClient.Answer answer) {
-    String shown = query.shown(checked(answer).status(), answer.body());
+  private void print(WatchQuery query, Response answer) {
+    String shown = query.shown(answer.okOr(404).status(), answer.body());
     // The API returns a key as a list with one entry; as in Consul, only the entry is printed.
     String text = query.type() == WatchQuery.Type.KEY ? shown.replace("\n    ", "\n") : shown;
-    spec.commandLine().getOut().println(text);
-  }
-
-  private static ApiClient.Answer checked(ApiClient.Answer answer) {
-    if (answer.status() != 200 && answer.status() != 404) {
-      throw ApiClient.refused(answer);
-    }
-    return answer;
+    out().println(text);
   }
 
   private void run(String change, long index) throws InterruptedException {
@@ -151,7 +136,7 @@ final class WatchCommand implements Callable<Integer> {
     builder.environment().put("CONSUL_INDEX", Long.toUnsignedString(index));
     try {
       Process process = builder.start();
-      putParameter(change, process);
+      writeInput(change, process);
       int status = process.waitFor();
       if (status != 0) {
         throw new ApiException("Error executing handler: exit status " + status);
@@ -161,7 +146,7 @@ final class WatchCommand implements Callable<Integer> {
     }
   }
 
-  private static void putParameter(String change, Process process) {
+  private static void writeInput(String change, Process process) {
     try (OutputStream in = process.getOutputStream()) {
       in.write((change + "\n").getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {

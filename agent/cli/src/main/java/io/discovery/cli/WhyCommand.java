@@ -2,21 +2,18 @@ package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.HttpOptions;
+import io.discovery.command.ApiVerb;
 import io.discovery.command.TerminalText;
 import io.discovery.document.Value;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code why}: explains why DNS returns a service or not; cause and remedy come first. */
 @Command(
@@ -25,12 +22,9 @@ import picocli.CommandLine.Spec;
       "Explains why DNS returns a service or not, and how to fix it.",
       "Exits with 0 if DNS returns the service, else with 1."
     })
-final class WhyCommand implements Callable<Integer> {
+final class WhyCommand extends ApiVerb {
   private static final String STOPS = "stops";
   private static final Duration INCIDENTS_TIMEOUT = Duration.ofSeconds(2);
-
-  @Mixin private HttpOptions http;
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "-node",
@@ -41,11 +35,7 @@ final class WhyCommand implements Callable<Integer> {
   @Option(names = "-tag", paramLabel = "<tag>", description = "Explains a query with this tag.")
   private String tag = "";
 
-  @Option(
-      names = "-all",
-      arity = "0..1",
-      fallbackValue = "true",
-      description = "Shows each step, also for instances that DNS returns.")
+  @Option(names = "-all", description = "Shows each step, also for instances that DNS returns.")
   private boolean all;
 
   @Parameters(
@@ -54,41 +44,48 @@ final class WhyCommand implements Callable<Integer> {
       description = "Name of the service, or the full DNS name of a query.")
   private String service;
 
+  /** Operators often add options after the only argument. */
   @Override
-  public Integer call() {
+  protected void configure(CommandLine parser) {
+    parser.setStopAtPositional(false);
+  }
+
+  @Override
+  protected void run() {
     Value explanation =
-        http.client()
-            .json(
+        client()
+            .get(
                 "/v1/agent/why/"
                     + ApiClient.encode(service)
                     + "?node="
                     + ApiClient.encode(node)
                     + "&tag="
-                    + ApiClient.encode(tag));
+                    + ApiClient.encode(tag))
+            .json();
     List<Value> instances = Json.items(Json.member(explanation, "Instances"));
     boolean excluded = cause(explanation) != null;
     long answered = excluded ? 0 : instances.stream().filter(WhyCommand::isAnswered).count();
-    PrintWriter out = spec.commandLine().getOut();
-    out.println(summary(Json.text(explanation, "Service"), answered, instances.size()));
-    commonCauses(out, explanation);
-    incidents(out, Json.text(explanation, "Service"), Json.text(explanation, "Datacenter"));
+    out().println(summary(Json.text(explanation, "Service"), answered, instances.size()));
+    commonCauses(out(), explanation);
+    incidents(out(), Json.text(explanation, "Service"), Json.text(explanation, "Datacenter"));
     for (Value instance : instances) {
-      out.println();
-      print(out, instance, all || instances.size() == 1);
+      out().println();
+      print(out(), instance, all || instances.size() == 1);
     }
-    return answered > 0 ? 0 : Main.FAILED;
+    failIf(answered == 0);
   }
 
   /** Only servers know them, and the explanation must not depend on a server. */
   private void incidents(PrintWriter out, String name, String datacenter) {
     try {
       NotifyCommand.print(
-          http.client()
+          client()
               .withReadTimeout(INCIDENTS_TIMEOUT)
-              .json(
+              .get(
                   "/v1/notify/status?name="
                       + ApiClient.encode(name)
-                      + (datacenter.isEmpty() ? "" : "&dc=" + ApiClient.encode(datacenter))),
+                      + (datacenter.isEmpty() ? "" : "&dc=" + ApiClient.encode(datacenter)))
+              .json(),
           out);
     } catch (ApiException e) {
       // No server answers, or it has a version without notifications.

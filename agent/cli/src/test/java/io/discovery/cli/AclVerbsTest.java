@@ -42,7 +42,7 @@ class AclVerbsTest extends FakeAgent {
     args.add("-http-addr=" + address());
     args.addAll(List.of(more));
     PrintWriter out = new PrintWriter(output, true);
-    return Main.run(out, out, args.toArray(String[]::new));
+    return Verbs.run(out, out, args.toArray(String[]::new));
   }
 
   @Test
@@ -64,7 +64,7 @@ class AclVerbsTest extends FakeAgent {
     assertEquals(1, run("acl token create"));
     assertEquals(1, run("acl token delete"));
     assertEquals(1, run("acl token create -node-identity=n"));
-    assertEquals(2, Main.run(new PrintWriter(output), new PrintWriter(output), "acl", "token"));
+    assertEquals(2, Verbs.run(new PrintWriter(output), new PrintWriter(output), "acl", "token"));
     assertEquals(List.of(), tokens);
   }
 

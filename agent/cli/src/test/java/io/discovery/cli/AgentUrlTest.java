@@ -45,7 +45,7 @@ class AgentUrlTest extends FakeAgent {
   void requestsGoToTheHostPathAndUserOfTheUrl(String address, String request) {
     StringWriter out = new StringWriter();
     PrintWriter both = new PrintWriter(out, true);
-    Main.run(both, both, "members", "-http-addr=" + address.formatted(address()));
+    Verbs.run(both, both, "members", "-http-addr=" + address.formatted(address()));
     assertEquals(List.of(request), requests, out.toString());
   }
 

@@ -43,7 +43,7 @@ class MemberVerbsTest extends FakeAgent {
     List<String> args = new ArrayList<>(List.of(verb));
     args.add("-http-addr=" + address());
     args.addAll(List.of(more));
-    return Main.run(
+    return Verbs.run(
         new PrintWriter(out, true), new PrintWriter(err, true), args.toArray(String[]::new));
   }
 
@@ -75,9 +75,9 @@ class MemberVerbsTest extends FakeAgent {
   @Test
   void keygenPrintsADifferentValidKeyEachTime() {
     PrintWriter errors = new PrintWriter(err, true);
-    assertEquals(0, Main.run(new PrintWriter(out, true), errors, "keygen"));
+    assertEquals(0, Verbs.run(new PrintWriter(out, true), errors, "keygen"));
     StringWriter again = new StringWriter();
-    assertEquals(0, Main.run(new PrintWriter(again, true), errors, "keygen"));
+    assertEquals(0, Verbs.run(new PrintWriter(again, true), errors, "keygen"));
     assertEquals(32, new Key(out.toString().strip()).bytes().length);
     assertNotEquals(out.toString(), again.toString());
   }

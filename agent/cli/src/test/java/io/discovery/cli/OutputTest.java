@@ -33,7 +33,7 @@ class OutputTest extends FakeAgent {
 
   private int run(OutputStream to, String verb) {
     String[] args = verb.formatted("-http-addr=" + address()).split(" ");
-    return Main.run(new Output(to), new PrintWriter(err, true), args);
+    return Verbs.run(new Output(to), new PrintWriter(err, true), args);
   }
 
   @Test

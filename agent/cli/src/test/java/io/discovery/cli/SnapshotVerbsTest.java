@@ -60,7 +60,7 @@ class SnapshotVerbsTest extends FakeAgent {
   }
 
   private int run(String... args) {
-    return Main.run(new PrintWriter(out, true), new PrintWriter(err, true), args);
+    return Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), args);
   }
 
   private int ask(String verb, String... rest) {

@@ -51,7 +51,7 @@ class StoredSnapshotVerbsTest extends FakeAgent {
     args[1] = verb;
     args[2] = "-http-addr=" + address();
     System.arraycopy(rest, 0, args, 3, rest.length);
-    return Main.run(new PrintWriter(out, true), new PrintWriter(err, true), args);
+    return Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), args);
   }
 
   @Test

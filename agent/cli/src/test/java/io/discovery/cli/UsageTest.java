@@ -18,38 +18,38 @@ class UsageTest {
 
   @Test
   void everyCommandHasHelpAndIsListedInTheUsage() {
-    assertEquals(0, Main.run(new PrintWriter(out, true), new PrintWriter(err, true), "--help"));
+    assertEquals(0, Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), "--help"));
     for (String verb : new String[] {"agent", "catalog", "kv", "members", "validate", "version"}) {
       assertTrue(out.toString().contains("  " + verb), out.toString());
       PrintWriter help = new PrintWriter(out, true);
-      assertEquals(0, Main.run(help, new PrintWriter(err, true), verb, "-help"), verb);
+      assertEquals(0, Verbs.run(help, new PrintWriter(err, true), verb, "-help"), verb);
       assertTrue(out.toString().contains("Usage: discovery " + verb), verb);
     }
     PrintWriter help = new PrintWriter(out, true);
-    assertEquals(0, Main.run(help, new PrintWriter(err, true), "kv", "get", "--help"));
+    assertEquals(0, Verbs.run(help, new PrintWriter(err, true), "kv", "get", "--help"));
     assertTrue(out.toString().contains("Usage: discovery kv get"), out.toString());
   }
 
   @Test
   void helpIsAlsoACommand() {
-    assertEquals(0, Main.run(new PrintWriter(out, true), new PrintWriter(err, true), "help"));
+    assertEquals(0, Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), "help"));
     assertTrue(out.toString().startsWith("Usage: discovery [OPTIONS]"), out.toString());
     PrintWriter help = new PrintWriter(out, true);
-    assertEquals(0, Main.run(help, new PrintWriter(err, true), "help", "kv", "get"));
+    assertEquals(0, Verbs.run(help, new PrintWriter(err, true), "help", "kv", "get"));
     assertTrue(out.toString().contains("Usage: discovery kv get"), out.toString());
   }
 
   @Test
   void optionsWithoutEffectAreHidden() {
     assertEquals(
-        0, Main.run(new PrintWriter(out, true), new PrintWriter(err, true), "agent", "-h"));
+        0, Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), "agent", "-h"));
     String help = out.toString();
     assertTrue(help.contains("-pid-file=") && !help.contains("-log-file="), help);
   }
 
   @Test
   void helpShowsTheOptionsOfACommandBeforeThoseOfTheConnection() {
-    assertEquals(0, Main.run(new PrintWriter(out, true), new PrintWriter(err, true), "why", "-h"));
+    assertEquals(0, Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), "why", "-h"));
     String help = out.toString();
     assertTrue(help.startsWith("Usage: discovery why [OPTIONS] SERVICE\n"), help);
     String[] parts = help.split("\nConnection to the agent:\n", -1);
@@ -70,7 +70,7 @@ class UsageTest {
   void theUsageShowsHowManyArgumentsACommandAccepts(String verb, String arguments) {
     assertEquals(
         0,
-        Main.run(
+        Verbs.run(
             new PrintWriter(out, true),
             new PrintWriter(err, true),
             (verb + " -help").split(" ", -1)));
@@ -82,13 +82,13 @@ class UsageTest {
   @ParameterizedTest
   @ValueSource(strings = {"version", "-version", "--version", "-v"})
   void theVersionIsPrintedForAllSpellingsOfConsul(String word) {
-    assertEquals(0, Main.run(new PrintWriter(out, true), new PrintWriter(err, true), word));
+    assertEquals(0, Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), word));
     assertEquals("discovery v" + Version.CURRENT + "\n", out.toString());
   }
 
   @Test
   void anUnknownCommandIsRefusedWithTheUsage() {
-    assertEquals(2, Main.run(new PrintWriter(out, true), new PrintWriter(err, true), "membres"));
+    assertEquals(2, Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), "membres"));
     assertTrue(err.toString().contains("members"), err.toString());
   }
 }

@@ -36,7 +36,7 @@ class ValidateTest {
     String[] args = new String[words.length + 1];
     args[0] = "validate";
     System.arraycopy(words, 0, args, 1, words.length);
-    return Main.run(new PrintWriter(out, true), new PrintWriter(err, true), args);
+    return Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), args);
   }
 
   private record Example(String as, String text, int status, String expected) {}
@@ -218,7 +218,7 @@ class ValidateTest {
 
   @Test
   void theSchemaIsValidJson() throws Exception {
-    assertEquals(0, Main.run(new PrintWriter(out, true), new PrintWriter(err, true), "schema"));
+    assertEquals(0, Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), "schema"));
     byte[] printed = out.toString().getBytes(StandardCharsets.UTF_8);
     assertTrue(JsonDocument.readObject("schema", printed).members().containsKey("$defs"));
   }

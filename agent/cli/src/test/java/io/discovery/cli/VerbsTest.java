@@ -49,7 +49,7 @@ class VerbsTest extends FakeAgent {
     System.arraycopy(verb, 0, args, 0, words);
     args[words] = "--http-addr=" + address();
     System.arraycopy(verb, words, args, words + 1, verb.length - words);
-    return Main.run(new PrintWriter(out, true), new PrintWriter(err, true), args);
+    return Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), args);
   }
 
   @Test
@@ -374,7 +374,7 @@ class VerbsTest extends FakeAgent {
       String there = "127.0.0.1:" + plain.getLocalPort();
       PrintWriter errors = new PrintWriter(err, true);
       assertEquals(
-          1, Main.run(new PrintWriter(out, true), errors, "info", "-http-addr=https://" + there));
+          1, Verbs.run(new PrintWriter(out, true), errors, "info", "-http-addr=https://" + there));
       assertTrue(err.toString().contains(there + " does not use TLS"), err.toString());
     }
   }

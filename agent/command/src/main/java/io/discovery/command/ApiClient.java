@@ -1,59 +1,41 @@
 package io.discovery.command;
 
-import io.discovery.document.DocumentException;
-import io.discovery.document.JsonDocument;
-import io.discovery.document.Value;
-import io.discovery.tls.HttpsConnections;
+import io.discovery.document.secret.Secret;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.function.Predicate;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Client of one agent's HTTP API, for commands that send a few requests and end. It uses the JDK's
- * {@link HttpURLConnection}, which loads fastest, and never a proxy of the environment, because the
- * agent runs on this host or near it.
+ * Client of one agent for the verbs. Every failure is an {@link ApiException} with a message for
+ * the user. Any status other than 200 is a failure, except in {@link #send}.
  */
 public final class ApiClient {
-  private static final int CONNECT_TIMEOUT_MS = 5_000;
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
   /** Longer than any response takes, except that of a blocking query. */
-  private static final int READ_TIMEOUT_MS = 60_000;
-
-  /** For uploads, which every server writes to its log before the response. */
-  private static final int LONG_READ_TIMEOUT_MS = 600_000;
-
-  /** Maximum size of a response: enough for every key of a large store. */
-  private static final int MAX_RESPONSE_BYTES = 256 << 20;
-
-  private static final String INDEX = "X-Consul-Index";
+  private static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
 
   /** Message of the JDK's exception when the server does not use TLS. */
   private static final String NO_TLS = "unrecognized SSL message";
 
   private static final int BUFFER_BYTES = 64 << 10;
 
-  private String base;
-  private final String user;
+  private AgentUrl url;
   private final String token;
   private final String common;
-  private final @Nullable HttpsConnections tls;
-  private final int readTimeoutMs;
+  private final @Nullable SSLSocketFactory tls;
+  private final Duration readTimeout;
 
   /**
    * @param address {@code host:port}, with or without {@code http://} or {@code https://}
@@ -66,24 +48,21 @@ public final class ApiClient {
       String token,
       String datacenter,
       boolean stale,
-      @Nullable HttpsConnections tls) {
-    AgentUrl url = AgentUrl.of(address, tls != null);
-    this.base = url.base();
-    this.user = url.user();
-    this.tls = tls;
+      @Nullable SSLSocketFactory tls) {
+    this.url = AgentUrl.of(address, tls != null);
     this.token = token;
-    this.readTimeoutMs = READ_TIMEOUT_MS;
     this.common =
         (datacenter.isEmpty() ? "" : "&dc=" + encode(datacenter)) + (stale ? "&stale=" : "");
+    this.tls = tls;
+    this.readTimeout = READ_TIMEOUT;
   }
 
   private ApiClient(ApiClient same, String token, Duration readTimeout) {
-    this.base = same.base;
-    this.user = same.user;
+    this.url = same.url;
     this.token = token;
     this.common = same.common;
     this.tls = same.tls;
-    this.readTimeoutMs = Math.toIntExact(readTimeout.toMillis());
+    this.readTimeout = readTimeout;
   }
 
   /** Returns a client with another read timeout; zero waits without limit. */
@@ -93,24 +72,29 @@ public final class ApiClient {
 
   /** Returns a client with another token. */
   public ApiClient withToken(String another) {
-    return new ApiClient(this, another, Duration.ofMillis(readTimeoutMs));
+    return new ApiClient(this, another, readTimeout);
   }
 
   /** Address of the agent, {@code http://host:port}. */
   public String address() {
-    return base;
+    return url.base();
   }
 
   /** Sends all further requests to another address, {@code host:port}. */
   public void moveTo(String address) {
-    base = (base.startsWith("https://") ? "https://" : "http://") + address;
+    url =
+        new AgentUrl(
+            (AgentUrl.isSecure(url.base()) ? "https://" : "http://") + address, url.user());
   }
 
-  /** A response of the agent. */
-  public record Answer(int status, byte[] body) {
-    public String text() {
-      return new String(body, StandardCharsets.UTF_8);
+  /** Replaces each {@code {}} of a path and its query by the next value, percent-encoded. */
+  public static String path(String template, String... values) {
+    String path = template;
+    for (String value : values) {
+      int at = path.indexOf("{}");
+      path = path.substring(0, at) + encode(value) + path.substring(at + 2);
     }
+    return path;
   }
 
   /** Percent-encodes one path segment or query value. */
@@ -123,99 +107,62 @@ public final class ApiClient {
     return encode(text).replace("%2F", "/");
   }
 
-  /** Sends a GET request and returns the JSON of the response. */
-  public Value json(String path) {
-    Answer answer = send("GET", path, null);
-    if (answer.status() != 200) {
-      throw refused(answer);
-    }
-    return parse(answer);
+  public Response get(String path) {
+    return send("GET", path).ok();
   }
 
-  /** Parses the JSON of a response. */
-  public static Value parse(Answer answer) {
-    try {
-      return JsonDocument.read("response", answer.body(), MAX_RESPONSE_BYTES);
-    } catch (DocumentException e) {
-      throw new ApiException("The agent's response is not JSON: " + e.getMessage());
-    }
+  public Response delete(String path) {
+    return send("DELETE", path).ok();
   }
 
-  /** Sends a PUT request with text; any status other than 200 is a failure. */
-  public Answer put(String path, String body) {
+  public Response put(String path) {
+    return send("PUT", path).ok();
+  }
+
+  public Response put(String path, String body) {
     return put(path, body.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Sends a PUT request; any status other than 200 is a failure. */
-  public Answer put(String path, byte[] body) {
-    Answer answer = send("PUT", path, body);
-    if (answer.status() != 200) {
-      throw refused(answer);
-    }
-    return answer;
+  public Response put(String path, byte[] body) {
+    return send("PUT", path, body).ok();
   }
 
-  public static ApiException refused(Answer answer) {
-    if (answer.status() == 401 && answer.body().length == 0) {
-      // The JDK discards the body of this status if the request had a streamed body.
-      return new ApiException(
-          "Unexpected response code: 401 (ACL support disabled, or a proxy needs a password); check"
-              + " acl.enabled in the agent's configuration.");
-    }
-    return new ApiException(
-        "Unexpected response code: " + answer.status() + " (" + answer.text().strip() + ")");
+  /** Sends a request without content and returns the response, whatever its status. */
+  public Response send(String method, String path) {
+    return send(method, path, method.equals("PUT") ? new byte[0] : null);
   }
 
   /** Sends any request and returns the response, whatever its status. */
-  public Answer send(String method, String path, byte @Nullable [] body) {
+  public Response send(String method, String path, byte @Nullable [] body) {
     try {
-      HttpURLConnection connection = open(method, path);
-      if (body != null) {
-        connection.setDoOutput(true);
-        connection.setFixedLengthStreamingMode(body.length);
-        try (OutputStream out = connection.getOutputStream()) {
-          out.write(body);
-        }
-      }
-      return answer(connection);
+      return read(connection().open(method, target(path), body));
     } catch (IOException | IllegalArgumentException e) {
       throw unreachable(e);
     }
   }
 
-  /** A response and its {@code X-Consul-Index}. */
-  public record Indexed(Answer answer, long index) {}
-
-  /** Sends a blocking query; {@link #withReadTimeout} sets how long it may take. */
-  public Indexed await(String path) {
+  /** Sends a PUT request with a streamed body. */
+  public void upload(String path, InputStream body, long length) {
     try {
-      HttpURLConnection connection = open("GET", path);
-      Answer answer = answer(connection);
-      String index = connection.getHeaderField(INDEX);
-      return new Indexed(answer, index == null ? 0 : Long.parseUnsignedLong(index));
+      read(connection().open("PUT", target(path), body, length)).ok();
     } catch (IOException | IllegalArgumentException e) {
       throw unreachable(e);
     }
   }
 
   /**
-   * Writes the response to a GET request to a stream as it arrives; any status other than 200 is a
-   * failure.
+   * Writes the response to a GET request to a stream as it arrives.
    *
-   * @return the {@code X-Consul-Index} of the response
+   * @return the index of the response
    * @throws UncheckedIOException when {@code to} cannot be written
    */
-  public String download(String path, OutputStream to) {
+  public long download(String path, OutputStream to) {
     try {
-      HttpURLConnection connection = open("GET", path);
-      if (connection.getResponseCode() != 200) {
-        throw refused(answer(connection));
-      }
-      try (InputStream in = connection.getInputStream()) {
+      Connection.Incoming response = stream(path);
+      try (InputStream in = response.body()) {
         copy(in, to);
       }
-      String index = connection.getHeaderField(INDEX);
-      return index == null ? "0" : index;
+      return response.with(new byte[0]).index();
     } catch (IOException | IllegalArgumentException e) {
       throw unreachable(e);
     }
@@ -238,78 +185,41 @@ public final class ApiClient {
    * @param line returns whether to read on
    */
   public void follow(String path, Predicate<String> line) {
-    try {
-      HttpURLConnection connection = open("GET", path);
-      // The agent may send nothing for hours.
-      connection.setReadTimeout(0);
-      if (connection.getResponseCode() != 200) {
-        throw refused(answer(connection));
-      }
-      try (BufferedReader lines =
-          new BufferedReader(
-              new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8))) {
-        String next = lines.readLine();
-        while (next != null && line.test(next)) {
-          next = lines.readLine();
-        }
+    // The agent may send nothing for hours.
+    try (InputStream in = withReadTimeout(Duration.ZERO).stream(path).body();
+        BufferedReader lines =
+            new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
+      String next = lines.readLine();
+      while (next != null && line.test(next)) {
+        next = lines.readLine();
       }
     } catch (IOException | IllegalArgumentException e) {
       throw unreachable(e);
     }
   }
 
-  /** Sends a PUT request with a streamed body; any status other than 200 is a failure. */
-  public void upload(String path, InputStream body, long length) {
-    try {
-      HttpURLConnection connection = open("PUT", path);
-      connection.setReadTimeout(LONG_READ_TIMEOUT_MS);
-      connection.setDoOutput(true);
-      connection.setFixedLengthStreamingMode(length);
-      try (OutputStream out = connection.getOutputStream()) {
-        body.transferTo(out);
-      }
-      Answer answer = answer(connection);
-      if (answer.status() != 200) {
-        throw refused(answer);
-      }
-    } catch (IOException | IllegalArgumentException e) {
-      throw unreachable(e);
+  private Connection.Incoming stream(String path) throws IOException {
+    Connection.Incoming response = connection().open("GET", target(path), null);
+    if (response.status() != 200) {
+      throw new ApiException(read(response).refusal());
     }
+    return response;
   }
 
-  private HttpURLConnection open(String method, String path) throws IOException {
-    String query = common.isEmpty() ? "" : (path.contains("?") ? "" : "?") + common;
-    String target = path + query.replace("?&", "?");
-    HttpURLConnection connection =
-        base.startsWith(AgentUrl.UNIX)
-            ? new UnixConnection(Path.of(base.substring(AgentUrl.UNIX.length())), target)
-            : (HttpURLConnection) URI.create(base + target).toURL().openConnection(Proxy.NO_PROXY);
-    if (tls != null && connection instanceof HttpsURLConnection secure) {
-      secure.setSSLSocketFactory(tls);
-    }
-    connection.setRequestMethod(method);
-    // A redirected write would change another key than the one that was named.
-    connection.setInstanceFollowRedirects(method.equals("GET"));
-    connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
-    connection.setReadTimeout(readTimeoutMs);
-    connection.setUseCaches(false);
-    if (!user.isEmpty()) {
-      byte[] plain = user.getBytes(StandardCharsets.UTF_8);
-      connection.setRequestProperty(
-          "Authorization", "Basic " + Base64.getEncoder().encodeToString(plain));
-    }
-    if (!token.isEmpty()) {
-      connection.setRequestProperty("X-Consul-Token", token);
-    }
-    return connection;
+  private Connection connection() {
+    return new Connection(
+        url, Secret.of(token), tls, CONNECT_TIMEOUT, readTimeout, /* redirects= */ true);
   }
 
-  private static Answer answer(HttpURLConnection connection) throws IOException {
-    int status = connection.getResponseCode();
-    try (InputStream in =
-        status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-      byte[] answer = in == null ? new byte[0] : in.readNBytes(MAX_RESPONSE_BYTES);
-      return new Answer(status, answer);
+  private String target(String path) {
+    return common.isEmpty() || path.contains("?")
+        ? path + common
+        : path + "?" + common.substring(1);
+  }
+
+  private static Response read(Connection.Incoming response) throws IOException {
+    try (InputStream in = response.body()) {
+      return response.with(in.readNBytes(Response.MAX_BYTES));
     }
   }
 
@@ -318,19 +228,19 @@ public final class ApiClient {
     if (e instanceof SSLException && why.contains(NO_TLS)) {
       return new ApiException(
           "The server at %s does not use TLS; use http:// and unset DISCOVERY_HTTP_SSL"
-                  .formatted(base)
+                  .formatted(address())
               + " and CONSUL_HTTP_SSL.");
     }
     if (e instanceof SSLException) {
       return new ApiException(
-          "No TLS connection to the agent at %s: %s. ".formatted(base, why)
+          "No TLS connection to the agent at %s: %s. ".formatted(address(), why)
               + "-ca-file names the authority that has signed the agent's certificate,"
               + " -tls-server-name the name in that certificate, -client-cert and -client-key the"
               + " certificate of this client.");
     }
     return new ApiException(
         "The agent at "
-            + base
+            + address()
             + " does not answer: "
             + (e instanceof UnknownHostException ? "unknown host name" : why)
             + ". Check that it runs, or name another address with -http-addr (https:// for TLS).");

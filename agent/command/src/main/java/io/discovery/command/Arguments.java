@@ -1,5 +1,7 @@
 package io.discovery.command;
 
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -9,25 +11,30 @@ public final class Arguments {
 
   /**
    * Rewrites options with two dashes, which Consul accepts as well, to one dash, with which they
-   * are declared here. Arguments after the options are data, such as the options of another
-   * program, and stay unchanged.
+   * are declared here, and {@code -flag false} to {@code -flag=false}. Arguments after the options
+   * are data, such as the options of another program, and stay unchanged.
    */
-  public static String[] oneDash(CommandLine line, String[] args) {
-    String[] words = args.clone();
+  static String[] normalized(CommandLine line, String[] args) {
+    List<String> words = new ArrayList<>(List.of(args));
     CommandLine command = line;
-    for (int i = 0; i < words.length; i++) {
-      String word = words[i];
+    for (int i = 0; i < words.size(); i++) {
+      String word = words.get(i);
       CommandLine subcommand = command.getSubcommands().get(word);
       if (subcommand != null) {
         command = subcommand;
       } else if (word.startsWith("-") && !word.equals("-") && !word.equals("--")) {
-        words[i] = oneDash(word);
-        i += values(command, words[i]);
+        words.set(i, oneDash(word));
+        OptionSpec option = command.getCommandSpec().optionsMap().get(words.get(i));
+        if (option != null && option.arity().min() > 0) {
+          i += option.arity().min();
+        } else if (option != null && i + 1 < words.size() && isBoolean(words.get(i + 1))) {
+          words.set(i, words.get(i) + "=" + words.remove(i + 1));
+        }
       } else if (word.equals("--") || command.isStopAtPositional()) {
         break;
       }
     }
-    return words;
+    return words.toArray(String[]::new);
   }
 
   /** Rewrites one option. */
@@ -35,9 +42,7 @@ public final class Arguments {
     return option.startsWith("--") ? option.substring(1) : option;
   }
 
-  /** Number of the next arguments that are values of an option. */
-  private static int values(CommandLine command, String word) {
-    OptionSpec option = command.getCommandSpec().optionsMap().get(word);
-    return option == null ? 0 : option.arity().min();
+  private static boolean isBoolean(String word) {
+    return word.equalsIgnoreCase("true") || word.equalsIgnoreCase("false");
   }
 }

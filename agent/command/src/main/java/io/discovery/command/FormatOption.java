@@ -4,11 +4,7 @@ import picocli.CommandLine.Option;
 
 /** The option {@code -format} of a command that prints text or JSON. */
 public final class FormatOption {
-  @Option(
-      names = "-format",
-      paramLabel = "<format>",
-      defaultValue = "pretty",
-      description = "pretty (default) or json.")
+  @Option(names = "-format", paramLabel = "<format>", description = "pretty (default) or json.")
   private String format = "pretty";
 
   public boolean isJson() {

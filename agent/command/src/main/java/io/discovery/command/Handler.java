@@ -8,9 +8,8 @@ public final class Handler {
   @Option(
       names = "-shell",
       paramLabel = "<bool>",
-      defaultValue = "true",
       description = "Whether to run the command in a shell; default true.")
-  private String shell;
+  private String shell = "true";
 
   /** Returns a process that uses the standard streams of this one. */
   public ProcessBuilder of(List<String> command) {

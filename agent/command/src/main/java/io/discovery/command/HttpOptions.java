@@ -53,8 +53,6 @@ public final class HttpOptions {
 
   @Option(
       names = "-stale",
-      arity = "0..1",
-      fallbackValue = "true",
       description =
           "Lets any server answer without asking the leader; the data may be slightly old.")
   private boolean stale;
@@ -98,13 +96,8 @@ public final class HttpOptions {
       })
   private @Nullable String serverName;
 
-  /** Creates a client for the agent that these options name. */
-  public ApiClient client() {
-    return client("");
-  }
-
-  /** Like {@link #client()}, with a token for the case that the user gives none. */
-  public ApiClient client(String defaultToken) {
+  /** Creates a client for the agent that these options name; the default token may be empty. */
+  ApiClient client(String defaultToken) {
     String target = first(value(address, "HTTP_ADDR"), DEFAULT_ADDRESS);
     // As in Consul, either setting turns on TLS.
     boolean secure = AgentUrl.isSecure(target) || isTrue(value(null, "HTTP_SSL"));

@@ -8,13 +8,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Help of a command: first its own options, then the options for the connection to the agent. */
-public final class Usage extends Help {
+final class Usage extends Help {
   private static final String CONNECTION_HEADING = "\nConnection to the agent:\n";
 
   private final List<OptionSpec> commandOptions;
   private final List<OptionSpec> connection = new ArrayList<>();
 
-  public Usage(CommandSpec command, ColorScheme colours) {
+  Usage(CommandSpec command, ColorScheme colours) {
     super(command, colours);
     // A full synopsis would consist mostly of connection options.
     command.usageMessage().abbreviateSynopsis(true);

@@ -5,6 +5,7 @@ import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Node;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.mirror.ConsulNode;
+import io.discovery.command.ApiClient;
 import io.discovery.document.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,7 +39,7 @@ final class ConsulCatalog {
   private static final String NODES = "/v1/catalog/nodes";
 
   private final ConsulClient consul;
-  private final Map<String, String> indexes = new HashMap<>();
+  private final Map<String, Long> indexes = new HashMap<>();
 
   /** By the folded name of the node, then by id. */
   private final Map<String, Map<String, Check>> checks = new HashMap<>();
@@ -91,8 +92,8 @@ final class ConsulCatalog {
   }
 
   private boolean hasChanged(String path) throws ConsulFailure {
-    String index = consul.get(path + NOTHING).index();
-    return index.isEmpty() || !index.equals(indexes.put(path, index));
+    Long index = consul.get(path + NOTHING).index();
+    return index == 0 || !index.equals(indexes.put(path, index));
   }
 
   private void add(Value json) {
@@ -130,8 +131,7 @@ final class ConsulCatalog {
 
   private List<Value> instancesOf(String name) throws ConsulFailure {
     try {
-      return ConsulEntries.items(
-          consul.get("/v1/health/service/" + ConsulClient.encode(name)).json());
+      return ConsulEntries.items(consul.get("/v1/health/service/" + ApiClient.encode(name)).json());
     } catch (ConsulFailure e) {
       if (!e.isOfName()) {
         throw e;

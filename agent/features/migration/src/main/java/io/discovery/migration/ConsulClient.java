@@ -1,23 +1,22 @@
 package io.discovery.migration;
 
+import io.discovery.command.AgentUrl;
+import io.discovery.command.ApiClient;
+import io.discovery.command.Connection;
+import io.discovery.command.Response;
 import io.discovery.document.DocumentException;
 import io.discovery.document.JsonDocument;
 import io.discovery.document.LogText;
 import io.discovery.document.Value;
+import io.discovery.document.secret.Secret;
 import io.discovery.document.url.HttpUrl;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +28,7 @@ public final class ConsulClient {
 
   private static final String UNLIKELY_NAME = "~discovery-import";
 
-  private static final int CONNECT_TIMEOUT_MS = 2_000;
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
   private static final int PIECE_BYTES = 16 << 10;
   private static final int SHOWN_CHARACTERS = 200;
 
@@ -41,19 +40,10 @@ public final class ConsulClient {
    */
   public record Limits(Duration time, int bytes) {}
 
-  /**
-   * An answer.
-   *
-   * @param index its {@code X-Consul-Index}; empty if there is none
-   * @param filtered whether Consul says that it hides entries from the token; 1.8 never does
-   */
-  public record Answer(Value json, String index, boolean filtered) {}
+  /** An answer; see {@link Response}. */
+  public record Answer(Value json, long index, boolean filtered) {}
 
-  private record Raw(int status, byte[] body, String index, boolean filtered) {}
-
-  private final String base;
-  private final String token;
-  private final @Nullable SSLSocketFactory tls;
+  private final Connection connection;
   private final String datacenter;
   private final Limits limits;
 
@@ -64,9 +54,11 @@ public final class ConsulClient {
    */
   public ConsulClient(
       HttpUrl url, String token, @Nullable SSLSocketFactory tls, String datacenter, Limits limits) {
-    this.base = url.origin() + url.target().reveal().replaceFirst("/+$", "");
-    this.token = token;
-    this.tls = tls;
+    AgentUrl base = new AgentUrl(url.origin() + url.target().reveal().replaceFirst("/+$", ""), "");
+    // A redirect would take the token to another host.
+    this.connection =
+        new Connection(
+            base, Secret.of(token), tls, CONNECT_TIMEOUT, limits.time(), /* redirects= */ false);
     this.datacenter = datacenter;
     this.limits = limits;
   }
@@ -80,21 +72,18 @@ public final class ConsulClient {
     return url;
   }
 
-  /** Percent-encodes one path segment or query value. */
-  public static String encode(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
-  }
-
   /** The address, {@code http://host:port}. */
   public String address() {
-    return base;
+    return connection.url().base();
   }
 
   /** Fails if the agent is discovery's, which takes Consul's port during the move. */
   public void requireConsul() throws ConsulFailure {
     if (send(ONLY_DISCOVERY, null).status() == 200) {
       throw new ConsulFailure(
-          "the agent at " + base + " is discovery's; name an address at which Consul still runs");
+          "the agent at "
+              + address()
+              + " is discovery's; name an address at which Consul still runs");
     }
   }
 
@@ -120,10 +109,11 @@ public final class ConsulClient {
 
   private Answer ask(String path, byte @Nullable [] question) throws ConsulFailure {
     String scope = datacenter.isEmpty() ? "" : (path.contains("?") ? "&" : "?") + "dc=";
-    Raw raw = send(path + scope + encode(datacenter), question);
-    String what = "Consul at %s answers %s with ".formatted(base, path.replaceFirst("\\?.*", ""));
+    Response raw = send(path + scope + ApiClient.encode(datacenter), question);
+    String what =
+        "Consul at %s answers %s with ".formatted(address(), path.replaceFirst("\\?.*", ""));
     if (raw.status() != 200) {
-      String text = new String(raw.body(), StandardCharsets.UTF_8).strip();
+      String text = raw.text().strip();
       String shown = LogText.value(text.substring(0, Math.min(text.length(), SHOWN_CHARACTERS)));
       String remedy = raw.status() == 403 ? "; give a token that may read this" : "";
       throw new ConsulFailure(raw.status(), what + "status " + raw.status() + " " + shown + remedy);
@@ -137,50 +127,26 @@ public final class ConsulClient {
   }
 
   /** With a question, the method is POST. */
-  private Raw send(String path, byte @Nullable [] question) throws ConsulFailure {
-    if (token.chars().anyMatch(Character::isISOControl)) {
+  private Response send(String path, byte @Nullable [] question) throws ConsulFailure {
+    if (connection.token().reveal().chars().anyMatch(Character::isISOControl)) {
       // The JDK would refuse the header with a message that contains the secret.
       throw new ConsulFailure("Consul's token contains a line break; give only the SecretID");
     }
     long end = System.nanoTime() + limits.time().toNanos();
     try {
-      HttpURLConnection connection =
-          (HttpURLConnection) URI.create(base + path).toURL().openConnection(Proxy.NO_PROXY);
-      if (tls != null && connection instanceof HttpsURLConnection secure) {
-        secure.setSSLSocketFactory(tls);
-      }
-      // A redirect would take the token to another host.
-      connection.setInstanceFollowRedirects(false);
-      connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
-      connection.setReadTimeout(Math.toIntExact(limits.time().toMillis()));
-      connection.setUseCaches(false);
-      if (!token.isEmpty()) {
-        connection.setRequestProperty("X-Consul-Token", token);
-      }
-      if (question != null) {
-        connection.setDoOutput(true);
-        connection.setRequestProperty("Content-Type", "application/json");
-        try (OutputStream out = connection.getOutputStream()) {
-          out.write(question);
-        }
-      }
-      int status = connection.getResponseCode();
-      String index = connection.getHeaderField("X-Consul-Index");
-      boolean filtered =
-          "true".equals(connection.getHeaderField("X-Consul-Results-Filtered-By-ACLs"));
-      try (InputStream in =
-          status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-        return new Raw(
-            status, in == null ? new byte[0] : read(in, end), index == null ? "" : index, filtered);
+      Connection.Incoming response =
+          connection.open(question == null ? "GET" : "POST", path, question);
+      try (InputStream in = response.body()) {
+        return response.with(read(in, end));
       }
     } catch (SSLException e) {
       throw new ConsulFailure(
           "no TLS connection to Consul at %s: %s; check the authority, the server name and the"
-                  .formatted(base, e.getMessage())
+                  .formatted(address(), e.getMessage())
               + " client certificate");
     } catch (IOException | IllegalArgumentException e) {
       String why = e instanceof UnknownHostException ? "unknown host name" : e.getMessage();
-      throw new ConsulFailure("Consul at %s does not answer: %s".formatted(base, why));
+      throw new ConsulFailure("Consul at %s does not answer: %s".formatted(address(), why));
     }
   }
 
@@ -191,7 +157,8 @@ public final class ConsulClient {
       body.write(piece, 0, length);
       if (body.size() > limits.bytes()) {
         throw new ConsulFailure(
-            "an answer of Consul at %s has more than %d MiB".formatted(base, limits.bytes() >> 20));
+            "an answer of Consul at %s has more than %d MiB"
+                .formatted(address(), limits.bytes() >> 20));
       }
       if (System.nanoTime() - end > 0) {
         throw new IOException("the answer takes longer than " + limits.time().toSeconds() + "s");

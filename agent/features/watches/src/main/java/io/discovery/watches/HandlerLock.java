@@ -1,5 +1,6 @@
 package io.discovery.watches;
 
+import io.discovery.command.Response;
 import io.discovery.document.DocumentException;
 import io.discovery.document.JsonDocument;
 import io.discovery.document.Value;
@@ -41,7 +42,7 @@ final class HandlerLock {
   String await() throws IOException, InterruptedException {
     long index = 0;
     while (true) {
-      LocalApi.Answer answer = api.ask("GET", lockKey + "?index=" + index + "&wait=" + WAIT, "");
+      Response answer = api.ask("GET", lockKey + "?index=" + index + "&wait=" + WAIT, "");
       index = answer.index();
       String holder = answer.status() == 404 ? "" : member(answer, "Session");
       if (!holder.isEmpty() && isFromThisNode(holder)) {
@@ -51,7 +52,7 @@ final class HandlerLock {
       if (holder.isEmpty()) {
         Thread.sleep(ThreadLocalRandom.current().nextInt(SPREAD_MILLIS));
         if (take()) {
-          LocalApi.Answer handled = api.ask("GET", handledKey + "?raw", "");
+          Response handled = api.ask("GET", handledKey + "?raw", "");
           return handled.status() == 404 ? "" : handled.text();
         }
       }
@@ -98,7 +99,7 @@ final class HandlerLock {
   }
 
   /** A member of the response's object, or of the first object in its list; empty if absent. */
-  private static String member(LocalApi.Answer answer, String name) throws IOException {
+  private static String member(Response answer, String name) throws IOException {
     try {
       Value value = JsonDocument.read("answer", answer.body());
       if (value instanceof Value.Arr list && !list.items().isEmpty()) {

@@ -4,6 +4,7 @@ import io.discovery.acl.Credential;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.command.Response;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -14,8 +15,6 @@ import java.util.concurrent.ExecutionException;
 final class LocalApi {
   /** Largest response, bytes; a handler gets all of it at once. */
   private static final int MAX_ANSWER = 8 << 20;
-
-  private static final String INDEX = "X-Consul-Index";
 
   private final RequestForwarder relay;
   private final String node;
@@ -40,30 +39,20 @@ final class LocalApi {
         relay, node, List.of(new ForwardedRequest.Header("X-Consul-Token", token.secret())));
   }
 
-  /** A response. */
-  record Answer(int status, long index, byte[] body) {
-    String text() {
-      return new String(body, StandardCharsets.UTF_8);
-    }
-
-    boolean isTrue() {
-      return text().strip().equals("true");
-    }
-  }
-
   String node() {
     return node;
   }
 
   /** Sends a request. Every status other than 200 and 404 is a failure. */
-  Answer ask(String method, String target, String body) throws IOException, InterruptedException {
+  Response ask(String method, String target, String body) throws IOException, InterruptedException {
     byte[] sent = body.getBytes(StandardCharsets.UTF_8);
     CompletableFuture<ForwardedResponse> asked =
         relay.ask(new ForwardedRequest(method, target, headers, sent, node));
     try {
       ForwardedResponse answered = asked.get();
       byte[] whole = answered.body().whole(MAX_ANSWER).toCompletableFuture().get();
-      Answer answer = new Answer(answered.status(), index(answered), whole);
+      Response answer =
+          new Response(answered.status(), whole, index(answered), /* filtered= */ false);
       if (answer.status() != 200 && answer.status() != 404) {
         throw new IOException(answer.text().strip());
       }
@@ -79,7 +68,7 @@ final class LocalApi {
 
   private static long index(ForwardedResponse answered) {
     for (ForwardedRequest.Header each : answered.headers()) {
-      if (each.name().equalsIgnoreCase(INDEX)) {
+      if (each.name().equalsIgnoreCase(Response.INDEX)) {
         return Long.parseUnsignedLong(each.value());
       }
     }

@@ -1,5 +1,6 @@
 package io.discovery.watches;
 
+import io.discovery.command.Response;
 import java.io.IOException;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -96,7 +97,7 @@ final class WatchLoop implements Runnable {
   }
 
   private void poll(ChangeDetector changes, String wait) throws IOException, InterruptedException {
-    LocalApi.Answer answer = api.ask("GET", watch.view().since(changes.index(), wait), "");
+    Response answer = api.ask("GET", watch.view().since(changes.index(), wait), "");
     pause = FIRST_PAUSE_MILLIS;
     String data = changes.seen(answer.index(), watch.view().shown(answer.status(), answer.body()));
     if (data != null) {

@@ -1,6 +1,8 @@
 package io.discovery.watches;
 
-import java.net.URLEncoder;
+import static io.discovery.command.ApiClient.encode;
+import static io.discovery.command.ApiClient.encodePath;
+
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -105,13 +107,13 @@ public record WatchQuery(Type type, String target) {
         (isTrue(given, "stale") ? "&stale=" : "") + query("dc", one(given, "datacenter"));
     String path =
         switch (found) {
-          case KEY -> "/v1/kv/" + path(required(found, given, "key")) + "?";
-          case KEYPREFIX -> "/v1/kv/" + path(required(found, given, "prefix")) + "?recurse=";
+          case KEY -> "/v1/kv/" + encodePath(required(found, given, "key")) + "?";
+          case KEYPREFIX -> "/v1/kv/" + encodePath(required(found, given, "prefix")) + "?recurse=";
           case SERVICES -> "/v1/catalog/services?";
           case NODES -> "/v1/catalog/nodes?";
           case SERVICE ->
               "/v1/health/service/"
-                  + encoded(required(found, given, "service"))
+                  + encode(required(found, given, "service"))
                   + "?"
                   + (isTrue(given, "passingonly") ? "&passing=1" : "")
                   + given.getOrDefault("tag", List.of()).stream()
@@ -140,8 +142,8 @@ public record WatchQuery(Type type, String target) {
       throw new InvalidWatch("Cannot specify service and state", "choose one");
     }
     return service.isEmpty()
-        ? "/v1/health/state/" + encoded(state.isEmpty() ? "any" : state) + "?"
-        : "/v1/health/checks/" + encoded(service) + "?";
+        ? "/v1/health/state/" + encode(state.isEmpty() ? "any" : state) + "?"
+        : "/v1/health/checks/" + encode(service) + "?";
   }
 
   private static String required(Type type, Map<String, List<String>> given, String name)
@@ -163,15 +165,7 @@ public record WatchQuery(Type type, String target) {
   }
 
   private static String query(String name, String value) {
-    return value.isEmpty() ? "" : "&" + name + "=" + encoded(value);
-  }
-
-  private static String encoded(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
-  }
-
-  private static String path(String key) {
-    return encoded(key).replace("%2F", "/");
+    return value.isEmpty() ? "" : "&" + name + "=" + encode(value);
   }
 
   /** The request that returns when there is something newer than the index. */

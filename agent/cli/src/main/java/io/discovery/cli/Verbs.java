@@ -1,0 +1,76 @@
+package io.discovery.cli;
+
+import static java.util.Map.entry;
+
+import io.discovery.command.Arguments;
+import io.discovery.command.RootCommand;
+import java.io.PrintWriter;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import picocli.CommandLine;
+
+/** The verbs of the command. */
+final class Verbs {
+  private static final Map<String, Class<?>> BY_NAME =
+      Map.ofEntries(
+          entry("ack", AckCommand.class),
+          entry("acl", AclCommand.class),
+          entry("agent", AgentCommand.class),
+          entry("catalog", CatalogCommand.class),
+          entry("compare", CompareCommand.class),
+          entry("convert", ConvertCommand.class),
+          entry("drain", DrainCommand.class),
+          entry("event", EventCommand.class),
+          entry("force-leave", ForceLeaveCommand.class),
+          entry("git", GitCommand.class),
+          entry("history", HistoryCommand.class),
+          entry("import", ImportCommand.class),
+          entry("info", InfoCommand.class),
+          entry("join", JoinCommand.class),
+          entry("keygen", KeygenCommand.class),
+          entry("keyring", KeyringCommand.class),
+          entry("kv", KvCommand.class),
+          entry("leave", LeaveCommand.class),
+          entry("lock", LockCommand.class),
+          entry("maint", MaintCommand.class),
+          entry("members", MembersCommand.class),
+          entry("monitor", MonitorCommand.class),
+          entry("notify", NotifyCommand.class),
+          entry("operator", OperatorCommand.class),
+          entry("reload", ReloadCommand.class),
+          entry("restart", RestartCommand.class),
+          entry("rtt", RttCommand.class),
+          entry("schema", SchemaCommand.class),
+          entry("services", ServicesCommand.class),
+          entry("snapshot", SnapshotCommand.class),
+          entry("validate", ValidateCommand.class),
+          entry("version", VersionCommand.class),
+          entry("watch", WatchCommand.class),
+          entry("why", WhyCommand.class));
+
+  private Verbs() {}
+
+  /** Runs the verb that the arguments name, and returns its exit status. */
+  static int run(PrintWriter out, PrintWriter err, String... args) {
+    String first = args.length == 0 ? "" : Arguments.oneDash(args[0]);
+    if (first.equals("-version") || first.equals("-v")) {
+      return run(out, err, "version");
+    }
+    if (first.equals("help")) {
+      String[] about = Arrays.copyOfRange(args, 1, args.length + 1);
+      about[args.length - 1] = "-help";
+      return run(out, err, about);
+    }
+    String absent = UnsupportedCommands.explanation(first);
+    if (absent != null) {
+      err.println(absent);
+      return CommandLine.ExitCode.USAGE;
+    }
+    // Only the verb that is named: reading the options of all takes longer than most run.
+    Class<?> named = BY_NAME.get(first);
+    return RootCommand.execute(
+        named == null ? new TreeMap<>(BY_NAME).values() : List.of(named), out, err, args);
+  }
+}

@@ -1,0 +1,69 @@
+package io.discovery.command;
+
+import java.io.PrintWriter;
+import java.util.Collection;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** The command {@code discovery}: parses the arguments as Consul does, and runs a verb. */
+@Command(
+    name = "discovery",
+    description = "Service discovery for hosts that Puppet or OpenVox manages.")
+public final class RootCommand extends Verb {
+  /** Only picocli reads this field: it prints the usage when the option is given. */
+  @SuppressWarnings("unused")
+  @Option(
+      names = {"-h", "-help"},
+      usageHelp = true,
+      scope = ScopeType.INHERIT,
+      description = "Prints this help.")
+  private boolean help;
+
+  private RootCommand() {}
+
+  /** Runs the one of the verbs that the arguments name, and returns the exit status. */
+  public static int execute(
+      Collection<Class<?>> verbs, PrintWriter out, PrintWriter err, String... args) {
+    CommandLine line = new CommandLine(new RootCommand());
+    verbs.forEach(line::addSubcommand);
+    line.setHelpFactory(Usage::new);
+    // If an option is given twice, the last one counts, as in Consul.
+    line.setOverwrittenOptionsAllowed(true);
+    // As in Consul, everything after the first positional argument is data, even "-1".
+    line.setStopAtPositional(true);
+    // Some commands take "@FILE" as data; picocli would replace it by the content of the file.
+    line.setExpandAtFiles(false);
+    for (CommandLine each : line.getSubcommands().values()) {
+      if (each.getCommand() instanceof Verb verb) {
+        verb.configure(each);
+      }
+    }
+    line.setOut(out);
+    line.setErr(err);
+    line.setExecutionExceptionHandler(
+        (failure, _, _) -> {
+          if (!(failure instanceof ApiException)) {
+            throw failure;
+          }
+          err.println(failure.getMessage());
+          return FAILED;
+        });
+    int status = line.execute(Arguments.normalized(line, args));
+    return out.checkError() ? outputLost(Output.loss(out), err) : status;
+  }
+
+  /** Reports lost output, so that a truncated backup is not taken for a complete one. */
+  private static int outputLost(String why, PrintWriter err) {
+    if (!why.isEmpty()) {
+      err.println("Error writing to standard output: " + why + ". The output is incomplete.");
+    }
+    return FAILED;
+  }
+
+  @Override
+  protected void run() {
+    throw usageError("Name a command, such as members.");
+  }
+}
