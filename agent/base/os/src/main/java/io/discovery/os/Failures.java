@@ -16,4 +16,10 @@ public final class Failures {
     String message = cause == null ? null : cause.getMessage();
     return message == null ? String.valueOf(cause) : message;
   }
+
+  /** Returns the innermost cause, or the failure itself. */
+  public static Throwable rootCause(Throwable failure) {
+    Throwable cause = failure.getCause();
+    return cause == null ? failure : rootCause(cause);
+  }
 }

@@ -1,13 +1,9 @@
 package io.discovery.os;
 
-import java.io.IOException;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 
@@ -16,7 +12,6 @@ import java.util.Set;
  * way.
  */
 public final class Listeners {
-  private static final int HEX = 16;
 
   private Listeners() {}
 
@@ -27,45 +22,20 @@ public final class Listeners {
    */
   public static List<HostPort> of(long pid) {
     Set<String> own = SocketTable.of(SocketTable.PROC.resolve(Long.toString(pid)));
-    Set<String> datagrams = new HashSet<>();
-    rows(SocketTable.UDP, own).forEach(row -> datagrams.add(row.address()));
+    Set<InetSocketAddress> datagrams = new HashSet<>();
+    for (SocketTable.Row row : SocketTable.read(SocketTable.UDP, SocketTable.ANY_PORT)) {
+      if (own.contains(row.name())) {
+        datagrams.add(row.local());
+      }
+    }
     List<HostPort> found = new ArrayList<>();
-    for (SocketTable.Row row : rows(SocketTable.TCP, own)) {
-      if (row.listens() && !datagrams.contains(row.address())) {
-        found.add(address(row.address()));
+    for (SocketTable.Row row : SocketTable.read(SocketTable.TCP, SocketTable.ANY_PORT)) {
+      if (row.listens() && own.contains(row.name()) && !datagrams.contains(row.local())) {
+        InetAddress host = row.local().getAddress();
+        InetAddress reached = host.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : host;
+        found.add(new HostPort(reached.getHostAddress(), row.local().getPort()));
       }
     }
     return found;
-  }
-
-  private static List<SocketTable.Row> rows(List<String> tables, Set<String> sockets) {
-    List<SocketTable.Row> rows = new ArrayList<>();
-    for (String table : tables) {
-      try {
-        rows.addAll(SocketTable.read(table));
-      } catch (IOException e) {
-        // A host without IPv6 has no IPv6 table.
-      }
-    }
-    rows.removeIf(row -> !sockets.contains(row.name()));
-    return rows;
-  }
-
-  /** The kernel writes each 32-bit word of an address in the byte order of the machine. */
-  private static HostPort address(String hex) {
-    int colon = hex.indexOf(':');
-    ByteBuffer words = ByteBuffer.wrap(HexFormat.of().parseHex(hex.substring(0, colon)));
-    ByteBuffer address = ByteBuffer.allocate(words.remaining()).order(ByteOrder.nativeOrder());
-    while (words.hasRemaining()) {
-      address.putInt(words.getInt());
-    }
-    int port = Integer.parseInt(hex.substring(colon + 1), HEX);
-    try {
-      InetAddress host = InetAddress.getByAddress(address.array());
-      InetAddress reached = host.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : host;
-      return new HostPort(reached.getHostAddress(), port);
-    } catch (UnknownHostException e) {
-      throw new IllegalStateException("no address: " + hex, e);
-    }
   }
 }

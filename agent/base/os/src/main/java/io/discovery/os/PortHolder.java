@@ -21,8 +21,10 @@ public final class PortHolder {
    */
   public static String of(int port) {
     Set<String> sockets = new HashSet<>();
-    SocketTable.TCP.forEach(table -> collect(table, port, true, sockets));
-    SocketTable.UDP.forEach(table -> collect(table, port, false, sockets));
+    SocketTable.read(SocketTable.TCP, port).stream()
+        .filter(SocketTable.Row::listens)
+        .forEach(row -> sockets.add(row.name()));
+    SocketTable.read(SocketTable.UDP, port).forEach(row -> sockets.add(row.name()));
     if (!sockets.isEmpty()) {
       try (DirectoryStream<Path> processes = Files.newDirectoryStream(SocketTable.PROC, "[0-9]*")) {
         for (Path process : processes) {
@@ -35,20 +37,6 @@ public final class PortHolder {
       }
     }
     return "another process";
-  }
-
-  private static void collect(String table, int port, boolean tcp, Set<String> sockets) {
-    String suffix = String.format(":%04X", port);
-    try {
-      for (SocketTable.Row row : SocketTable.read(table)) {
-        if (row.address().endsWith(suffix) && (!tcp || row.listens())) {
-          sockets.add(row.name());
-        }
-      }
-    } catch (IOException e) {
-      // Without the table no process can be identified, and the caller says "another process".
-      sockets.clear();
-    }
   }
 
   private static String name(Path process) {
