@@ -1,6 +1,7 @@
 package io.discovery.checks;
 
 import io.discovery.catalog.CheckStatus;
+import io.discovery.document.Durations;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.tls.HostAuthorities;
 import io.netty.handler.ssl.util.TrustManagerFactoryWrapper;
@@ -8,10 +9,11 @@ import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.JdkSSLEngineOptions;
 import io.vertx.core.net.SSLEngineOptions;
 import io.vertx.core.net.TrustOptions;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.Comparator;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +32,7 @@ final class Certificates {
     return new ClientSSLOptions()
         // Vert.x treats connections with equal options alike, and ignores trustAll when it compares
         // options. Without this line a check that verifies certificates could trust a server
-        // because
-        // another check skips the verification.
+        // because another check skips the verification.
         .setTrustOptions(tls.skipVerify() ? null : HOST)
         .setTrustAll(tls.skipVerify())
         .setHostnameVerificationAlgorithm(tls.skipVerify() ? "" : "HTTPS");
@@ -70,7 +71,7 @@ final class Certificates {
         remaining.isNegative()
             ? "has expired at " + end
             : "expires in "
-                + GoDuration.text(Duration.ofMinutes(remaining.toMinutes()))
+                + Durations.format(Duration.ofMinutes(remaining.toMinutes()))
                 + ", at "
                 + end;
     String what = "The certificate of " + first.getSubjectX500Principal().getName();
@@ -82,18 +83,14 @@ final class Certificates {
   }
 
   private static @Nullable X509Certificate firstToExpire(SSLSession session) {
-    X509Certificate first = null;
     try {
-      for (Certificate each : session.getPeerCertificates()) {
-        if (each instanceof X509Certificate certificate
-            && (first == null || end(certificate).isBefore(end(first)))) {
-          first = certificate;
-        }
-      }
+      return Arrays.stream(session.getPeerCertificates())
+          .map(X509Certificate.class::cast)
+          .min(Comparator.comparing(Certificates::end))
+          .orElse(null);
     } catch (SSLPeerUnverifiedException e) {
       // A server that sent no certificate has none that expires.
       return null;
     }
-    return first;
   }
 }

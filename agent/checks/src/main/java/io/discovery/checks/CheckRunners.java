@@ -3,17 +3,13 @@ package io.discovery.checks;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.os.Resolver;
-import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,13 +27,8 @@ public final class CheckRunners {
   private final ProcessRunner processes = new ProcessRunner();
   private final Resolver resolver = new Resolver("check-names");
   private final ScriptRunner scripts = new ScriptRunner(processes);
-  private final TcpRunner tcp;
-  private final HttpSender requests;
-  private final HttpRunner http;
+  private final Dialer dialer;
   private final PuppetRunner puppet;
-  private final Http2Dialer http2;
-  private final GrpcRunner grpc;
-  private final H2PingRunner h2ping;
   private final UdpRunner udp;
   private final DockerRunner docker;
   private final OsServiceRunner services = new OsServiceRunner(processes);
@@ -53,16 +44,10 @@ public final class CheckRunners {
     this.vertx = vertx;
     this.domain = domain;
     this.address = address;
-    Dialer dialer = new Dialer(resolver::resolve);
-    this.tcp = new TcpRunner(vertx, dialer);
-    this.requests = new HttpSender(vertx, dialer);
-    this.http = new HttpRunner(requests);
+    this.dialer = new Dialer(vertx, resolver::resolve);
     this.puppet = new PuppetRunner(puppetState);
-    this.http2 = new Http2Dialer(vertx, dialer);
-    this.grpc = new GrpcRunner(http2);
-    this.h2ping = new H2PingRunner(http2);
     this.udp = new UdpRunner(vertx, resolver);
-    this.docker = new DockerRunner(vertx);
+    this.docker = new DockerRunner(dialer, System.getenv("DOCKER_HOST"));
   }
 
   /**
@@ -81,22 +66,28 @@ public final class CheckRunners {
           }
         };
     int maxOutput = check.handling().outputMaxSize();
+    Duration timeout = check.timeout();
     CheckRun inner =
         switch (check.kind()) {
           case CheckKind.Script script -> scripts.run(check, script, once);
-          case CheckKind.Tcp kind -> probe(check.timeout(), once, probe -> tcp.run(kind, probe));
-          case CheckKind.Http kind -> probe(check.timeout(), once, probe -> http.run(kind, probe));
-          case CheckKind.Puppet kind ->
-              probe(check.timeout(), once, probe -> puppet.run(kind, probe));
-          case CheckKind.Grpc kind -> probe(check.timeout(), once, probe -> grpc.run(kind, probe));
+          case CheckKind.Tcp kind ->
+              probe(timeout, once, probe -> TcpRunner.run(dialer, kind, probe));
+          case CheckKind.Http kind ->
+              request(
+                  HttpCheck.request(kind),
+                  timeout,
+                  result -> once.accept(HttpCheck.evaluate(kind, result)));
+          case CheckKind.Puppet kind -> probe(timeout, once, probe -> puppet.run(kind, probe));
+          case CheckKind.Grpc kind ->
+              probe(timeout, once, probe -> GrpcRunner.run(dialer, kind, probe));
           case CheckKind.H2Ping kind ->
-              probe(check.timeout(), once, probe -> h2ping.run(kind, probe));
-          case CheckKind.Udp kind -> probe(check.timeout(), once, probe -> udp.run(kind, probe));
+              probe(timeout, once, probe -> H2PingRunner.run(dialer, kind, probe));
+          case CheckKind.Udp kind -> probe(timeout, once, probe -> udp.run(kind, probe));
           case CheckKind.Docker kind ->
-              probe(check.timeout(), once, probe -> docker.run(kind, maxOutput, probe));
+              probe(timeout, once, probe -> docker.run(kind, maxOutput, probe));
           case CheckKind.OsService kind -> services.run(check, kind, once);
           case CheckKind.Resolver kind ->
-              new ResolverRunner(processes, kind, check.timeout(), domain, address, once).start();
+              new ResolverRunner(processes, kind, timeout, domain, address, once).start();
           case CheckKind.Ttl _, CheckKind.Alias _, CheckKind.Refused _ ->
               throw new IllegalArgumentException("this check has nothing to run: " + check.id());
         };
@@ -117,37 +108,19 @@ public final class CheckRunners {
   }
 
   /**
-   * Sends a request that is not a check, such as that of a watch handler.
+   * Sends a request, such as that of a watch handler.
    *
    * @param timeout for the whole request, whatever the server does
    * @param done as in {@link #run}
    */
   public CheckRun request(HttpRequest request, Duration timeout, Consumer<HttpResult> done) {
-    // The probe only keeps the time, and decides which result is the first.
-    AtomicReference<HttpResult> last = new AtomicReference<>();
-    Function<HttpResult, CheckResult> keep =
-        result -> {
-          last.set(result);
-          return CheckResult.critical("");
-        };
-    return probe(
-        timeout,
-        _ -> done.accept(Objects.requireNonNull(last.get())),
-        probe -> requests.send(request, probe, keep));
+    return probe(timeout, done, probe -> new HttpSender(dialer, request, probe).send());
   }
 
-  private CheckRun probe(Duration timeout, Consumer<CheckResult> done, Consumer<NetworkProbe> run) {
-    Context context = vertx.getOrCreateContext();
-    CompletableFuture<NetworkProbe> started = new CompletableFuture<>();
-    context.runOnContext(
-        _ -> {
-          NetworkProbe probe = new NetworkProbe(vertx, context, timeout, done);
-          started.complete(probe);
-          run.accept(probe);
-        });
-    return () -> {
-      var _ = started.thenAccept(NetworkProbe::cancel);
-    };
+  private <R> CheckRun probe(Duration timeout, Consumer<R> done, Consumer<NetworkProbe<R>> run) {
+    NetworkProbe<R> probe = new NetworkProbe<>(vertx.getOrCreateContext(), timeout, done);
+    probe.context().runOnContext(_ -> run.accept(probe));
+    return probe;
   }
 
   /**
@@ -155,11 +128,9 @@ public final class CheckRunners {
    * Completes when the programs have ended, after one second at the latest.
    */
   public CompletableFuture<@Nullable Void> stop() {
-    tcp.close();
-    requests.close();
+    dialer.close();
     puppet.close();
-    http2.close();
-    docker.close();
+
     resolver.close();
     return processes.stop();
   }

@@ -1,26 +1,16 @@
 package io.discovery.checks;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import io.discovery.document.DocumentException;
-import io.discovery.document.JsonDocument;
-import io.discovery.document.Value;
 import io.discovery.document.secret.CommandLine;
 import io.discovery.localstate.definition.CheckKind;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -33,12 +23,8 @@ import org.jspecify.annotations.Nullable;
  * continues in its container until it ends by itself.
  */
 final class DockerRunner {
-  private static final JsonFactory JSON = new JsonFactory();
   private static final String DEFAULT_SOCKET = "/var/run/docker.sock";
   private static final String UNIX = "unix://";
-
-  /** Programs that run at the same time; the schedule of checks limits them further. */
-  private static final int CONNECTIONS = 256;
 
   /** Longest response of the engine other than a program's output, bytes. */
   private static final int MAX_RESPONSE_BYTES = 64 * 1024;
@@ -46,14 +32,15 @@ final class DockerRunner {
   /** Each part of the output begins with its stream, three zero bytes and its length. */
   private static final int HEADER = 8;
 
-  private final Vertx vertx;
+  private final Dialer dialer;
   private final SocketAddress socket;
-  private @Nullable HttpClient client;
 
-  DockerRunner(Vertx vertx) {
-    String host = System.getenv("DOCKER_HOST");
+  /**
+   * @param host the value of {@code DOCKER_HOST}
+   */
+  DockerRunner(Dialer dialer, @Nullable String host) {
     String path = host != null && host.startsWith(UNIX) ? host.substring(UNIX.length()) : "";
-    this.vertx = vertx;
+    this.dialer = dialer;
     this.socket = SocketAddress.domainSocketAddress(path.isEmpty() ? DEFAULT_SOCKET : path);
   }
 
@@ -66,14 +53,10 @@ final class DockerRunner {
     }
   }
 
-  private interface JsonBody {
-    void to(JsonGenerator json) throws IOException;
-  }
-
   /**
    * @param maxOutput how many bytes at the end of the output are kept
    */
-  void run(CheckKind.Docker docker, int maxOutput, NetworkProbe probe) {
+  void run(CheckKind.Docker docker, int maxOutput, NetworkProbe<CheckResult> probe) {
     OutputTail tail = new OutputTail(maxOutput);
     String container = docker.container();
     probe.onTimeout(
@@ -83,16 +66,16 @@ final class DockerRunner {
           return redacted(
               CheckResult.critical(output.isEmpty() ? why : why + "\n\n" + output), docker);
         });
-    call(
-            probe,
-            HttpMethod.POST,
-            "/containers/" + container + "/exec",
-            json -> command(json, docker))
+    JsonObject exec =
+        JsonObject.of("AttachStdout", true, "AttachStderr", true, "Cmd", docker.command().reveal());
+    JsonObject start = JsonObject.of("Detach", false);
+    send(probe, "/containers/" + container + "/exec", exec, _ -> {})
         .compose(DockerRunner::id)
         .compose(
             id ->
-                output(probe, id, tail)
-                    .compose(_ -> call(probe, HttpMethod.GET, "/exec/" + id + "/json", null)))
+                // This response is the output of the program, and ends with it.
+                send(probe, "/exec/" + id + "/start", start, new Frames(tail)::add)
+                    .compose(_ -> send(probe, "/exec/" + id + "/json", null, _ -> {})))
         .compose(DockerRunner::exitCode)
         .map(code -> ScriptRunner.evaluate(new ProcessResult.Exited(code, tail.text())))
         .otherwise(e -> CheckResult.critical("docker " + container + ": " + reason(e)))
@@ -116,21 +99,11 @@ final class DockerRunner {
             + "; check that it runs and that the agent's user may use the socket";
   }
 
-  private static void command(JsonGenerator json, CheckKind.Docker docker) throws IOException {
-    json.writeBooleanField("AttachStdout", true);
-    json.writeBooleanField("AttachStderr", true);
-    json.writeArrayFieldStart("Cmd");
-    for (String arg : docker.command().reveal()) {
-      json.writeString(arg);
-    }
-    json.writeEndArray();
-  }
-
   private static Future<String> id(EngineResponse answer) {
     return switch (answer.status()) {
       case 201 ->
-          answer.member("Id") instanceof Value.Text id
-              ? Future.succeededFuture(id.text())
+          answer.member("Id") instanceof String id
+              ? Future.succeededFuture(id)
               : refused("the engine's response has no Id");
       case 404 -> refused("there is no such container");
       case 409 -> refused("the container is paused or stopped");
@@ -139,8 +112,8 @@ final class DockerRunner {
   }
 
   private static Future<Integer> exitCode(EngineResponse answer) {
-    return answer.status() == 200 && answer.member("ExitCode") instanceof Value.Num code
-        ? Future.succeededFuture((int) Long.parseLong(code.digits()))
+    return answer.status() == 200 && answer.member("ExitCode") instanceof Number code
+        ? Future.succeededFuture(code.intValue())
         : refused("the program's exit code is unknown: " + answer.errorMessage());
   }
 
@@ -148,19 +121,8 @@ final class DockerRunner {
     return Future.failedFuture(new Refusal(why));
   }
 
-  /** Starts the program. Completes at the end of its output. */
-  private Future<EngineResponse> output(NetworkProbe probe, String id, OutputTail tail) {
-    Frames frames = new Frames(tail);
-    return send(
-        probe,
-        HttpMethod.POST,
-        "/exec/" + id + "/start",
-        json -> json.writeBooleanField("Detach", false),
-        frames::add);
-  }
-
   /** Removes the headers from the engine's output stream. */
-  static final class Frames {
+  private static final class Frames {
     private final OutputTail tail;
     private final byte[] header = new byte[HEADER];
     private int headerBytes;
@@ -191,34 +153,27 @@ final class DockerRunner {
 
   /** A response of the engine. */
   private record EngineResponse(int status, Buffer body) {
-    @Nullable Value member(String name) {
+    @Nullable Object member(String name) {
       try {
-        Value.Member member =
-            JsonDocument.readObject("docker", body.getBytes()).members().get(name);
-        return member == null ? null : member.value();
-      } catch (DocumentException e) {
+        return body.toJsonValue() instanceof JsonObject object ? object.getValue(name) : null;
+      } catch (DecodeException e) {
         return null;
       }
     }
 
     /** The engine's error message, or its status if it sent none. */
     String errorMessage() {
-      return member("message") instanceof Value.Text text
-          ? text.text()
+      return member("message") instanceof String text
+          ? text
           : "the engine responded with status " + status;
     }
   }
 
-  private Future<EngineResponse> call(
-      NetworkProbe probe, HttpMethod method, String path, @Nullable JsonBody body) {
-    return send(probe, method, path, body, _ -> {});
-  }
-
+  /** Sends POST, or GET if there is no body. */
   private Future<EngineResponse> send(
-      NetworkProbe probe,
-      HttpMethod method,
+      NetworkProbe<CheckResult> probe,
       String path,
-      @Nullable JsonBody body,
+      @Nullable JsonObject body,
       Consumer<Buffer> output) {
     if (probe.over()) {
       return refused("cancelled");
@@ -228,19 +183,17 @@ final class DockerRunner {
             .setServer(socket)
             .setHost("docker")
             .setPort(80)
-            .setMethod(method)
+            .setMethod(body == null ? HttpMethod.GET : HttpMethod.POST)
             .setURI(path)
             .putHeader("Content-Type", "application/json")
             .setConnectTimeout(probe.remaining());
-    return client()
+    return dialer
+        .client(Dialer.Http.DOCKER)
         .request(options)
         .compose(
             request -> {
-              probe.releaseAtEnd(
-                  () -> {
-                    var _ = request.connection().close();
-                  });
-              return body == null ? request.send() : request.send(json(body));
+              probe.closeAtEnd(request);
+              return body == null ? request.send() : request.send(body.toBuffer());
             })
         .compose(response -> read(response, output));
   }
@@ -258,35 +211,5 @@ final class DockerRunner {
     response.exceptionHandler(whole::tryFail);
     response.endHandler(_ -> whole.tryComplete(new EngineResponse(response.statusCode(), body)));
     return whole.future();
-  }
-
-  private static Buffer json(JsonBody part) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = JSON.createGenerator(text)) {
-      json.writeStartObject();
-      part.to(json);
-      json.writeEndObject();
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory failed", e);
-    }
-    return Buffer.buffer(text.toString());
-  }
-
-  private synchronized HttpClient client() {
-    HttpClient made = client;
-    if (made == null) {
-      made =
-          vertx.createHttpClient(
-              new HttpClientOptions().setKeepAlive(false),
-              new PoolOptions().setHttp1MaxSize(CONNECTIONS));
-      client = made;
-    }
-    return made;
-  }
-
-  synchronized void close() {
-    if (client != null) {
-      var _ = client.close();
-    }
   }
 }

@@ -9,6 +9,7 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs checks by gRPC's health checking protocol, {@code grpc.health.v1.Health/Check}. A check is
@@ -30,23 +31,25 @@ final class GrpcRunner {
 
   private static final int SERVING = 1;
 
-  private final Http2Dialer dialer;
+  private GrpcRunner() {}
 
-  GrpcRunner(Http2Dialer dialer) {
-    this.dialer = dialer;
+  static void run(Dialer dialer, CheckKind.Grpc grpc, NetworkProbe<CheckResult> probe) {
+    HostPort to = new HostPort(grpc.host(), grpc.port());
+    String what = grpc.service().isEmpty() ? to.toString() : to + "/" + grpc.service();
+    dialer.requestHttp2(
+        probe, to, grpc.useTls(), grpc.tls(), request -> send(grpc, what, request, probe));
   }
 
-  void run(CheckKind.Grpc grpc, NetworkProbe probe) {
-    String target = new HostPort(grpc.host(), grpc.port()).toString();
-    String what = grpc.service().isEmpty() ? target : target + "/" + grpc.service();
-    dialer
-        .dial(probe, grpc.host(), grpc.port(), grpc.useTls(), grpc.tls())
-        .onSuccess(request -> send(grpc, what, request, probe));
+  private static CheckResult failed(String what, @Nullable String why) {
+    return CheckResult.critical("gRPC check " + what + ": " + why);
   }
 
   private static void send(
-      CheckKind.Grpc grpc, String what, HttpClientRequest request, NetworkProbe probe) {
-    probe.onTimeout(() -> CheckResult.critical("gRPC check " + what + ": no answer in time"));
+      CheckKind.Grpc grpc,
+      String what,
+      HttpClientRequest request,
+      NetworkProbe<CheckResult> probe) {
+    probe.onTimeout(() -> failed(what, "no answer in time"));
     request
         .setMethod(HttpMethod.POST)
         .setURI(METHOD)
@@ -54,12 +57,11 @@ final class GrpcRunner {
         .putHeader("te", "trailers")
         .send(question(grpc.service()))
         .onSuccess(response -> receive(grpc, what, response, probe))
-        .onFailure(
-            e -> probe.end(CheckResult.critical("gRPC check " + what + ": " + e.getMessage())));
+        .onFailure(e -> probe.end(failed(what, e.getMessage())));
   }
 
   /** {@code message HealthCheckRequest { string service = 1; }} */
-  static Buffer question(String service) {
+  private static Buffer question(String service) {
     Buffer message = Buffer.buffer();
     if (!service.isEmpty()) {
       byte[] name = service.getBytes(StandardCharsets.UTF_8);
@@ -75,15 +77,17 @@ final class GrpcRunner {
   }
 
   private static void receive(
-      CheckKind.Grpc grpc, String what, HttpClientResponse response, NetworkProbe probe) {
+      CheckKind.Grpc grpc,
+      String what,
+      HttpClientResponse response,
+      NetworkProbe<CheckResult> probe) {
     Buffer body = Buffer.buffer();
-    response.exceptionHandler(
-        e -> probe.end(CheckResult.critical("gRPC check " + what + ": " + e.getMessage())));
+    response.exceptionHandler(e -> probe.end(failed(what, e.getMessage())));
     response.handler(
         part -> {
           body.appendBuffer(part);
           if (body.length() > MAX_RESPONSE_BYTES) {
-            probe.end(CheckResult.critical("gRPC check " + what + ": the response is too long"));
+            probe.end(failed(what, "the response is too long"));
           }
         });
     response.endHandler(
@@ -96,9 +100,9 @@ final class GrpcRunner {
   }
 
   private static CheckResult evaluate(String what, HttpClientResponse response, Buffer body) {
-    String failed = "gRPC check " + what + ": ";
+
     if (response.statusCode() != 200) {
-      return CheckResult.critical(failed + "HTTP " + response.statusCode() + " instead of gRPC");
+      return failed(what, "HTTP " + response.statusCode() + " instead of gRPC");
     }
     // In a response without a message the status is among the headers.
     String trailer = response.getTrailer("grpc-status");
@@ -108,7 +112,7 @@ final class GrpcRunner {
       String message =
           trailingMessage == null ? response.getHeader("grpc-message") : trailingMessage;
       String detail = message == null ? "" : ", " + message;
-      return CheckResult.critical(failed + "rpc error: code " + code + detail);
+      return failed(what, "rpc error: code " + code + detail);
     }
     int status = status(body);
     if (status == SERVING) {
@@ -119,7 +123,7 @@ final class GrpcRunner {
   }
 
   /** {@code message HealthCheckResponse { ServingStatus status = 1; }}; an absent status is 0. */
-  static int status(Buffer body) {
+  private static int status(Buffer body) {
     return body.length() >= PREFIX + 2 && body.getByte(PREFIX) == 0x08
         ? body.getUnsignedByte(PREFIX + 1)
         : 0;

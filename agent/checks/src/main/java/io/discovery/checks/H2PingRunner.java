@@ -10,19 +10,16 @@ import io.vertx.core.http.HttpVersion;
 
 /** Sends a PING frame (RFC 9113, section 6.7) on a new connection, and no request. */
 final class H2PingRunner {
-  private final Http2Dialer dialer;
+  private H2PingRunner() {}
 
-  H2PingRunner(Http2Dialer dialer) {
-    this.dialer = dialer;
+  static void run(Dialer dialer, CheckKind.H2Ping ping, NetworkProbe<CheckResult> probe) {
+    HostPort to = new HostPort(ping.host(), ping.port());
+    dialer.requestHttp2(
+        probe, to, ping.useTls(), ping.tls(), request -> send(ping, request, probe));
   }
 
-  void run(CheckKind.H2Ping ping, NetworkProbe probe) {
-    dialer
-        .dial(probe, ping.host(), ping.port(), ping.useTls(), ping.tls())
-        .onSuccess(request -> send(ping, request, probe));
-  }
-
-  private static void send(CheckKind.H2Ping ping, HttpClientRequest request, NetworkProbe probe) {
+  private static void send(
+      CheckKind.H2Ping ping, HttpClientRequest request, NetworkProbe<CheckResult> probe) {
     String what = "HTTP2 ping " + new HostPort(ping.host(), ping.port()) + ": ";
     if (request.version() != HttpVersion.HTTP_2) {
       probe.end(CheckResult.critical(what + "the server does not offer HTTP/2"));

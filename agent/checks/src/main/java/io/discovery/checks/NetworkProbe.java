@@ -1,33 +1,29 @@
 package io.discovery.checks;
 
 import io.vertx.core.Context;
-import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClientRequest;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a network check. It ends once, by a result, by its timeout or by a cancellation, and
- * then releases its connection. Confined to one Vert.x context.
+ * One run of a network check, or one request. It ends once, by a result, by its timeout or by a
+ * cancellation, and then releases its connection. Confined to one Vert.x context.
+ *
+ * @param <R> the type of its result
  */
-final class NetworkProbe implements CheckRun {
-  private final Vertx vertx;
+final class NetworkProbe<R> implements CheckRun {
   private final Context context;
-  private final Consumer<CheckResult> done;
+  private final Consumer<R> done;
   private final long deadline;
-  private final long timer;
-  private Supplier<CheckResult> timeoutResult = () -> CheckResult.critical("i/o timeout");
-  private @Nullable Runnable release;
+  private long timer = -1;
+  private Runnable release = () -> {};
   private boolean over;
 
-  /** Called on the context. */
-  NetworkProbe(Vertx vertx, Context context, Duration timeout, Consumer<CheckResult> done) {
-    this.vertx = vertx;
+  NetworkProbe(Context context, Duration timeout, Consumer<R> done) {
     this.context = context;
     this.done = done;
     this.deadline = System.nanoTime() + timeout.toNanos();
-    this.timer = vertx.setTimer(Math.max(1, timeout.toMillis()), _ -> end(timeoutResult.get()));
   }
 
   Context context() {
@@ -43,9 +39,15 @@ final class NetworkProbe implements CheckRun {
     return Math.clamp((deadline - System.nanoTime()) / 1_000_000, 1, Integer.MAX_VALUE);
   }
 
-  /** Sets the result for the case that the timeout expires from now on. */
-  void onTimeout(Supplier<CheckResult> result) {
-    timeoutResult = result;
+  /**
+   * Sets the result for the case that the timeout expires from now on. Every run calls this before
+   * it first waits.
+   */
+  void onTimeout(Supplier<R> result) {
+    if (!over) {
+      context.owner().cancelTimer(timer);
+      timer = context.owner().setTimer(remaining(), _ -> end(result.get()));
+    }
   }
 
   /** Sets what releases the connection at the end; runs it at once if the run has ended. */
@@ -57,7 +59,15 @@ final class NetworkProbe implements CheckRun {
     }
   }
 
-  void end(CheckResult result) {
+  /** The same for the connection of a request. */
+  void closeAtEnd(HttpClientRequest request) {
+    releaseAtEnd(
+        () -> {
+          var _ = request.connection().close();
+        });
+  }
+
+  void end(R result) {
     if (finish()) {
       done.accept(result);
     }
@@ -68,10 +78,8 @@ final class NetworkProbe implements CheckRun {
       return false;
     }
     over = true;
-    vertx.cancelTimer(timer);
-    if (release != null) {
-      release.run();
-    }
+    context.owner().cancelTimer(timer);
+    release.run();
     return true;
   }
 

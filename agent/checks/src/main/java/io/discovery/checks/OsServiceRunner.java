@@ -1,6 +1,7 @@
 package io.discovery.checks;
 
 import io.discovery.catalog.CheckStatus;
+import io.discovery.document.Durations;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ final class OsServiceRunner {
       case ProcessResult.Exited exited -> unknown(unit, exited.output().strip());
       case ProcessResult.NotStarted not -> unknown(unit, not.why());
       case ProcessResult.TimedOut late ->
-          CheckResult.critical("Timed out (" + GoDuration.text(late.after()) + ") running check");
+          CheckResult.critical("Timed out (" + Durations.format(late.after()) + ") running check");
     };
   }
 

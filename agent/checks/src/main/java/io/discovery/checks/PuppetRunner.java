@@ -48,7 +48,7 @@ final class PuppetRunner {
     this.defaultDirectory = defaultDirectory;
   }
 
-  void run(CheckKind.Puppet puppet, NetworkProbe probe) {
+  void run(CheckKind.Puppet puppet, NetworkProbe<CheckResult> probe) {
     String directory = puppet.stateDirectory();
     try {
       Path where = directory.isEmpty() ? defaultDirectory : Path.of(directory);
@@ -60,7 +60,7 @@ final class PuppetRunner {
     }
   }
 
-  private static void read(Path directory, Duration maxAge, NetworkProbe probe) {
+  private static void read(Path directory, Duration maxAge, NetworkProbe<CheckResult> probe) {
     CheckResult result =
         PuppetVerdict.evaluate(readState(directory), maxAge, System.currentTimeMillis() / 1000);
     probe.context().runOnContext(_ -> probe.end(result));

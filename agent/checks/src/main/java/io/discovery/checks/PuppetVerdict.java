@@ -1,6 +1,7 @@
 package io.discovery.checks;
 
 import io.discovery.catalog.CheckStatus;
+import io.discovery.document.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -87,7 +88,7 @@ final class PuppetVerdict {
     if (!failures.isEmpty() || stale) {
       StringBuilder text = new StringBuilder(when);
       if (stale) {
-        text.append(" is older than max_age ").append(GoDuration.text(maxAge));
+        text.append(" is older than max_age ").append(Durations.format(maxAge));
         text.append(failures.isEmpty() ? "" : " and");
       }
       if (!failures.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.discovery.checks;
 
 import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.Sha256;
 import io.discovery.catalog.ShellWords;
 import io.discovery.localstate.definition.CheckKind;
 import java.io.IOException;
@@ -11,8 +12,6 @@ import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
 
@@ -128,10 +127,6 @@ final class ResolverDiagnosis {
   }
 
   private static String sha256(byte[] content) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // every runtime has it
-    }
+    return HexFormat.of().formatHex(Sha256.of(content));
   }
 }

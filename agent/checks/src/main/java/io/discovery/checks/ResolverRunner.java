@@ -1,6 +1,7 @@
 package io.discovery.checks;
 
 import io.discovery.catalog.CheckStatus;
+import io.discovery.document.Durations;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.runtime.Threads;
 import java.net.InetAddress;
@@ -66,7 +67,7 @@ final class ResolverRunner implements CheckRun {
       case ProcessResult.Exited exited when exited.code() == NOT_FOUND ->
           failed(name + " does not resolve");
       case ProcessResult.TimedOut late ->
-          failed(name + " does not resolve within " + GoDuration.text(late.after()));
+          failed(name + " does not resolve within " + Durations.format(late.after()));
       case ProcessResult.Exited exited -> untested(exited.output().strip());
       case ProcessResult.NotStarted not -> untested(not.why());
     }

@@ -1,6 +1,7 @@
 package io.discovery.checks;
 
 import io.discovery.catalog.CheckStatus;
+import io.discovery.document.Durations;
 import io.discovery.document.secret.CommandLine;
 import io.discovery.document.secret.Redactor;
 import io.discovery.localstate.definition.CheckDefinition;
@@ -37,7 +38,7 @@ final class ScriptRunner {
       case ProcessResult.Exited exited -> new CheckResult(status(exited.code()), exited.output());
       case ProcessResult.NotStarted not -> CheckResult.critical(not.why());
       case ProcessResult.TimedOut late -> {
-        String message = "Timed out (" + GoDuration.text(late.after()) + ") running check";
+        String message = "Timed out (" + Durations.format(late.after()) + ") running check";
         yield CheckResult.critical(
             late.output().isEmpty() ? message : message + "\n\n" + late.output());
       }

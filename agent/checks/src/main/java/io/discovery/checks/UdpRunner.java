@@ -37,27 +37,23 @@ final class UdpRunner {
     this.resolver = resolver;
   }
 
-  void run(CheckKind.Udp udp, NetworkProbe probe) {
-    probe.onTimeout(() -> failed(DialFailure.resolvingLate(udp.host())));
+  void run(CheckKind.Udp udp, NetworkProbe<CheckResult> probe) {
+    probe.onTimeout(() -> CheckResult.critical(DialFailure.resolvingLate(udp.host())));
     resolver
         .resolve(probe.context(), udp.host())
         .onSuccess(addresses -> new Run(udp, addresses, probe).next())
-        .onFailure(e -> probe.end(failed(DialFailure.resolving(udp.host(), e))));
-  }
-
-  private static CheckResult failed(Throwable why) {
-    return CheckResult.critical(String.valueOf(why.getMessage()));
+        .onFailure(e -> probe.end(CheckResult.critical(DialFailure.resolving(udp.host(), e))));
   }
 
   /** One run, which tries the addresses in turn until one does not refuse. */
   private final class Run {
     private final CheckKind.Udp udp;
     private final List<InetAddress> addresses;
-    private final NetworkProbe probe;
+    private final NetworkProbe<CheckResult> probe;
     private final String target;
     private int tried;
 
-    Run(CheckKind.Udp udp, List<InetAddress> addresses, NetworkProbe probe) {
+    Run(CheckKind.Udp udp, List<InetAddress> addresses, NetworkProbe<CheckResult> probe) {
       this.udp = udp;
       this.addresses = addresses;
       this.probe = probe;

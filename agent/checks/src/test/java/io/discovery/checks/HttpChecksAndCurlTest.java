@@ -176,22 +176,19 @@ class HttpChecksAndCurlTest {
     HttpRequest request;
     try {
       request =
-          HttpRunner.request(
+          HttpCheck.request(
               new CheckKind.Http(HttpUrl.of(url), "GET", Headers.NONE, Secret.EMPTY, false));
     } catch (URISyntaxException e) {
       return "refused";
     }
-    HttpSender sender = new HttpSender(vertx, new Dialer(this::here));
-    CompletableFuture<CheckResult> done = new CompletableFuture<>();
+    Dialer dialer = new Dialer(vertx, this::here);
+    CompletableFuture<HttpResult> done = new CompletableFuture<>();
     Context context = vertx.getOrCreateContext();
-    context.runOnContext(
-        _ ->
-            sender.send(
-                request,
-                new NetworkProbe(vertx, context, Duration.ofSeconds(50), done::complete),
-                HttpChecksAndCurlTest::unredacted));
-    CheckResult result = done.get(60, TimeUnit.SECONDS);
-    sender.close();
+    NetworkProbe<HttpResult> probe =
+        new NetworkProbe<>(context, Duration.ofSeconds(50), done::complete);
+    context.runOnContext(_ -> new HttpSender(dialer, request, probe).send());
+    CheckResult result = unredacted(done.get(60, TimeUnit.SECONDS));
+    dialer.close();
     return result.output();
   }
 

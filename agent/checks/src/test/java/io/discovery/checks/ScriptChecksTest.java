@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.CheckStatus;
+import io.discovery.document.Durations;
 import io.discovery.localstate.CheckOutput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -210,7 +211,7 @@ class ScriptChecksTest {
     CheckResult result = ScriptRunner.evaluate(late);
     assertEquals(CheckStatus.CRITICAL, result.status());
     assertEquals(
-        "Timed out (%s) running check\n\n%d\n".formatted(GoDuration.text(late.after()), session),
+        "Timed out (%s) running check\n\n%d\n".formatted(Durations.format(late.after()), session),
         result.output());
   }
 
@@ -323,10 +324,10 @@ class ScriptChecksTest {
 
   @Test
   void durationsAreWrittenAsInGo() {
-    assertEquals("30s", GoDuration.text(Duration.ofSeconds(30)));
-    assertEquals("1m30s", GoDuration.text(Duration.ofSeconds(90)));
-    assertEquals("1h0m0s", GoDuration.text(Duration.ofHours(1)));
-    assertEquals("1.5s", GoDuration.text(Duration.ofMillis(1500)));
-    assertEquals("250ms", GoDuration.text(Duration.ofMillis(250)));
+    assertEquals("30s", Durations.format(Duration.ofSeconds(30)));
+    assertEquals("1m30s", Durations.format(Duration.ofSeconds(90)));
+    assertEquals("1h0m0s", Durations.format(Duration.ofHours(1)));
+    assertEquals("1.5s", Durations.format(Duration.ofMillis(1500)));
+    assertEquals("250ms", Durations.format(Duration.ofMillis(250)));
   }
 }

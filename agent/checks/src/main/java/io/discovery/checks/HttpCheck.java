@@ -8,26 +8,18 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Sends a request: 2xx passes, 429 (RFC 6585, too many requests) warns, anything else is critical,
- * unless the check expects another status. Every machine can read the output, so it has no secret
- * of the request, even if the server repeats it.
+ * The request of a check and its result: 2xx passes, 429 (RFC 6585, too many requests) warns,
+ * anything else is critical, unless the check expects another status. Every machine can read the
+ * output, so it has no secret of the request, even if the server repeats it.
  */
-final class HttpRunner {
+final class HttpCheck {
   /** How many bytes of the body are searched for an expected text. */
   private static final int MAX_SEARCHED_BYTES = 64 * 1024;
 
   private static final Map<String, String> DEFAULT_HEADERS =
       Map.of("User-Agent", "Discovery Health Check", "Accept", "text/plain, text/*, */*");
 
-  private final HttpSender sender;
-
-  HttpRunner(HttpSender sender) {
-    this.sender = sender;
-  }
-
-  void run(CheckKind.Http http, NetworkProbe probe) {
-    sender.send(request(http), probe, result -> evaluate(http, result));
-  }
+  private HttpCheck() {}
 
   static HttpRequest request(CheckKind.Http http) {
     return new HttpRequest(
@@ -41,7 +33,7 @@ final class HttpRunner {
         http.expectBody().isEmpty() ? CheckOutput.MAX_BYTES : MAX_SEARCHED_BYTES);
   }
 
-  private static CheckResult evaluate(CheckKind.Http http, HttpResult result) {
+  static CheckResult evaluate(CheckKind.Http http, HttpResult result) {
     Redactor redactor = http.url().redactor().with(http.header()).with(http.body());
     return switch (result) {
       case HttpResult.Answered answer -> evaluate(http, answer, redactor);
