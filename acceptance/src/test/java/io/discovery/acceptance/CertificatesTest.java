@@ -171,7 +171,7 @@ class CertificatesTest {
       int before = renewals(servers.all().getFirst());
       authority.issue(certname(1));
       Eventually.awaitTrue(
-          "the new certificate is in force", () -> renewals(servers.all().getFirst()) > before);
+          "the new certificate is in effect", () -> renewals(servers.all().getFirst()) > before);
       Eventually.awaitTrue("requests succeed", () -> done.get() > then + SERVERS);
     }
     over.set(true);
@@ -182,7 +182,7 @@ class CertificatesTest {
   }
 
   private static int renewals(Agent agent) {
-    return agent.logged().split("certificates in force", -1).length;
+    return agent.logged().split("certificates in effect", -1).length;
   }
 
   private void revokeServer(Servers servers) throws IOException {

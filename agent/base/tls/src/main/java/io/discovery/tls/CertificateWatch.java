@@ -111,7 +111,7 @@ public final class CertificateWatch implements AutoCloseable {
   }
 
   private static void logInEffect(Tls port) {
-    LOG.log(System.Logger.Level.INFO, "certificates in force " + port);
+    LOG.log(System.Logger.Level.INFO, "certificates in effect " + port);
   }
 
   private void read(TlsFiles files, List<Tls> using) {
@@ -128,7 +128,7 @@ public final class CertificateWatch implements AutoCloseable {
       if (!why.equals(failures.put(files, why))) {
         LOG.log(
             System.Logger.Level.WARNING,
-            "certificates not renewed: " + why + "; the previous certificates stay in force");
+            "certificates not renewed: " + why + "; the previous certificates stay in effect");
       }
     }
   }

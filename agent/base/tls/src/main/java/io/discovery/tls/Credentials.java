@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -57,25 +58,39 @@ public final class Credentials {
   private final List<X509CRL> revocations;
   private final String revokedDigest;
 
-  private Credentials(
-      TlsSettings settings,
-      SSLContext context,
-      KeyManager[] keys,
-      @Nullable PeerVerifier verifier,
-      String description,
-      List<X509Certificate> authorities,
-      List<X509CRL> listsInFile,
-      List<X509CRL> revocations,
-      String revokedDigest) {
-    this.listsInFile = List.copyOf(listsInFile);
-    this.revocations = List.copyOf(revocations);
-    this.authorities = List.copyOf(authorities);
-    this.revokedDigest = revokedDigest;
+  Credentials(TlsSettings settings, TlsFiles.Contents contents, RevocationLists downloaded)
+      throws IOException {
     this.settings = settings;
-    this.context = context;
-    this.keys = keys;
-    this.verifier = verifier;
-    this.description = description;
+    TlsFiles files = settings.files();
+    try {
+      List<X509Certificate> own =
+          files.certificate().isEmpty()
+              ? List.of()
+              : certificates("cert_file", files.certificate(), contents.certificate());
+      keys = own.isEmpty() ? new KeyManager[0] : keys(files, contents, own);
+      List<X509Certificate> listed = new ArrayList<>();
+      for (Buffer each : contents.authorities()) {
+        listed.addAll(certificates("ca_file", files.authorities(), each));
+      }
+      listsInFile = List.copyOf(revocations(files, contents.revocations(), listed));
+      List<X509CRL> lists =
+          Stream.concat(listsInFile.stream(), downloaded.signedBy(listed).stream()).toList();
+      listed.removeIf(one -> lists.stream().anyMatch(list -> list.isRevoked(one)));
+      revocations = lists;
+      authorities = List.copyOf(listed);
+      verifier =
+          files.authorities().isEmpty()
+              ? null
+              : new PeerVerifier(
+                  pathVerifier(authorities), lists, requiresLists(settings), settings.names());
+      context = context(keys, verifier);
+      checkSuites(settings.cipherSuites(), context);
+      SortedSet<String> revoked = RevocationLists.revoked(lists);
+      description = describe(own, authorities, revoked.size());
+      revokedDigest = RevocationLists.digest(revoked);
+    } catch (GeneralSecurityException e) {
+      throw new IOException("certificates cannot be used: " + e.getMessage(), e);
+    }
   }
 
   /**
@@ -84,55 +99,17 @@ public final class Credentials {
    * @throws IOException with the problem and its remedy
    */
   public static Credentials read(TlsSettings settings) throws IOException {
-    return of(settings, settings.files().read(), RevocationLists.NONE);
+    return new Credentials(settings, settings.files().read(), RevocationLists.NONE);
   }
 
-  static Credentials of(
-      TlsSettings settings, TlsFiles.Contents contents, RevocationLists downloaded)
-      throws IOException {
-    TlsFiles files = settings.files();
-    try {
-      List<X509Certificate> own =
-          files.certificate().isEmpty()
-              ? List.of()
-              : certificates("cert_file", files.certificate(), contents.certificate());
-      KeyManager[] keys = own.isEmpty() ? new KeyManager[0] : keys(files, contents, own);
-      List<X509Certificate> authorities = new ArrayList<>();
-      for (Buffer each : contents.authorities()) {
-        authorities.addAll(certificates("ca_file", files.authorities(), each));
-      }
-      List<X509CRL> inFile = revocations(files, contents.revocations(), authorities);
-      List<X509CRL> revocations = new ArrayList<>(inFile);
-      revocations.addAll(downloaded.signedBy(authorities));
-      authorities.removeIf(one -> revocations.stream().anyMatch(list -> list.isRevoked(one)));
-      PeerVerifier verifier =
-          files.authorities().isEmpty()
-              ? null
-              : new PeerVerifier(
-                  pathVerifier(authorities),
-                  revocations,
-                  requiresLists(settings),
-                  settings.names());
-      SSLContext context = SSLContext.getInstance("TLS");
-      // Without a configured authority no certificate is trusted; null would trust the public
-      // authorities of the JDK.
-      context.init(
-          keys, verifier == null ? new TrustManager[0] : new TrustManager[] {verifier}, null);
-      checkSuites(settings.cipherSuites(), context);
-      SortedSet<String> revoked = RevocationLists.revoked(revocations);
-      return new Credentials(
-          settings,
-          context,
-          keys,
-          verifier,
-          describe(own, authorities, revoked.size()),
-          authorities,
-          inFile,
-          revocations,
-          RevocationLists.digest(revoked));
-    } catch (GeneralSecurityException e) {
-      throw new IOException("certificates cannot be used: " + e.getMessage(), e);
-    }
+  private static SSLContext context(KeyManager[] keys, @Nullable PeerVerifier verifier)
+      throws GeneralSecurityException {
+    SSLContext context = SSLContext.getInstance("TLS");
+    // Without a configured authority no certificate is trusted; null would trust the public
+    // authorities of the JDK.
+    context.init(
+        keys, verifier == null ? new TrustManager[0] : new TrustManager[] {verifier}, null);
+    return context;
   }
 
   private static boolean requiresLists(TlsSettings settings) {
@@ -151,9 +128,7 @@ public final class Credentials {
               all.stream().flatMap(each -> each.revocations.stream()).toList(),
               all.stream().anyMatch(each -> requiresLists(each.settings)),
               Set.of());
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, new TrustManager[] {verifier}, null);
-      return context.getSocketFactory();
+      return context(new KeyManager[0], verifier).getSocketFactory();
     } catch (GeneralSecurityException e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -318,11 +293,7 @@ public final class Credentials {
    */
   SSLEngine engineForAnyName(boolean client) {
     try {
-      SSLContext own = SSLContext.getInstance("TLS");
-      own.init(
-          keys,
-          verifier == null ? new TrustManager[0] : new TrustManager[] {verifier.withoutNames()},
-          null);
+      SSLContext own = context(keys, verifier == null ? null : verifier.withoutNames());
       SSLEngine engine = engine(own, client);
       engine.setNeedClientAuth(true);
       return engine;

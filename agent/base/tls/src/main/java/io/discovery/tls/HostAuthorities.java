@@ -41,7 +41,7 @@ public final class HostAuthorities extends X509ExtendedTrustManager {
   private static final String VARIABLE = "SSL_CERT_FILE";
 
   /** Paths of the file on Debian, Red Hat, SUSE and Alpine. */
-  private static final List<Path> DEFAULT_FILES =
+  static final List<Path> DEFAULT_FILES =
       List.of(
           Path.of("/etc/ssl/certs/ca-certificates.crt"),
           Path.of("/etc/pki/tls/certs/ca-bundle.crt"),

@@ -14,9 +14,6 @@ import javax.net.ssl.SSLSocketFactory;
  * that the user gives: most certificates do not contain 127.0.0.1.
  */
 public final class HttpsConnections extends SSLSocketFactory {
-  /** Files with the trusted authorities of a host, on Debian and on Red Hat. */
-  private static final List<String> SYSTEM_AUTHORITIES =
-      List.of("/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt");
 
   private final SSLSocketFactory factory;
   private final String name;
@@ -43,9 +40,9 @@ public final class HttpsConnections extends SSLSocketFactory {
   }
 
   private static String systemAuthorities() throws IOException {
-    for (String each : SYSTEM_AUTHORITIES) {
-      if (Files.isReadable(Path.of(each))) {
-        return each;
+    for (Path each : HostAuthorities.DEFAULT_FILES) {
+      if (Files.isReadable(each)) {
+        return each.toString();
       }
     }
     throw new IOException(

@@ -3,6 +3,7 @@ package io.discovery.tls;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -28,17 +29,24 @@ public record PeerCertificate(String certname, String role, String authRole) {
    * connection.
    */
   public static @Nullable PeerCertificate of(Channel channel) {
+    X509Certificate[] chain = chain(channel);
+    return chain == null
+        ? null
+        : new PeerCertificate(
+            CertificateNames.principal(chain[0]),
+            extension(chain[0], PP_ROLE),
+            extension(chain[0], PP_AUTH_ROLE));
+  }
+
+  /** Returns the certificates that the peer has sent, its own first; null if there is none. */
+  static X509Certificate @Nullable [] chain(Channel channel) {
     SslHandler handler = channel.pipeline().get(SslHandler.class);
     if (handler == null) {
       return null;
     }
     try {
-      X509Certificate leaf =
-          (X509Certificate) handler.engine().getSession().getPeerCertificates()[0];
-      return new PeerCertificate(
-          CertificateNames.principal(leaf),
-          extension(leaf, PP_ROLE),
-          extension(leaf, PP_AUTH_ROLE));
+      Certificate[] chain = handler.engine().getSession().getPeerCertificates();
+      return Arrays.copyOf(chain, chain.length, X509Certificate[].class);
     } catch (SSLPeerUnverifiedException e) {
       return null;
     }

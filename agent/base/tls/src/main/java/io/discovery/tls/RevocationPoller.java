@@ -108,7 +108,7 @@ public final class RevocationPoller implements AutoCloseable {
       if (!why.equals(failure)) {
         LOG.log(
             System.Logger.Level.WARNING,
-            "revocation lists not updated " + why + "; the last ones stay in force");
+            "revocation lists not updated " + why + "; the last ones stay in effect");
       }
       failure = why;
     }
@@ -196,7 +196,7 @@ public final class RevocationPoller implements AutoCloseable {
     if (!now.equals(lists)) {
       for (Tls each : ports) {
         each.revoke(now);
-        LOG.log(System.Logger.Level.INFO, "revocation lists of crl_url in force " + each);
+        LOG.log(System.Logger.Level.INFO, "revocation lists of crl_url in effect " + each);
       }
       lists = now;
     }

@@ -1,5 +1,6 @@
 package io.discovery.tls;
 
+import io.discovery.os.Failures;
 import io.discovery.runtime.Threads;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.NotSslRecordException;
@@ -10,13 +11,11 @@ import java.nio.channels.ClosedChannelException;
 import java.security.SignatureException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.PKIXReason;
 import java.security.cert.X509Certificate;
-import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,8 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLPeerUnverifiedException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * TLS on one port, with the certificates that are currently in effect. Any thread, unless stated
@@ -61,12 +58,12 @@ public final class Tls {
   private RevocationLists downloaded = RevocationLists.NONE;
   private volatile String revokedDigest;
 
-  private Tls(String port, TlsSettings settings, TlsFiles.Contents lastRead, Credentials inEffect) {
+  private Tls(String port, TlsSettings settings) throws IOException {
     this.port = port;
     this.settings = settings;
-    this.lastRead = lastRead;
-    this.inEffect = inEffect;
+    lastRead = settings.files().read();
     lastValid = lastRead;
+    inEffect = new Credentials(settings, lastRead, downloaded);
     revokedDigest = inEffect.revokedDigest();
   }
 
@@ -77,9 +74,7 @@ public final class Tls {
    * @throws IOException with the problem and its remedy
    */
   public static Tls read(String port, TlsSettings settings) throws IOException {
-    TlsFiles.Contents contents = settings.files().read();
-    return new Tls(
-        port, settings, contents, Credentials.of(settings, contents, RevocationLists.NONE));
+    return new Tls(port, settings);
   }
 
   /** Returns the settings of the port. */
@@ -129,7 +124,7 @@ public final class Tls {
    * ended.
    */
   public static Set<String> names(Channel channel) {
-    X509Certificate[] chain = peerCertificates(channel.pipeline().get(SslHandler.class));
+    X509Certificate[] chain = PeerCertificate.chain(channel);
     return chain == null ? Set.of() : CertificateNames.all(chain[0]);
   }
 
@@ -159,10 +154,7 @@ public final class Tls {
 
   /** Describes a failed handshake for operators. */
   private static String reason(Throwable failure) {
-    Throwable root = failure;
-    while (root.getCause() != null) {
-      root = root.getCause();
-    }
+    Throwable root = Failures.rootCause(failure);
     return switch (root) {
       case NotSslRecordException _ ->
           "it does not speak TLS, which this port requires; configure its certificates and"
@@ -182,33 +174,12 @@ public final class Tls {
   }
 
   /**
-   * Returns the name in the peer's certificate, or null if it has sent none. Called on the
-   * connection's event loop, once something was read from the connection.
-   */
-  public @Nullable String principal(Channel channel) {
-    X509Certificate[] chain = peerCertificates(channel.pipeline().get(SslHandler.class));
-    return chain == null ? null : CertificateNames.principal(chain[0]);
-  }
-
-  /**
    * Returns whether the peer's certificate is that of a server, which has one of the expected
    * names. Called on the connection's event loop, once something was read from the connection.
    */
   public boolean namesServer(Channel channel) {
-    X509Certificate[] chain = peerCertificates(channel.pipeline().get(SslHandler.class));
+    X509Certificate[] chain = PeerCertificate.chain(channel);
     return chain != null && inEffect.isExpected(chain[0]);
-  }
-
-  private static X509Certificate @Nullable [] peerCertificates(@Nullable SslHandler handler) {
-    if (handler == null) {
-      return null;
-    }
-    try {
-      Certificate[] chain = handler.engine().getSession().getPeerCertificates();
-      return Arrays.copyOf(chain, chain.length, X509Certificate[].class);
-    } catch (SSLPeerUnverifiedException e) {
-      return null;
-    }
   }
 
   /**
@@ -232,7 +203,7 @@ public final class Tls {
   }
 
   private void use(TlsFiles.Contents files, RevocationLists lists) throws IOException {
-    inEffect = Credentials.of(settings, files, lists);
+    inEffect = new Credentials(settings, files, lists);
     lastValid = files;
     downloaded = lists;
     open.forEach(this::verifyAgain);
@@ -260,7 +231,7 @@ public final class Tls {
   /** Closes the connection if its certificate would be refused now. */
   private void verifyAgain(Channel channel) {
     SslHandler handler = channel.pipeline().get(SslHandler.class);
-    X509Certificate[] chain = peerCertificates(handler);
+    X509Certificate[] chain = PeerCertificate.chain(channel);
     if (handler == null || chain == null) {
       return;
     }

@@ -3,9 +3,10 @@ package io.discovery.tls;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.os.NettyChannels;
+import io.netty.channel.Channel;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,8 +60,8 @@ class TlsTest {
                 .createNetServer()
                 .connectHandler(
                     socket -> {
-                      var channel = ((NetSocketInternal) socket).channelHandlerContext().channel();
-                      socket.handler(_ -> socket.write("you are " + tls.principal(channel)));
+                      var channel = NettyChannels.of(socket);
+                      socket.handler(_ -> socket.write("you are " + certname(channel)));
                       tls.answer(channel, refused::add);
                     })
                 .listen(0, "127.0.0.1")
@@ -89,7 +90,7 @@ class TlsTest {
                   connected.complete(opened);
                   return;
                 }
-                var channel = ((NetSocketInternal) opened).channelHandlerContext().channel();
+                var channel = NettyChannels.of(opened);
                 var _ =
                     tls.secureOutgoing(channel)
                         .thenAccept(
@@ -259,5 +260,10 @@ class TlsTest {
     assertEquals(
         "the certificate of a.test is revoked",
         refusalOf(CredentialsTest.settings(withoutRevocations)));
+  }
+
+  private static @Nullable String certname(Channel channel) {
+    PeerCertificate peer = PeerCertificate.of(channel);
+    return peer == null ? null : peer.certname();
   }
 }
