@@ -62,20 +62,12 @@ public final class DnsServer implements MetricValues.Source, AutoCloseable {
    * @throws IOException if a socket cannot be created
    */
   public void start() throws IOException {
+    ListenerContext shared = new ListenerContext(catalog, settings, counters, deferred, transfers);
     try {
       for (InetAddress address : addresses) {
         InetSocketAddress at = new InetSocketAddress(address, port);
-        datagrams.add(UdpListener.bind(at, catalog, deferred, transfers, settings, counters));
-        streams.add(
-            TcpListener.bind(
-                vertx,
-                at,
-                catalog,
-                deferred,
-                transfers,
-                settings,
-                counters,
-                TcpListener.IDLE_MILLIS));
+        datagrams.add(UdpListener.bind(at, shared));
+        streams.add(TcpListener.bind(vertx, at, shared, TcpListener.IDLE_MILLIS));
       }
     } catch (IOException e) {
       close();

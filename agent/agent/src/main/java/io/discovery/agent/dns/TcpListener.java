@@ -1,14 +1,12 @@
 package io.discovery.agent.dns;
 
 import io.discovery.dns.DnsResponder;
-import io.discovery.dns.DnsSettings;
 import io.discovery.dns.Transport;
 import io.discovery.os.AcceptLimit;
 import io.discovery.os.ConnectionLimit;
 import io.discovery.os.NettyChannels;
 import io.discovery.os.OpenFiles;
 import io.discovery.os.RefusalLog;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -59,12 +57,9 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
   private static final long TIMEOUT_MILLIS = 5_000;
 
   private final InetSocketAddress at;
-  private final DnsCatalog catalog;
-  private final DeferredQueries deferred;
-  private final @Nullable ZoneTransfers transfers;
+  private final ListenerContext shared;
   private final DnsResponder responder;
   private final long idleMillis;
-  private final DnsCounters counters;
   private final ByteBuffer answer = ByteBuffer.allocate(DnsResponder.MAX_TCP);
 
   /** Sorted by their last complete query, longest idle first. */
@@ -74,44 +69,25 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
       new ConnectionLimit<>(MAX_CONNECTIONS, MAX_CONNECTIONS);
   private final RefusalLog closed = new RefusalLog(LOG, "idle dns connection closed");
 
-  private @Nullable Vertx host;
-
   /** Timer that closes idle connections; -1 without connections. */
   private long timer = -1;
 
   private long seed = System.nanoTime();
   private volatile int port;
 
-  private TcpListener(
-      InetSocketAddress at,
-      DnsCatalog catalog,
-      DeferredQueries deferred,
-      @Nullable ZoneTransfers transfers,
-      DnsSettings settings,
-      DnsCounters counters,
-      long idleMillis) {
-    this.counters = counters;
+  private TcpListener(InetSocketAddress at, ListenerContext shared, long idleMillis) {
+
     this.at = at;
-    this.catalog = catalog;
-    this.deferred = deferred;
-    this.transfers = transfers;
-    this.responder = new DnsResponder(settings, deferred.forwards());
+    this.shared = shared;
+    this.responder = shared.newResponder();
     this.idleMillis = idleMillis;
   }
 
   static TcpListener bind(
-      Vertx vertx,
-      InetSocketAddress at,
-      DnsCatalog catalog,
-      DeferredQueries deferred,
-      @Nullable ZoneTransfers transfers,
-      DnsSettings settings,
-      DnsCounters counters,
-      long idleMillis)
+      Vertx vertx, InetSocketAddress at, ListenerContext shared, long idleMillis)
       throws IOException {
-    TcpListener listener =
-        new TcpListener(at, catalog, deferred, transfers, settings, counters, idleMillis);
-    listener.host = vertx;
+    TcpListener listener = new TcpListener(at, shared, idleMillis);
+
     try {
       await(vertx.deployVerticle(listener));
     } catch (ExecutionException e) {
@@ -187,38 +163,42 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
    * response is sent to the connection later.
    */
   @Nullable Buffer respond(ByteBuffer query, TcpConnection connection) {
+    ZoneTransfers transfers = shared.transfers();
     if (transfers != null && transfers.answer(query, connection.client(), transfer(connection))) {
       return Buffer.buffer();
     }
     int begin = query.position();
     answer.clear();
     int length =
-        responder.respond(catalog, query, answer, Transport.TCP, seed++, connection.client());
+        responder.respond(
+            shared.catalog(), query, answer, Transport.TCP, seed++, connection.client());
     if (length < 0) {
-      Context loop = vertx.getOrCreateContext();
-      deferred.add(
-          query.position(begin),
-          length == DnsResponder.FOREIGN ? null : responder,
-          connection.client(),
-          Transport.TCP,
-          response -> {
-            Buffer framed = framed(response.array(), response.limit());
-            loop.runOnContext(_ -> connection.send(framed));
-          });
+
+      shared
+          .deferred()
+          .add(
+              query.position(begin),
+              length == DnsResponder.FOREIGN ? null : responder,
+              connection.client(),
+              Transport.TCP,
+              response -> {
+                Buffer framed = framed(response.array(), response.limit());
+                context.runOnContext(_ -> connection.send(framed));
+              });
       return Buffer.buffer();
     }
     if (length == 0) {
-      counters.dropped(Transport.TCP);
+      shared.counters().dropped(Transport.TCP);
       return null;
     }
-    counters.answered(Transport.TCP, answer);
+    shared.counters().answered(Transport.TCP, answer);
     return framed(answer.array(), length);
   }
 
   /** Sends the messages of a zone transfer, from any thread. */
   private Function<byte[], CompletableFuture<?>> transfer(TcpConnection connection) {
     return message -> {
-      counters.answered(Transport.TCP, ByteBuffer.wrap(message));
+      shared.counters().answered(Transport.TCP, ByteBuffer.wrap(message));
       Buffer framed = framed(message, message.length);
       Promise<Void> written = Promise.promise();
       context.runOnContext(_ -> connection.send(framed).onComplete(written));
@@ -242,10 +222,7 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
 
   @Override
   public void close() {
-    Vertx vertx = host;
-    if (vertx == null || deploymentID() == null) {
-      return;
-    }
+
     try {
       await(vertx.undeploy(deploymentID()));
     } catch (IOException | ExecutionException | TimeoutException e) {

@@ -1,7 +1,6 @@
 package io.discovery.agent.dns;
 
 import io.discovery.dns.DnsResponder;
-import io.discovery.dns.DnsSettings;
 import io.discovery.dns.Transport;
 import io.discovery.os.DatagramBatch;
 import io.discovery.runtime.Threads;
@@ -41,10 +40,7 @@ final class UdpListener implements AutoCloseable {
 
   private final DatagramChannel channel;
   private final InetSocketAddress address;
-  private final DnsCatalog catalog;
-  private final DeferredQueries deferred;
-  private final @Nullable ZoneTransfers transfers;
-  private final DnsCounters counters;
+  private final ListenerContext shared;
   private final DnsResponder responder;
   private volatile @Nullable Thread thread;
 
@@ -62,31 +58,15 @@ final class UdpListener implements AutoCloseable {
   private boolean batchRequested;
   private long seed = System.nanoTime();
 
-  private UdpListener(
-      DatagramChannel channel,
-      InetSocketAddress address,
-      DnsCatalog catalog,
-      DeferredQueries deferred,
-      @Nullable ZoneTransfers transfers,
-      DnsSettings settings,
-      DnsCounters counters) {
-    this.counters = counters;
+  private UdpListener(DatagramChannel channel, InetSocketAddress address, ListenerContext shared) {
+
     this.channel = channel;
     this.address = address;
-    this.catalog = catalog;
-    this.deferred = deferred;
-    this.transfers = transfers;
-    this.responder = new DnsResponder(settings, deferred.forwards());
+    this.shared = shared;
+    this.responder = shared.newResponder();
   }
 
-  static UdpListener bind(
-      InetSocketAddress at,
-      DnsCatalog catalog,
-      DeferredQueries deferred,
-      @Nullable ZoneTransfers transfers,
-      DnsSettings settings,
-      DnsCounters counters)
-      throws IOException {
+  static UdpListener bind(InetSocketAddress at, ListenerContext shared) throws IOException {
     DatagramChannel channel =
         DatagramChannel.open(
             at.getAddress() instanceof Inet4Address
@@ -96,7 +76,7 @@ final class UdpListener implements AutoCloseable {
       channel.setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BUFFER);
       channel.bind(at);
       InetSocketAddress bound = (InetSocketAddress) channel.getLocalAddress();
-      return new UdpListener(channel, bound, catalog, deferred, transfers, settings, counters);
+      return new UdpListener(channel, bound, shared);
     } catch (BindException e) {
       channel.close();
       throw ListenFailure.of("udp", at, e);
@@ -199,15 +179,16 @@ final class UdpListener implements AutoCloseable {
 
   /** Writes the answer to a query and counts it; returns as {@link DnsResponder#respond}. */
   private int respond(ByteBuffer query, ByteBuffer answer, InetAddress sender) {
+    ZoneTransfers transfers = shared.transfers();
     byte[] forSecondary = transfers == null ? null : transfers.answer(query, sender);
     int length =
         forSecondary == null
-            ? responder.respond(catalog, query, answer, Transport.UDP, seed++, sender)
+            ? responder.respond(shared.catalog(), query, answer, Transport.UDP, seed++, sender)
             : answer.put(forSecondary).position();
     if (length > 0) {
-      counters.answered(Transport.UDP, answer);
+      shared.counters().answered(Transport.UDP, answer);
     } else if (length == 0) {
-      counters.dropped(Transport.UDP);
+      shared.counters().dropped(Transport.UDP);
     }
     return length;
   }
@@ -216,12 +197,14 @@ final class UdpListener implements AutoCloseable {
    * @param reason {@link DnsResponder#DEFERRED} or {@link DnsResponder#FOREIGN}
    */
   private void defer(ByteBuffer query, int reason, InetSocketAddress client) {
-    deferred.add(
-        query.rewind(),
-        reason == DnsResponder.FOREIGN ? null : responder,
-        client.getAddress(),
-        Transport.UDP,
-        later -> send(later, client));
+    shared
+        .deferred()
+        .add(
+            query.rewind(),
+            reason == DnsResponder.FOREIGN ? null : responder,
+            client.getAddress(),
+            Transport.UDP,
+            later -> send(later, client));
   }
 
   private void send(ByteBuffer answer, SocketAddress client) {

@@ -81,17 +81,12 @@ class DnsServerTest {
 
   private InetSocketAddress streams(long idleMillis) throws IOException {
     InetSocketAddress any = new InetSocketAddress(LOOPBACK, 0);
-    TcpListener listener =
-        TcpListener.bind(
-            vertx,
-            any,
-            catalog,
-            new DeferredQueries(
-                catalog, DnsSettings.of("home"), new DnsCounters(), new Forwarder(List.of())),
-            /* transfers= */ null,
-            DnsSettings.of("home"),
-            new DnsCounters(),
-            idleMillis);
+    DnsSettings settings = DnsSettings.of("home");
+    DnsCounters counters = new DnsCounters();
+    DeferredQueries deferred =
+        new DeferredQueries(catalog, settings, counters, new Forwarder(List.of()));
+    ListenerContext shared = new ListenerContext(catalog, settings, counters, deferred, null);
+    TcpListener listener = TcpListener.bind(vertx, any, shared, idleMillis);
     open.add(listener);
     return listener.address();
   }

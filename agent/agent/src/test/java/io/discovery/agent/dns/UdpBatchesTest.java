@@ -86,13 +86,11 @@ class UdpBatchesTest {
     DnsCatalog catalog = new Catalog();
     DnsSettings settings = DnsSettings.of("home");
     DnsCounters counters = new DnsCounters();
+    DeferredQueries deferred =
+        new DeferredQueries(catalog, settings, counters, new Forwarder(List.of()));
     return UdpListener.bind(
         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-        catalog,
-        new DeferredQueries(catalog, settings, counters, new Forwarder(List.of())),
-        /* transfers= */ null,
-        settings,
-        counters);
+        new ListenerContext(catalog, settings, counters, deferred, /* transfers= */ null));
   }
 
   private static Map<Integer, Integer> codesById(DatagramSocket client, int count)
