@@ -1,5 +1,6 @@
 package io.discovery.checks;
 
+import io.discovery.checks.process.ProcessRunner;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.os.Resolver;
@@ -104,7 +105,9 @@ public final class CheckRunners {
    * @param done as in {@link #run}
    */
   public CheckRun program(List<String> args, Duration timeout, Consumer<CheckResult> done) {
-    return processes.run(args, timeout, ending -> done.accept(ScriptRunner.evaluate(ending)));
+    Runnable kill =
+        processes.run(args, timeout, ending -> done.accept(ScriptRunner.evaluate(ending)));
+    return kill::run;
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.discovery.checks;
 
+import io.discovery.checks.process.OutputTail;
+import io.discovery.checks.process.ProcessResult;
 import io.discovery.document.secret.CommandLine;
 import io.discovery.localstate.definition.CheckKind;
 import io.vertx.core.Future;

@@ -1,6 +1,8 @@
 package io.discovery.checks;
 
 import io.discovery.catalog.CheckStatus;
+import io.discovery.checks.process.ProcessResult;
+import io.discovery.checks.process.ProcessRunner;
 import io.discovery.document.Durations;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
@@ -28,8 +30,10 @@ final class OsServiceRunner {
   CheckRun run(CheckDefinition check, CheckKind.OsService service, Consumer<CheckResult> done) {
     List<String> command = new ArrayList<>(SHOW);
     command.add(service.unit());
-    return processes.run(
-        command, check.timeout(), ending -> done.accept(evaluate(service.unit(), ending)));
+    Runnable kill =
+        processes.run(
+            command, check.timeout(), ending -> done.accept(evaluate(service.unit(), ending)));
+    return kill::run;
   }
 
   private static CheckResult evaluate(String unit, ProcessResult ending) {

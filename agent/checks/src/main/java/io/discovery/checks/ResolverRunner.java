@@ -1,6 +1,8 @@
 package io.discovery.checks;
 
 import io.discovery.catalog.CheckStatus;
+import io.discovery.checks.process.ProcessResult;
+import io.discovery.checks.process.ProcessRunner;
 import io.discovery.document.Durations;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.runtime.Threads;
@@ -57,8 +59,7 @@ final class ResolverRunner implements CheckRun {
   }
 
   private void run(List<String> command, Consumer<ProcessResult> then) {
-    CheckRun program = processes.run(command, timeout, then);
-    var _ = cancelled.thenRun(program::cancel);
+    var _ = cancelled.thenRun(processes.run(command, timeout, then));
   }
 
   private void lookedUp(ProcessResult ending) {

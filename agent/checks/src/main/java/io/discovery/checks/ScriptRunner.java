@@ -1,6 +1,8 @@
 package io.discovery.checks;
 
 import io.discovery.catalog.CheckStatus;
+import io.discovery.checks.process.ProcessResult;
+import io.discovery.checks.process.ProcessRunner;
 import io.discovery.document.Durations;
 import io.discovery.document.secret.CommandLine;
 import io.discovery.document.secret.Redactor;
@@ -21,11 +23,13 @@ final class ScriptRunner {
 
   CheckRun run(CheckDefinition check, CheckKind.Script script, Consumer<CheckResult> done) {
     int maxOutput = check.handling().outputMaxSize();
-    return processes.run(
-        script.command().reveal(),
-        check.timeout(),
-        maxOutput,
-        ending -> done.accept(redacted(evaluate(ending), script.command())));
+    Runnable kill =
+        processes.run(
+            script.command().reveal(),
+            check.timeout(),
+            maxOutput,
+            ending -> done.accept(redacted(evaluate(ending), script.command())));
+    return kill::run;
   }
 
   /** Shells and sudo repeat the command in their errors. */

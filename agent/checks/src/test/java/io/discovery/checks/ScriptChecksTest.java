@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.CheckStatus;
+import io.discovery.checks.process.ProcessResult;
+import io.discovery.checks.process.ProcessRunner;
 import io.discovery.document.Durations;
 import io.discovery.localstate.CheckOutput;
 import java.io.IOException;
@@ -42,7 +44,7 @@ class ScriptChecksTest {
 
   private CompletableFuture<ProcessResult> start(Duration timeout, String... args) {
     CompletableFuture<ProcessResult> ended = new CompletableFuture<>();
-    CheckRun _ = runner.run(List.of(args), timeout, ended::complete);
+    Runnable _ = runner.run(List.of(args), timeout, ended::complete);
     return ended;
   }
 
@@ -266,9 +268,9 @@ class ScriptChecksTest {
   @Test
   void aCancelledRunIsKilledWithItsGroup() throws Exception {
     Path pid = directory.resolve("pid");
-    CheckRun handle = runner.run(List.of("/bin/sh", "-c", longScript(pid)), LONG, _ -> {});
+    Runnable kill = runner.run(List.of("/bin/sh", "-c", longScript(pid)), LONG, _ -> {});
     long session = started(pid);
-    handle.cancel();
+    kill.run();
     Processes.await("session is empty", () -> Processes.inSession(session).isEmpty());
   }
 
@@ -285,7 +287,7 @@ class ScriptChecksTest {
       Files.createDirectory(turn);
       for (int i = 0; i < 8; i++) {
         Path pid = turn.resolve("pid" + i);
-        CheckRun _ = several.run(List.of("/bin/sh", "-c", longScript(pid)), LONG, _ -> {});
+        Runnable _ = several.run(List.of("/bin/sh", "-c", longScript(pid)), LONG, _ -> {});
         sessions.add(started(pid));
       }
       long before = System.nanoTime();
@@ -316,8 +318,8 @@ class ScriptChecksTest {
   @Test
   void aProgramDoesNotStartAfterAStop() throws Exception {
     runner.stop().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    CheckRun handle = runner.run(List.of("touch", directory + "/ran"), LONG, _ -> {});
-    handle.cancel();
+    Runnable kill = runner.run(List.of("touch", directory + "/ran"), LONG, _ -> {});
+    kill.run();
     runner.stop().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     assertFalse(Files.exists(directory.resolve("ran")));
   }

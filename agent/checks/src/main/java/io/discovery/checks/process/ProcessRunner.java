@@ -1,4 +1,4 @@
-package io.discovery.checks;
+package io.discovery.checks.process;
 
 import io.discovery.localstate.CheckOutput;
 import io.discovery.runtime.SerialExecutor;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If the agent itself is killed by SIGKILL, its programs continue until they end by themselves.
  */
-final class ProcessRunner {
+public final class ProcessRunner {
   /** Interval at which output is read while a program runs, ms; a pipe holds 64 KiB. */
   private static final long READ_EVERY = 20;
 
@@ -68,8 +68,9 @@ final class ProcessRunner {
    *
    * @param args the program's name and its arguments
    * @param done receives the result once, on the runner's thread; not called after a stop
+   * @return kills the program
    */
-  CheckRun run(List<String> args, Duration timeout, Consumer<ProcessResult> done) {
+  public Runnable run(List<String> args, Duration timeout, Consumer<ProcessResult> done) {
     return run(args, timeout, CheckOutput.MAX_BYTES, done);
   }
 
@@ -78,7 +79,8 @@ final class ProcessRunner {
    *
    * @param maxOutput how many bytes at the end of the output are kept
    */
-  CheckRun run(List<String> args, Duration timeout, int maxOutput, Consumer<ProcessResult> done) {
+  public Runnable run(
+      List<String> args, Duration timeout, int maxOutput, Consumer<ProcessResult> done) {
     used = true;
     if (stopped) {
       return () -> {};
@@ -97,7 +99,7 @@ final class ProcessRunner {
   }
 
   /** Kills every program with its session. Completes when they have ended, or soon in any case. */
-  CompletableFuture<@Nullable Void> stop() {
+  public CompletableFuture<@Nullable Void> stop() {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MAX_STOP);
     synchronized (this) {
       if (stopped) {

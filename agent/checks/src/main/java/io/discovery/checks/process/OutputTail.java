@@ -1,9 +1,9 @@
-package io.discovery.checks;
+package io.discovery.checks.process;
 
 import io.discovery.localstate.CheckOutput;
 
 /** The last bytes of an output of any length. Used by one thread. */
-final class OutputTail {
+public final class OutputTail {
   private final int maxBytes;
   private final byte[] ring;
   private long total;
@@ -11,12 +11,12 @@ final class OutputTail {
   /**
    * @param maxBytes how many bytes are kept, at most {@link CheckOutput#MAX_BYTES}
    */
-  OutputTail(int maxBytes) {
+  public OutputTail(int maxBytes) {
     this.maxBytes = maxBytes;
     this.ring = new byte[maxBytes];
   }
 
-  void add(byte[] bytes, int length) {
+  public void add(byte[] bytes, int length) {
     for (int i = Math.max(0, length - ring.length); i < length; i++) {
       ring[(int) ((total + i) % ring.length)] = bytes[i];
     }
@@ -24,7 +24,7 @@ final class OutputTail {
   }
 
   /** At most {@link CheckOutput#MAX_BYTES} of text, with a note if earlier output was cut off. */
-  String text() {
+  public String text() {
     int kept = (int) Math.min(total, ring.length);
     byte[] last = new byte[kept];
     for (int i = 0; i < kept; i++) {

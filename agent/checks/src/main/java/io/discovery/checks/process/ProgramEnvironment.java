@@ -1,4 +1,4 @@
-package io.discovery.checks;
+package io.discovery.checks.process;
 
 import io.discovery.document.secret.CommandLine;
 import io.discovery.os.FileTrust;

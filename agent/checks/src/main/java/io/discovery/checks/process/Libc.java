@@ -1,4 +1,4 @@
-package io.discovery.checks;
+package io.discovery.checks.process;
 
 import io.discovery.os.CFunction;
 import java.io.IOException;

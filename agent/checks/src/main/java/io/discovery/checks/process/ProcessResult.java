@@ -1,9 +1,9 @@
-package io.discovery.checks;
+package io.discovery.checks.process;
 
 import java.time.Duration;
 
 /** How a program ended. */
-sealed interface ProcessResult {
+public sealed interface ProcessResult {
   /** It ended by itself or by a signal (then the code is 128 plus the signal's number). */
   record Exited(int code, String output) implements ProcessResult {}
 
