@@ -18,6 +18,18 @@
   <dependencies>
     <dependency>
       <groupId>io.discovery</groupId>
+      <artifactId>discovery-git</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-notify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-migration</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
       <artifactId>discovery-server</artifactId>
     </dependency>
     <dependency>

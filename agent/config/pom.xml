@@ -13,23 +13,19 @@
   <dependencies>
     <dependency>
       <groupId>io.discovery</groupId>
+      <artifactId>discovery-backend</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-localstate</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
       <artifactId>discovery-gossip</artifactId>
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
       <artifactId>discovery-dns</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-git</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-notify</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-migration</artifactId>
     </dependency>
   </dependencies>
 </project>

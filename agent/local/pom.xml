@@ -13,6 +13,10 @@
   <dependencies>
     <dependency>
       <groupId>io.discovery</groupId>
+      <artifactId>discovery-checks</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
       <artifactId>discovery-config</artifactId>
     </dependency>
   </dependencies>

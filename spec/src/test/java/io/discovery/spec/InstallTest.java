@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -329,21 +328,15 @@ class InstallTest {
 
   @Test
   void theTypeOfTheConfigurationHasTheKeysOfTheAgent() {
-    Path source =
-        SpecPaths.MODULE.resolveSibling(
-            "agent/config/src/main/java/io/discovery/config/ConfigKeys.java");
+    // The tables of this page are generated from the agent's declarations of its keys.
+    String page = SpecPaths.read(SpecPaths.MODULE.resolveSibling("docs/configuration.md"));
     TreeSet<String> known = new TreeSet<>();
-    Matcher words =
-        Pattern.compile("(?:act\\(|live\\(|refuse\\()\\s*\"([a-z0-9_ ]+)\"")
-            .matcher(SpecPaths.read(source));
-    while (words.find()) {
-      known.addAll(List.of(words.group(1).strip().split(" ", -1)));
-    }
-    Matcher ignored =
-        Pattern.compile("new Row\\(([^,]*),")
-            .matcher(SpecPaths.read(source.resolveSibling("IgnoredKeys.java")));
-    while (ignored.find()) {
-      known.addAll(List.of(ignored.group(1).replaceAll("[\"+]", " ").strip().split("\\s+", -1)));
+    Matcher tables = Pattern.compile("(?s)<!-- keys: .*?<!-- end -->").matcher(page);
+    while (tables.find()) {
+      Matcher firstColumn = Pattern.compile("(?m)^\\| `(.*?)` \\|").matcher(tables.group());
+      while (firstColumn.find()) {
+        known.addAll(List.of(firstColumn.group(1).split("`, `", -1)));
+      }
     }
     known.removeIf(key -> key.contains("."));
     TreeSet<String> typed = new TreeSet<>();

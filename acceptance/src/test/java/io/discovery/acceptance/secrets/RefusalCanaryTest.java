@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Json;
+import io.discovery.agent.AgentSchema;
 import io.discovery.config.AgentOptions;
-import io.discovery.config.ConfigException;
-import io.discovery.config.ConfigKeys;
 import io.discovery.config.ConfigReader;
+import io.discovery.config.schema.ConfigException;
 import io.discovery.document.Keys;
 import io.discovery.localstate.definition.DefinitionParser;
 import io.discovery.localstate.definition.DefinitionSchema;
@@ -129,7 +129,7 @@ class RefusalCanaryTest {
 
   @Test
   void credentialsUnderAnyKeyOfTheConfigurationAreNotPrintedInARefusal() throws IOException {
-    for (String key : ConfigKeys.names()) {
+    for (String key : AgentSchema.ALL.names()) {
       validate(Map.of(key, Mistakes.URL));
       validate(Map.of(key, List.of(Mistakes.URL)));
     }
@@ -142,7 +142,9 @@ class RefusalCanaryTest {
     AgentOptions options = new AgentOptions();
     options.dev = true;
     options.configFiles.add(write(samples.configuration()));
-    assertEquals(List.of(), Canary.find("configuration", ConfigReader.read(options).toString()));
+    assertEquals(
+        List.of(),
+        Canary.find("configuration", ConfigReader.read(AgentSchema.ALL, options).toString()));
   }
 
   /** Returns the result as text: what was accepted, the problems and the notices. */
@@ -154,7 +156,8 @@ class RefusalCanaryTest {
   }
 
   private String validate(Object configuration) throws IOException {
-    String problems = ConfigReader.validateComplete(write(configuration)).toString();
+    String problems =
+        ConfigReader.validateComplete(AgentSchema.ALL, write(configuration)).toString();
     found.addAll(Canary.find(Mistakes.json(configuration), problems));
     return problems;
   }

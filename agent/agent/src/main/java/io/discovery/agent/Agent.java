@@ -2,9 +2,11 @@ package io.discovery.agent;
 
 import io.discovery.config.AgentConfig;
 import io.discovery.config.AgentOptions;
-import io.discovery.config.ConfigException;
 import io.discovery.config.ConfigReader;
 import io.discovery.config.LastGoodConfiguration;
+import io.discovery.config.keys.MemberKeys;
+import io.discovery.config.keys.NodeKeys;
+import io.discovery.config.schema.ConfigException;
 import io.discovery.os.FileFailure;
 import io.discovery.os.SelfExec;
 import io.discovery.os.Signals;
@@ -47,7 +49,7 @@ public final class Agent {
       err.println(e.getMessage());
       return ProcessExit.FAILED;
     }
-    Logging.toStandardError(config.logLevel(), config.logJson());
+    Logging.toStandardError(config.get(NodeKeys.LOG_LEVEL), config.get(NodeKeys.LOG_JSON));
     Attempt attempt = Attempt.of(options, config);
     // Null after the shutdown has begun.
     AtomicReference<@Nullable Attempt> current = new AtomicReference<>(attempt);
@@ -79,7 +81,7 @@ public final class Agent {
           return ProcessExit.FAILED;
         }
         attempt = next;
-        Logging.change(attempt.config().logLevel());
+        Logging.change(attempt.config().get(NodeKeys.LOG_LEVEL));
       }
     }
   }
@@ -88,7 +90,8 @@ public final class Agent {
   private record Attempt(AgentConfig config, AgentStartup startup, ProcessExit exit) {
     static Attempt of(AgentOptions options, AgentConfig config) {
       ProcessExit exit = new ProcessExit();
-      ConfigReload reloading = new ConfigReload(() -> ConfigReader.read(options), config);
+      ConfigReload reloading =
+          new ConfigReload(() -> ConfigReader.read(AgentSchema.ALL, options), config);
       return new Attempt(config, new AgentStartup(config, reloading, exit), exit);
     }
 
@@ -108,9 +111,9 @@ public final class Agent {
    */
   private static AgentConfig read(AgentOptions options) throws ConfigException {
     try {
-      return ConfigReader.read(options);
+      return ConfigReader.read(AgentSchema.ALL, options);
     } catch (ConfigException e) {
-      return LastGoodConfiguration.read(options, String.valueOf(e.getMessage()))
+      return LastGoodConfiguration.read(AgentSchema.ALL, options, String.valueOf(e.getMessage()))
           .orElseThrow(() -> e);
     }
   }
@@ -122,7 +125,7 @@ public final class Agent {
   private static @Nullable Attempt lastGoodAttempt(
       AgentOptions options, AgentConfig failed, String why) {
     return failed.refused().isEmpty()
-        ? LastGoodConfiguration.read(options, why)
+        ? LastGoodConfiguration.read(AgentSchema.ALL, options, why)
             .filter(last -> !failed.changedSince(last).isEmpty())
             .map(last -> Attempt.of(options, last))
             .orElse(null)
@@ -143,10 +146,10 @@ public final class Agent {
     // A server stays if the others need it for a quorum; a client agent always leaves.
     Runnable leave = () -> agent.leaveBySignal(!config.server());
     Signals.handle(RESTART, agent::restartBySignal);
-    if (config.gossip().leaveOnTerminate()) {
+    if (config.get(MemberKeys.LEAVE_ON_TERMINATE)) {
       Signals.handle("TERM", leave);
     }
-    if (!config.gossip().skipLeaveOnInterrupt()) {
+    if (!config.get(MemberKeys.SKIP_LEAVE_ON_INTERRUPT)) {
       Signals.handle("INT", leave);
     }
   }

@@ -2,6 +2,8 @@ package io.discovery.agent;
 
 import io.discovery.catalog.GossipKeys;
 import io.discovery.config.AgentConfig;
+import io.discovery.config.keys.MemberKeys;
+import io.discovery.config.keys.NetworkKeys;
 import io.discovery.os.HostPort;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Reply;
@@ -53,7 +55,7 @@ final class AgentAdmission {
         .connections()
         .acceptPlainServers(
             (dialed, address) ->
-                config.cluster().addresses().contains(dialed)
+                config.get(MemberKeys.SERVERS).contains(dialed)
                     || members.known().isNamed(address)
                     || backend.access().isTrusted(address)
                     || backend
@@ -73,7 +75,7 @@ final class AgentAdmission {
     return backend
         .connections()
         .call(
-            new HostPort(server.getHostAddress(), config.ports().server()).toString(),
+            new HostPort(server.getHostAddress(), config.get(NetworkKeys.SERVER_PORT)).toString(),
             new Call(Call.Method.INTRODUCE, tokens, INTRODUCTION_MILLIS, new byte[0]))
         .thenAcceptAsync(this::introduced, Threads.SHARED);
   }

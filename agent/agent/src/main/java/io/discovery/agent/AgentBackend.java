@@ -9,7 +9,7 @@ import io.discovery.backend.access.AccessControl;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.sessions.Renewals;
 import io.discovery.catalog.Node;
-import io.discovery.config.Sections;
+import io.discovery.config.schema.FollowedValues;
 import io.discovery.git.GitSync;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.notify.Notifications;
@@ -79,7 +79,7 @@ interface AgentBackend {
   @Nullable Notifications notifications();
 
   /** Takes the keys of the configuration that only servers use. Called by one thread. */
-  void use(Sections.InEffect sections);
+  void use(FollowedValues keys);
 
   /** The services that this agent registers for itself. */
   Declaration ownServices();

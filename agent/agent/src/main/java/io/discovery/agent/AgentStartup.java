@@ -8,10 +8,14 @@ import io.discovery.catalog.Node;
 import io.discovery.checks.CheckRunners;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.ConfigFile;
-import io.discovery.config.ConfigKeys;
 import io.discovery.config.declarations.PolicySync;
 import io.discovery.config.declarations.QuerySync;
 import io.discovery.config.files.ConfigDirectories;
+import io.discovery.config.keys.DnsKeys;
+import io.discovery.config.keys.ListenerKeys;
+import io.discovery.config.keys.NetworkKeys;
+import io.discovery.config.keys.NodeKeys;
+import io.discovery.config.keys.ServerKeys;
 import io.discovery.local.LocalLoop;
 import io.discovery.local.RegistrationStore;
 import io.discovery.local.puppet.PuppetRuns;
@@ -28,6 +32,7 @@ import io.discovery.telemetry.metrics.MetricsCollector;
 import io.discovery.telemetry.metrics.ProcessMetrics;
 import io.discovery.tls.RevocationPoller;
 import io.discovery.tls.Tls;
+import io.discovery.watches.WatchKeys;
 import io.discovery.watches.Watches;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -36,7 +41,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -72,7 +76,8 @@ final class AgentStartup implements AutoCloseable {
     this.config = config;
     this.reloading = reloading;
     this.exit = exit;
-    pid = new PidFile(config.pidFile());
+    String pidFile = config.get(NodeKeys.PID_FILE);
+    pid = new PidFile(pidFile.isEmpty() ? null : Path.of(pidFile));
   }
 
   /**
@@ -104,8 +109,9 @@ final class AgentStartup implements AutoCloseable {
     PuppetRuns puppetRuns = new PuppetRuns(config.puppetStateDirectory());
     CheckRunners runners =
         new CheckRunners(
-            vertx, config.puppetStateDirectory(), config.dns().domain(), node.address());
-    RegistrationStore store = new RegistrationStore(data, config.scriptChecksOverHttp());
+            vertx, config.puppetStateDirectory(), config.get(DnsKeys.DOMAIN), node.address());
+    RegistrationStore store =
+        new RegistrationStore(data, config.get(NodeKeys.SCRIPT_CHECKS_OVER_HTTP));
     LocalLoop local =
         new LocalLoop(
             vertx, backend.catalog(), runners, puppetRuns, store, settings(node, backend));
@@ -182,8 +188,7 @@ final class AgentStartup implements AutoCloseable {
       StatusReport status,
       PuppetRuns puppetRuns)
       throws IOException {
-    List<Path> sources = new ArrayList<>(config.definitionSources().files());
-    sources.addAll(config.definitionSources().directories());
+
     // If the configuration is refused, its last good files also provide definitions and watches.
     List<ConfigFile> lastGood = config.refused().isEmpty() ? List.of() : config.files();
     PolicySync policies = new PolicySync(backend.catalog(), config.nodeName(), config.server());
@@ -194,17 +199,17 @@ final class AgentStartup implements AutoCloseable {
     var _ = backend.ready().thenRunAsync(queries::caughtUp, Threads.SHARED);
     ConfigDirectories directories =
         ConfigDirectories.start(
-            sources,
+            config.sources(),
             lastGood,
-            Set.copyOf(ConfigKeys.names()),
-            config.settleRemoved(),
+            AgentSchema.ALL,
+            config.get(NodeKeys.SETTLE_REMOVED),
             puppetRuns::live,
             definitions -> {
               local.inEffect(definitions.inEffect());
-              watches.use(definitions.watches());
+              watches.use(definitions.get(WatchKeys.WATCHES));
               policies.use(definitions.policies());
               queries.use(definitions);
-              backend.use(definitions.sections());
+              backend.use(definitions.followed());
               status.definitionsChanged(definitions.quarantined().size());
             });
     parts.started(directories::close);
@@ -305,8 +310,8 @@ final class AgentStartup implements AutoCloseable {
             backend.servers(),
             members,
             backend.renewals(vertx),
-            config.sessionTtlMin(),
-            config.scriptChecksOverHttp(),
+            config.get(ServerKeys.SESSION_TTL_MIN),
+            config.get(NodeKeys.SCRIPT_CHECKS_OVER_HTTP),
             backend.serverForwarder(),
             backend.agentForwarder(),
             snapshots,
@@ -317,7 +322,7 @@ final class AgentStartup implements AutoCloseable {
             backend.access(),
             ClientListeners.hostNames(config),
             ClientListeners.page(config));
-    HttpApi api = new HttpApi(vertx, dependencies, config.limits().httpPerClient());
+    HttpApi api = new HttpApi(vertx, dependencies, config.get(ListenerKeys.MAX_CONNECTIONS));
     parts.started(() -> ShutdownStack.await(api.close()));
     List.of(new ProcessMetrics(), self, local, members, api, backend.access())
         .forEach(metrics::add);
@@ -329,8 +334,8 @@ final class AgentStartup implements AutoCloseable {
     return new Settings(
         node,
         backend.ownServices(),
-        config.settleNew(),
-        config.settleRun(),
+        config.get(NodeKeys.SETTLE_NEW),
+        config.get(NodeKeys.SETTLE_RUN),
         // Always the same, so that the checks of a node keep their offsets after a restart.
         node.name().hashCode());
   }
@@ -362,12 +367,12 @@ final class AgentStartup implements AutoCloseable {
   }
 
   private Node node(AgentBackend backend) {
-    String nodeId = config.nodeId().isEmpty() ? backend.id() : config.nodeId();
+    String nodeId = config.get(NodeKeys.ID).isEmpty() ? backend.id() : config.get(NodeKeys.ID);
     Node plain = Node.ofAgent(config.nodeName(), nodeId, config.advertiseAddress());
     SortedMap<String, String> addresses = new TreeMap<>(plain.taggedAddresses());
-    addresses.putAll(config.taggedAddresses());
+    addresses.putAll(config.get(NetworkKeys.TAGGED_ADDRESSES));
     SortedMap<String, String> meta = new TreeMap<>(plain.meta());
-    meta.putAll(config.nodeMeta());
+    meta.putAll(config.get(NodeKeys.META));
     return new Node(config.nodeName(), nodeId, config.advertiseAddress(), addresses, meta);
   }
 

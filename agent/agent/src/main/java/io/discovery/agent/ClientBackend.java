@@ -17,7 +17,9 @@ import io.discovery.catalog.Registry;
 import io.discovery.catalog.Topic;
 import io.discovery.client.RemoteCatalog;
 import io.discovery.config.AgentConfig;
-import io.discovery.config.Sections;
+import io.discovery.config.keys.DnsKeys;
+import io.discovery.config.keys.MemberKeys;
+import io.discovery.config.schema.FollowedValues;
 import io.discovery.datacenters.ClientDatacenters;
 import io.discovery.git.GitSync;
 import io.discovery.localstate.definition.Declaration;
@@ -89,7 +91,7 @@ final class ClientBackend implements AgentBackend {
   static ClientBackend open(
       AgentConfig config, Path data, ListenerTls tls, ShutdownStack parts, Vertx vertx)
       throws IOException {
-    List<String> named = config.cluster().addresses();
+    List<String> named = config.get(MemberKeys.SERVERS);
     if (named.isEmpty()) {
       LOG.log(
           System.Logger.Level.WARNING,
@@ -110,12 +112,12 @@ final class ClientBackend implements AgentBackend {
             connections,
             directory,
             config.nodeName(),
-            config.dns().maxStale(),
+            config.get(DnsKeys.MAX_STALE),
             new RemoteCatalog.Access(
                 config.access().settings(true), access.mode(), access.tokens()));
     parts.started(catalog::close);
     ClientDatacenters datacenters =
-        new ClientDatacenters(catalog::callAnyServer, config.dns().maxStale());
+        new ClientDatacenters(catalog::callAnyServer, config.get(DnsKeys.MAX_STALE));
     parts.started(datacenters::close);
     catalog.onDatacenters(datacenters::reported);
     RemoteServerInfo servers = new RemoteServerInfo(catalog);
@@ -250,8 +252,8 @@ final class ClientBackend implements AgentBackend {
   }
 
   @Override
-  public void use(Sections.InEffect sections) {
-    if (!sections.equals(Sections.InEffect.NOTHING) && !warnedOfSections) {
+  public void use(FollowedValues keys) {
+    if (keys.hasEntries() && !warnedOfSections) {
       warnedOfSections = true;
       LOG.log(
           System.Logger.Level.WARNING,

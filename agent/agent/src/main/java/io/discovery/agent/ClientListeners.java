@@ -12,6 +12,12 @@ import io.discovery.api.PageSettings;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.clientrpc.ClientRpcHandler;
 import io.discovery.config.AgentConfig;
+import io.discovery.config.keys.DnsKeys;
+import io.discovery.config.keys.ListenerKeys;
+import io.discovery.config.keys.MemberKeys;
+import io.discovery.config.keys.NetworkKeys;
+import io.discovery.config.keys.ServerKeys;
+import io.discovery.config.keys.TlsKeys;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.ServiceTtls;
 import io.discovery.dns.transfer.TransferSettings;
@@ -58,9 +64,21 @@ final class ClientListeners {
   private ClientListeners() {}
 
   static void http(HttpApi api, AgentConfig config, @Nullable Tls tls) throws IOException {
-    http("http", config.httpAddresses(), config.ports().http(), at -> api.start(at, null));
-    http("https", config.httpsAddresses(), config.ports().https(), at -> api.start(at, tls));
-    http("ui", config.ui().addresses(), config.ui().port(), api::startReadOnly);
+    http(
+        "http",
+        config.get(ListenerKeys.ADDRESSES),
+        config.get(ListenerKeys.PORT),
+        at -> api.start(at, null));
+    http(
+        "https",
+        config.get(ListenerKeys.HTTPS_ADDRESSES),
+        config.get(ListenerKeys.HTTPS_PORT),
+        at -> api.start(at, tls));
+    http(
+        "ui",
+        config.get(ListenerKeys.UI_ADDRESSES),
+        config.get(ListenerKeys.UI_PORT),
+        api::startReadOnly);
   }
 
   private static void http(
@@ -99,7 +117,9 @@ final class ClientListeners {
 
   static PageSettings page(AgentConfig config) {
     return new PageSettings(
-        config.ui().enabled(), config.ui().showValues(), config.dns().onlyPassing());
+        config.get(ListenerKeys.UI),
+        config.get(ListenerKeys.UI_SHOWS_VALUES),
+        config.get(DnsKeys.ONLY_PASSING));
   }
 
   /** The names under which clients may reach HTTP without {@code access.allowed_hosts}. */
@@ -111,9 +131,9 @@ final class ClientListeners {
                 config.nodeName(),
                 "*.localhost",
                 "localhost.localdomain",
-                "*." + config.dns().domain(),
-                "*." + config.dns().altDomain()));
-    for (String each : config.cluster().addresses()) {
+                "*." + config.get(DnsKeys.DOMAIN),
+                "*." + config.get(DnsKeys.ALT_DOMAIN)));
+    for (String each : config.get(MemberKeys.SERVERS)) {
       String host = HostPort.of(each).host();
       own.add(host);
       // This host's full name, if it is in the domain of the servers.
@@ -135,22 +155,21 @@ final class ClientListeners {
   /** Listens for DNS; returns null if DNS is turned off. */
   static @Nullable DnsServer dns(
       Vertx vertx, AgentBackend backend, AgentConfig config, Gossip members) throws IOException {
-    if (config.ports().dns() < 0) {
+    if (config.get(DnsKeys.PORT) < 0) {
       return null;
     }
     List<InetAddress> addresses = new ArrayList<>();
-    config.dnsAddresses().forEach(address -> addresses.add(InetAddress.ofLiteral(address)));
-    AgentConfig.Dns dns = config.dns();
+    config.get(DnsKeys.ADDRESSES).forEach(address -> addresses.add(InetAddress.ofLiteral(address)));
     DnsSettings settings =
         new DnsSettings(
             config.datacenter(),
-            dns.domain(),
-            dns.altDomain(),
-            config.serverService(),
-            dns.onlyPassing(),
-            ttls(dns.serviceTtls()),
-            seconds(dns.nodeTtl()),
-            seconds(dns.negativeTtl()));
+            config.get(DnsKeys.DOMAIN),
+            config.get(DnsKeys.ALT_DOMAIN),
+            config.get(ServerKeys.SERVICE),
+            config.get(DnsKeys.ONLY_PASSING),
+            ttls(config.get(DnsKeys.SERVICE_TTLS)),
+            seconds(config.get(DnsKeys.NODE_TTL)),
+            seconds(config.get(DnsKeys.NEGATIVE_TTL)));
     DnsCatalog catalog =
         new QueryDnsCatalog(
             new AllDatacentersCatalog(backend.names(), backend.datacenters()),
@@ -159,8 +178,14 @@ final class ClientListeners {
             backend.access().identities(),
             new NodeDistances(config.nodeName(), members::coordinates));
     DnsServer server =
-        new DnsServer(vertx, addresses, config.ports().dns(), catalog, settings, dns.recursors());
-    TransferSettings transfers = dns.transfers();
+        new DnsServer(
+            vertx,
+            addresses,
+            config.get(DnsKeys.PORT),
+            catalog,
+            settings,
+            config.get(DnsKeys.RECURSORS));
+    TransferSettings transfers = config.get(DnsKeys.TRANSFERS).orElse(null);
     if (transfers != null && config.server()) {
       CatalogAccess whole = backend.catalog();
       String self = SelfInfo.serverAddress(config);
@@ -180,11 +205,11 @@ final class ClientListeners {
     } catch (BindException e) {
       throw withPortHolder(
           new IOException(e.getMessage() + "; choose another with -dns-port or ports.dns", e),
-          config.ports().dns());
+          config.get(DnsKeys.PORT));
     }
     LOG.log(
         System.Logger.Level.INFO,
-        "dns listening on=" + config.dnsAddresses() + " port=" + config.ports().dns());
+        "dns listening on=" + config.get(DnsKeys.ADDRESSES) + " port=" + config.get(DnsKeys.PORT));
     return server;
   }
 
@@ -204,7 +229,7 @@ final class ClientListeners {
   /** Listens for other servers. A single server starts even if that fails, and logs a warning. */
   static void servers(ServerCluster cluster, ClientRpcHandler clients, AgentConfig config)
       throws IOException {
-    int port = config.ports().server();
+    int port = config.get(NetworkKeys.SERVER_PORT);
     try {
       Object _ = cluster.listen(port, clients).await(BIND_TIMEOUT_S, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
@@ -215,7 +240,7 @@ final class ClientListeners {
               new IOException(
                   e.getMessage() + "; choose another with -server-port or ports.server", e),
               port);
-      if (config.cluster().expect() > 1) {
+      if (config.get(ServerKeys.EXPECT) > 1) {
         throw why;
       }
       LOG.log(
@@ -228,7 +253,7 @@ final class ClientListeners {
         "servers listening on="
             + SelfInfo.serverAddress(config)
             + "; "
-            + describeClientAuth(config.protection().servers()));
+            + describeClientAuth(config.get(TlsKeys.SERVERS).orElse(null)));
   }
 
   private static String describeClientAuth(@Nullable TlsSettings tls) {

@@ -2,8 +2,9 @@ package io.discovery.agent;
 
 import io.discovery.backend.CommandFailure;
 import io.discovery.config.AgentConfig;
-import io.discovery.config.ConfigException;
 import io.discovery.config.LastGoodConfiguration;
+import io.discovery.config.keys.NodeKeys;
+import io.discovery.config.schema.ConfigException;
 import io.discovery.runtime.Threads;
 import io.discovery.telemetry.log.Logging;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ final class ConfigReload {
     } catch (ConfigException e) {
       return List.of("the configuration is not changed: " + e.getMessage());
     }
-    Logging.change(current.logLevel());
+    Logging.change(current.get(NodeKeys.LOG_LEVEL));
     List<String> messages = new ArrayList<>();
     SortedSet<String> pending = current.changedSince(started);
     if (pending.isEmpty()) {

@@ -3,6 +3,10 @@ package io.discovery.agent;
 import io.discovery.agent.members.AgentStatuses;
 import io.discovery.agent.members.DuplicateIdLog;
 import io.discovery.config.AgentConfig;
+import io.discovery.config.keys.MemberKeys;
+import io.discovery.config.keys.NetworkKeys;
+import io.discovery.config.keys.ServerKeys;
+import io.discovery.config.keys.TlsKeys;
 import io.discovery.gossip.Member;
 import io.discovery.gossip.message.Endpoint;
 import io.discovery.localstate.LocalView;
@@ -49,28 +53,28 @@ final class DatacenterMembership {
       Supplier<LocalView> local,
       MemberListener listener,
       Consumer<String> fatal) {
-    AgentConfig.Gossip given = config.gossip();
-    int port = config.ports().serfLan();
+    int port = config.get(NetworkKeys.GOSSIP_PORT);
     GossipSettings settings =
         new GossipSettings(
             config.nodeName(),
-            new InetSocketAddress(InetAddress.ofLiteral(given.bindAddress()), Math.max(0, port)),
+            new InetSocketAddress(
+                InetAddress.ofLiteral(config.get(MemberKeys.BIND)), Math.max(0, port)),
             new Endpoint(InetAddress.ofLiteral(config.advertiseAddress()), Math.max(0, port)),
             tags(config, id),
             data,
-            given.reconnectTimeout(),
-            given.timing(),
+            config.get(MemberKeys.RECONNECT_TIMEOUT),
+            config.get(MemberKeys.TIMING),
             new GossipSettings.Joins(
-                given.startJoin(),
-                given.retryJoin(),
-                given.retryInterval(),
-                given.retryMax(),
-                given.rejoinAfterLeave()),
+                config.get(MemberKeys.START_MEMBERS),
+                config.get(MemberKeys.RETRY_MEMBERS),
+                config.get(MemberKeys.RETRY_INTERVAL),
+                config.get(MemberKeys.RETRY_MAX),
+                config.get(MemberKeys.REJOIN_AFTER_LEAVE)),
             new GossipSettings.Encryption(
-                given.encryption().key().reveal(),
-                given.encryption().verifyIncoming(),
-                given.encryption().verifyOutgoing(),
-                given.encryption().kept()));
+                config.get(MemberKeys.ENCRYPT).reveal(),
+                config.get(MemberKeys.VERIFY_INCOMING),
+                config.get(MemberKeys.VERIFY_OUTGOING),
+                !config.get(MemberKeys.KEYRING_IN_MEMORY)));
     DuplicateIdLog duplicates = new DuplicateIdLog(id, config.server());
     return new Gossip(
         settings,
@@ -102,9 +106,9 @@ final class DatacenterMembership {
         config.datacenter(),
         id,
         Version.CURRENT,
-        config.ports().server(),
-        config.cluster().expect(),
-        config.protection().servers() != null);
+        config.get(NetworkKeys.SERVER_PORT),
+        config.get(ServerKeys.EXPECT),
+        config.get(TlsKeys.SERVERS).isPresent());
   }
 
   /** Returns the members that are servers of a datacenter. */
@@ -137,7 +141,7 @@ final class DatacenterMembership {
    * return its services for ever.
    */
   static void join(Gossip gossip, AgentConfig config) throws IOException {
-    int port = config.ports().serfLan();
+    int port = config.get(NetworkKeys.GOSSIP_PORT);
     if (port < 0) {
       return;
     }
@@ -149,10 +153,10 @@ final class DatacenterMembership {
               new IOException(
                   ("gossip cannot listen on %s:%d: %s; choose another with -serf-lan-port or"
                           + " ports.serf_lan")
-                      .formatted(config.gossip().bindAddress(), port, e.getMessage()),
+                      .formatted(config.get(MemberKeys.BIND), port, e.getMessage()),
                   e),
               port);
-      if (!config.server() || config.cluster().expect() > 1) {
+      if (!config.server() || config.get(ServerKeys.EXPECT) > 1) {
         throw why;
       }
       LOG.log(
@@ -162,6 +166,6 @@ final class DatacenterMembership {
     }
     LOG.log(
         System.Logger.Level.INFO,
-        "gossip listening on=%s port=%d".formatted(config.gossip().bindAddress(), port));
+        "gossip listening on=%s port=%d".formatted(config.get(MemberKeys.BIND), port));
   }
 }

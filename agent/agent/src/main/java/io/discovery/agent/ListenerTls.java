@@ -1,6 +1,7 @@
 package io.discovery.agent;
 
 import io.discovery.config.AgentConfig;
+import io.discovery.config.keys.TlsKeys;
 import io.discovery.tls.CertificateWatch;
 import io.discovery.tls.ProtectedKey;
 import io.discovery.tls.RevocationPoller;
@@ -31,8 +32,8 @@ record ListenerTls(@Nullable Tls servers, @Nullable Tls https, @Nullable Certifi
   static ListenerTls open(AgentConfig config) throws IOException {
     // Also without TLS: the key is open in this process, whether it is used or not.
     ProtectedKey.guardProcess();
-    TlsSettings httpsSettings = config.protection().https();
-    TlsSettings serverSettings = config.protection().servers();
+    TlsSettings httpsSettings = config.get(TlsKeys.HTTPS).orElse(null);
+    TlsSettings serverSettings = config.get(TlsKeys.SERVERS).orElse(null);
     if (serverSettings == null && httpsSettings == null) {
       return new ListenerTls(null, null, null);
     }

@@ -26,14 +26,23 @@ import io.discovery.catalog.Service;
 import io.discovery.catalog.StateSizeLimit;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.config.AgentConfig;
-import io.discovery.config.Sections;
+import io.discovery.config.keys.DnsKeys;
+import io.discovery.config.keys.ListenerKeys;
+import io.discovery.config.keys.MemberKeys;
+import io.discovery.config.keys.NetworkKeys;
+import io.discovery.config.keys.ServerKeys;
+import io.discovery.config.schema.FollowedValues;
+import io.discovery.datacenters.DatacenterKeys;
 import io.discovery.datacenters.ServerDatacenters;
+import io.discovery.git.GitKeys;
 import io.discovery.git.GitLibrary;
 import io.discovery.git.GitSync;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.ServiceDefinition;
 import io.discovery.migration.ConsulMirror;
+import io.discovery.migration.MirrorKeys;
 import io.discovery.notify.Notifications;
+import io.discovery.notify.NotifyKeys;
 import io.discovery.raft.Timing;
 import io.discovery.raft.log.DataDirectory;
 import io.discovery.rpc.PeerConnections;
@@ -50,6 +59,7 @@ import io.discovery.server.SessionRenewals;
 import io.discovery.server.replica.Applier;
 import io.discovery.server.replica.ReplicatedCatalog;
 import io.discovery.snapshots.AutomaticSnapshots;
+import io.discovery.snapshots.SnapshotKeys;
 import io.discovery.telemetry.metrics.MetricsCollector;
 import io.discovery.tls.Tls;
 import io.vertx.core.Vertx;
@@ -162,7 +172,7 @@ final class ServerBackend implements AgentBackend {
    * to work. The size is also limited to that of the largest snapshot that can be restored.
    */
   private static StateSizeLimit stateLimit(AgentConfig config) {
-    int configuredMb = config.cluster().stateMaxMb();
+    int configuredMb = config.get(ServerKeys.STATE_MAX_MB);
     long standard =
         Math.min(Runtime.getRuntime().maxMemory() / STATE_SHARE, PendingRestore.MAX_BYTES);
     return new StateSizeLimit(configuredMb > 0 ? (long) configuredMb << 20 : standard);
@@ -174,35 +184,34 @@ final class ServerBackend implements AgentBackend {
         config.datacenter(),
         SelfInfo.serverAddress(config),
         config.bindAddress(),
-        config.cluster().wanAddresses(),
+        config.get(DatacenterKeys.JOIN),
         tls.servers(),
-        List.of(config.dns().domain(), config.dns().altDomain()),
-        config.serverService(),
-        config.dns().maxStale(),
+        List.of(config.get(DnsKeys.DOMAIN), config.get(DnsKeys.ALT_DOMAIN)),
+        config.get(ServerKeys.SERVICE),
+        config.get(DnsKeys.MAX_STALE),
         data);
   }
 
   private static ServerCluster cluster(
       AgentConfig config, Path data, ListenerTls tls, ShutdownStack parts, Consumer<String> fatal)
       throws IOException {
-    AgentConfig.Cluster configured = config.cluster();
     Timing timing =
         new Timing(
-            configured.raftMultiplier() * ELECTION_NANOS,
-            configured.raftMultiplier() * HEARTBEAT_NANOS);
+            config.get(ServerKeys.RAFT_MULTIPLIER) * ELECTION_NANOS,
+            config.get(ServerKeys.RAFT_MULTIPLIER) * HEARTBEAT_NANOS);
     ClusterSettings settings =
         new ClusterSettings(
             SelfInfo.serverAddress(config),
             config.bindAddress(),
             config.nodeName(),
             config.datacenter(),
-            configured.expect(),
-            configured.addresses(),
+            config.get(ServerKeys.EXPECT),
+            config.get(MemberKeys.SERVERS),
             timing,
-            configured.autopilot(),
+            config.get(ServerKeys.AUTOPILOT),
             tls.servers(),
-            config.limits().rpcPerClient(),
-            config.limits().rpcHandshake());
+            config.get(ListenerKeys.MAX_RPC_CONNECTIONS),
+            config.get(ListenerKeys.RPC_HANDSHAKE));
     CompletableFuture<Vertx> loading =
         CompletableFuture.supplyAsync(EventLoops::forServers, Threads.SHARED);
     parts.started(() -> ShutdownStack.await(loading.join().close()));
@@ -289,15 +298,15 @@ final class ServerBackend implements AgentBackend {
 
   @Override
   public @Nullable AutomaticSnapshots startSnapshots() throws IOException {
-    AgentConfig.Snapshots settings = config.snapshots();
-    if (settings == null) {
+    Path directory = config.get(SnapshotKeys.DIRECTORY).orElse(null);
+    if (directory == null) {
       return null;
     }
     AutomaticSnapshots snapshots =
         new AutomaticSnapshots(
-            settings.every(),
-            settings.keep(),
-            settings.directory(),
+            config.get(SnapshotKeys.EVERY),
+            config.get(SnapshotKeys.KEEP),
+            directory,
             catalog,
             () -> new AutomaticSnapshots.Cluster(peers.cluster(), peers.voters()),
             System::currentTimeMillis);
@@ -317,18 +326,21 @@ final class ServerBackend implements AgentBackend {
   }
 
   @Override
-  public void use(Sections.InEffect sections) {
-    mirror.use(sections.mirror());
-    git.use(sections.gitSources());
-    datacenters.declare(sections.datacenters());
-    notifications.use(sections.notifications());
+  public void use(FollowedValues keys) {
+    mirror.use(keys.get(MirrorKeys.SETTINGS).only());
+    git.use(keys.get(GitKeys.SOURCES).all());
+    datacenters.declare(keys.get(DatacenterKeys.DECLARED).all());
+    notifications.use(keys.get(NotifyKeys.SETTINGS).only());
   }
 
   /** A server registers itself as a service, so that clients find it through DNS. */
   @Override
   public Declaration ownServices() {
     Service service =
-        Service.of(config.serverService(), config.serverService(), config.ports().server());
+        Service.of(
+            config.get(ServerKeys.SERVICE),
+            config.get(ServerKeys.SERVICE),
+            config.get(NetworkKeys.SERVER_PORT));
     return new Declaration(List.of(new ServiceDefinition(service, List.of())), List.of());
   }
 
@@ -337,7 +349,11 @@ final class ServerBackend implements AgentBackend {
   public DatacenterMembership.MemberListener memberListener(Node self) throws IOException {
     Reconciler reconciler =
         new Reconciler(
-            catalog, leadership, self, config.datacenter(), config.gossip().reconnectTimeout());
+            catalog,
+            leadership,
+            self,
+            config.datacenter(),
+            config.get(MemberKeys.RECONNECT_TIMEOUT));
     parts.started(reconciler::close);
     reconciler.start(peers);
     return members -> {
@@ -358,7 +374,7 @@ final class ServerBackend implements AgentBackend {
     ConnectedAgents agents = cluster.agents();
     agents.answerBy(api);
     ServerStatusReporter status =
-        new ServerStatusReporter(cluster, catalog, config.serverService());
+        new ServerStatusReporter(cluster, catalog, config.get(ServerKeys.SERVICE));
     ClientRpcHandler clients =
         new ClientRpcHandler(
             catalog, authorization, status, api, agents::answer, members::connectionLost);

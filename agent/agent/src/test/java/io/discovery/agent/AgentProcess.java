@@ -1,6 +1,9 @@
 package io.discovery.agent;
 
 import io.discovery.config.AgentOptions;
+import io.discovery.config.keys.DnsKeys;
+import io.discovery.config.keys.ListenerKeys;
+import io.discovery.config.keys.NetworkKeys;
 import io.discovery.freeports.Ports;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -47,10 +50,10 @@ final class AgentProcess implements AutoCloseable {
     AgentOptions options = new AgentOptions();
     options.dev = true;
     options.configDirectories.add(Path.of(args[0]));
-    options.httpPort = Integer.valueOf(args[1]);
-    options.dnsPort = Integer.valueOf(args[2]);
-    options.serverPort = 1;
-    options.serfLanPort = -1;
+    options.set(ListenerKeys.PORT, Integer.valueOf(args[1]));
+    options.set(DnsKeys.PORT, Integer.valueOf(args[2]));
+    options.set(NetworkKeys.SERVER_PORT, 1);
+    options.set(NetworkKeys.GOSSIP_PORT, -1);
     System.exit(Agent.run(options, new PrintWriter(System.err, true, StandardCharsets.UTF_8)));
   }
 

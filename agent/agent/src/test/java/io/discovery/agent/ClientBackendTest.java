@@ -3,6 +3,8 @@ package io.discovery.agent;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.AgentOptions;
 import io.discovery.config.ConfigReader;
+import io.discovery.config.keys.NetworkKeys;
+import io.discovery.config.keys.NodeKeys;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -24,9 +26,9 @@ class ClientBackendTest {
   @Test
   void aClientAgentCanLeaveBeforeItHasFoundAServer() throws Exception {
     AgentOptions options = new AgentOptions();
-    options.dataDirectory = directory.toString();
-    options.bindAddress = "127.0.0.1";
-    AgentConfig config = ConfigReader.read(options);
+    options.set(NodeKeys.DATA_DIR, directory.toString());
+    options.set(NetworkKeys.BIND, "127.0.0.1");
+    AgentConfig config = ConfigReader.read(AgentSchema.ALL, options);
     ShutdownStack parts = new ShutdownStack();
     Vertx vertx = Vertx.vertx();
     parts.started(() -> ShutdownStack.await(vertx.close()));

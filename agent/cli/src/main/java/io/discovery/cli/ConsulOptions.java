@@ -1,6 +1,6 @@
 package io.discovery.cli;
 
-import io.discovery.config.ConfigKeys;
+import io.discovery.agent.AgentSchema;
 import io.discovery.document.Position;
 import io.discovery.document.Value;
 import java.util.ArrayList;
@@ -79,7 +79,7 @@ final class ConsulOptions {
   void addTo(CommandSpec agent) {
     KEYS.forEach(
         (name, key) -> {
-          String doc = ConfigKeys.doc(key.name);
+          String doc = AgentSchema.ALL.doc(key.name);
           OptionSpec.Builder option =
               OptionSpec.builder(name)
                   .type(key.type.type)

@@ -1,14 +1,13 @@
 package io.discovery.cli;
 
+import io.discovery.agent.AgentSchema;
 import io.discovery.command.Verb;
-import io.discovery.config.ConfigKeys;
 import io.discovery.config.ConfigReader;
 import io.discovery.config.files.Validator;
 import io.discovery.document.Problem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -58,12 +57,17 @@ final class ValidateCommand extends Verb {
       throw usageError("-whole requires -as-configuration");
     }
     if (asDefinition) {
-      report(paths.stream().map(path -> Validator.definition(path, ConfigKeys.names())).toList());
+      report(
+          paths.stream().map(path -> Validator.definition(path, AgentSchema.ALL.names())).toList());
     } else if (asConfiguration) {
       report(paths.stream().map(this::configuration).toList());
     } else {
-      Set<String> keys = Set.copyOf(ConfigKeys.names());
-      report(List.of(with(ConfigReader.validate(paths), Validator.validate(paths, keys))));
+
+      report(
+          List.of(
+              with(
+                  ConfigReader.validate(AgentSchema.ALL, paths),
+                  Validator.validate(paths, AgentSchema.ALL))));
     }
   }
 
@@ -72,12 +76,15 @@ final class ValidateCommand extends Verb {
    * once.
    */
   private Validator.Verdict configuration(Path path) {
-    Validator.Verdict definitions = Validator.definitionsInConfigFile(path, ConfigKeys.names());
+    Validator.Verdict definitions =
+        Validator.definitionsInConfigFile(path, AgentSchema.ALL.names());
     if (!definitions.problems().isEmpty()) {
       return definitions;
     }
     return with(
-        whole ? ConfigReader.validateComplete(path) : ConfigReader.validateFragment(path),
+        whole
+            ? ConfigReader.validateComplete(AgentSchema.ALL, path)
+            : ConfigReader.validateFragment(AgentSchema.ALL, path),
         definitions);
   }
 

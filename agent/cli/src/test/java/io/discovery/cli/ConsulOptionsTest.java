@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.agent.AgentSchema;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.AgentOptions;
-import io.discovery.config.ConfigException;
 import io.discovery.config.ConfigReader;
-import java.nio.file.Path;
+import io.discovery.config.keys.DnsKeys;
+import io.discovery.config.keys.ListenerKeys;
+import io.discovery.config.keys.NodeKeys;
+import io.discovery.config.schema.ConfigException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -28,7 +31,7 @@ class ConsulOptionsTest {
     AgentOptions options = new AgentOptions();
     options.dev = true;
     options.keys.putAll(consulOptions.members());
-    return ConfigReader.read(options);
+    return ConfigReader.read(AgentSchema.ALL, options);
   }
 
   @Test
@@ -36,12 +39,13 @@ class ConsulOptionsTest {
     AgentOptions options = new AgentOptions();
     options.dev = true;
     options.hcl.addAll(List.of("datacenter = \"one\"", "datacenter = \"two\" ports { dns = 53 }"));
-    assertEquals("two", ConfigReader.read(options).datacenter());
-    assertEquals(53, ConfigReader.read(options).ports().dns());
+    assertEquals("two", ConfigReader.read(AgentSchema.ALL, options).datacenter());
+    assertEquals(53, ConfigReader.read(AgentSchema.ALL, options).get(DnsKeys.PORT));
 
     options.hcl.addAll(List.of("service { name = \"web\" }", "ports {"));
     String refusal =
-        assertThrows(ConfigException.class, () -> ConfigReader.read(options)).toString();
+        assertThrows(ConfigException.class, () -> ConfigReader.read(AgentSchema.ALL, options))
+            .toString();
     assertTrue(refusal.contains("-hcl:1:1: service: is read from files only"), refusal);
     assertTrue(refusal.contains("-hcl:1:7: the bracket is never closed"), refusal);
   }
@@ -66,16 +70,16 @@ class ConsulOptionsTest {
             "-pid-file",
             "/run/consul.pid",
             "-segment=a");
-    assertTrue(config.logJson());
-    assertEquals(false, config.scriptChecksOverHttp());
-    assertEquals(Map.of("rack", "r1", "os", "linux:12"), config.nodeMeta());
-    assertEquals("133f49e8-a419-243c-98e1-76d3b060bafb", config.nodeId());
-    assertEquals("corp", config.dns().altDomain());
-    assertEquals(2, config.dns().recursors().size());
-    assertEquals(Path.of("/run/consul.pid"), config.pidFile());
+    assertTrue(config.get(NodeKeys.LOG_JSON));
+    assertEquals(false, config.get(NodeKeys.SCRIPT_CHECKS_OVER_HTTP));
+    assertEquals(Map.of("rack", "r1", "os", "linux:12"), config.get(NodeKeys.META));
+    assertEquals("133f49e8-a419-243c-98e1-76d3b060bafb", config.get(NodeKeys.ID));
+    assertEquals("corp", config.get(DnsKeys.ALT_DOMAIN));
+    assertEquals(2, config.get(DnsKeys.RECURSORS).size());
+    assertEquals("/run/consul.pid", config.get(NodeKeys.PID_FILE));
     String notices = config.notices().toString();
     assertTrue(notices.contains("segment"), notices);
-    assertTrue(config.ui().enabled());
+    assertTrue(config.get(ListenerKeys.UI));
   }
 
   @Test

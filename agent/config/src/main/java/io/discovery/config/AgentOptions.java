@@ -1,16 +1,21 @@
 package io.discovery.config;
 
+import io.discovery.config.keys.MemberKeys;
+import io.discovery.config.schema.ConfigKey;
+import io.discovery.config.schema.ConfigValues;
 import io.discovery.document.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options of the command line; null if an option was not given. The parser of the command line
- * fills it in, and it is read once.
+ * Options of the command line, which override all files. The parser of the command line fills it
+ * in.
  */
 public final class AgentOptions {
   /** Files and directories in the given order; the file system decides which of them a path is. */
@@ -28,22 +33,20 @@ public final class AgentOptions {
   public final SequencedMap<String, Value.Member> keys = new LinkedHashMap<>();
 
   public boolean dev;
-  public @Nullable String dataDirectory;
-  public @Nullable String nodeName;
-  public @Nullable String datacenter;
-  public @Nullable String bindAddress;
-  public @Nullable String advertiseAddress;
-  public @Nullable String clientAddress;
-  public @Nullable String domain;
-  public @Nullable String logLevel;
-  public @Nullable String encrypt;
-  public @Nullable Boolean server;
-  public @Nullable Boolean bootstrap;
-  public @Nullable Boolean rejoin;
-  public @Nullable Integer bootstrapExpect;
-  public @Nullable Integer httpPort;
-  public @Nullable Integer httpsPort;
-  public @Nullable Integer dnsPort;
-  public @Nullable Integer serverPort;
-  public @Nullable Integer serfLanPort;
+
+  private final List<Consumer<ConfigValues>> overrides = new ArrayList<>();
+
+  /** Replaces the value that the files have for a key; null has no effect. */
+  public <T> void set(ConfigKey<T> key, @Nullable T value) {
+    if (value != null) {
+      overrides.add(values -> values.set(key, value));
+    }
+  }
+
+  void override(ConfigValues values) {
+    overrides.forEach(each -> each.accept(values));
+    values.set(
+        MemberKeys.RETRY_JOIN,
+        Stream.concat(values.get(MemberKeys.RETRY_JOIN).stream(), servers.stream()).toList());
+  }
 }

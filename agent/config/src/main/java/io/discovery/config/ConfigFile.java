@@ -1,5 +1,6 @@
 package io.discovery.config;
 
+import io.discovery.config.schema.ConfigException;
 import io.discovery.document.Documents;
 import io.discovery.document.JsonDocument;
 import io.discovery.os.FileFailure;

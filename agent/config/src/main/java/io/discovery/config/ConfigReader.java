@@ -1,41 +1,51 @@
 package io.discovery.config;
 
-import io.discovery.document.DisplayText;
+import io.discovery.config.keys.ListenerKeys;
+import io.discovery.config.keys.NetworkKeys;
+import io.discovery.config.keys.NodeKeys;
+import io.discovery.config.keys.ServerKeys;
+import io.discovery.config.keys.TlsKeys;
+import io.discovery.config.schema.ConfigException;
+import io.discovery.config.schema.ConfigSchema;
+import io.discovery.config.schema.ConfigValues;
+import io.discovery.config.schema.FollowedFiles;
 import io.discovery.document.DocumentException;
 import io.discovery.document.Documents;
+import io.discovery.document.Keys;
 import io.discovery.document.Position;
 import io.discovery.document.Problem;
 import io.discovery.document.Problems;
 import io.discovery.document.Value;
-import io.discovery.localstate.definition.DefinitionPermissions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Reads the agent's configuration from files and options. Blocks; used once, at the start. */
 public final class ConfigReader {
-  private static final Set<String> LEVELS =
-      Set.of("trace", "debug", "info", "warn", "err", "error");
 
   private final AgentOptions options;
-  private final ConfigDraft draft = new ConfigDraft();
+  private final ConfigSchema schema;
+  private final ConfigValues values;
   private final List<ConfigFile> files = new ArrayList<>();
-  private final List<Problem> problems = new ArrayList<>();
+  private final Set<Problem> problems = new LinkedHashSet<>();
   private final List<Problem> notices = new ArrayList<>();
 
-  /** Whether watches and policies are checked, too. An agent reads them with the definitions. */
-  private boolean checksWatches;
+  /** Whether the followed keys are checked, too. An agent reads them with the definitions. */
+  private boolean checksFollowedKeys;
 
-  private ConfigReader(AgentOptions options) {
+  private ConfigReader(ConfigSchema schema, AgentOptions options) {
+    this.schema = schema;
     this.options = options;
+    values = new ConfigValues(schema);
     if (options.dev) {
-      draft.developmentDefaults();
+      values.set(ServerKeys.SERVER, true);
+      values.set(ServerKeys.BOOTSTRAP, true);
+      values.set(NetworkKeys.BIND, "127.0.0.1");
     }
   }
 
@@ -44,8 +54,8 @@ public final class ConfigReader {
    *
    * @throws ConfigException naming everything that is wrong with it
    */
-  public static AgentConfig read(AgentOptions options) throws ConfigException {
-    ConfigReader reader = new ConfigReader(options);
+  public static AgentConfig read(ConfigSchema schema, AgentOptions options) throws ConfigException {
+    ConfigReader reader = new ConfigReader(schema, options);
     reader.readFiles();
     return reader.finish("");
   }
@@ -56,23 +66,24 @@ public final class ConfigReader {
    * @param refused why the current files are not used
    * @throws ConfigException naming everything that is wrong with it
    */
-  static AgentConfig read(AgentOptions options, List<ConfigFile> files, String refused)
+  static AgentConfig read(
+      ConfigSchema schema, AgentOptions options, List<ConfigFile> files, String refused)
       throws ConfigException {
-    ConfigReader reader = new ConfigReader(options);
+    ConfigReader reader = new ConfigReader(schema, options);
     files.forEach(reader::read);
     return reader.finish(refused);
   }
 
   /** The data directory, if a broken configuration still names it; otherwise empty. */
-  static String dataDirectory(AgentOptions options) {
-    ConfigReader reader = new ConfigReader(options);
+  static String dataDirectory(ConfigSchema schema, AgentOptions options) {
+    ConfigReader reader = new ConfigReader(schema, options);
     try {
       reader.readFiles();
     } catch (ConfigException e) {
       // The values that were read before the failure are used.
     }
-    reader.draft.override(options);
-    return reader.draft.dataDirectory;
+    options.override(reader.values);
+    return reader.values.get(NodeKeys.DATA_DIR);
   }
 
   /**
@@ -80,8 +91,8 @@ public final class ConfigReader {
    * configuration is complete is not checked, because options may add to it. Definitions and
    * watches are ignored.
    */
-  public static List<Problem> validate(Collection<Path> paths) {
-    ConfigReader reader = new ConfigReader(new AgentOptions());
+  public static List<Problem> validate(ConfigSchema schema, Collection<Path> paths) {
+    ConfigReader reader = new ConfigReader(schema, new AgentOptions());
     for (Path path : paths) {
       reader.validate(path);
     }
@@ -93,27 +104,27 @@ public final class ConfigReader {
    * complete is not checked, because options and other files may add to it. Definitions in the same
    * file are ignored.
    */
-  public static List<Problem> validateFragment(Path file) {
-    return validate(file, /* whole= */ false);
+  public static List<Problem> validateFragment(ConfigSchema schema, Path file) {
+    return validate(schema, file, /* whole= */ false);
   }
 
   /**
    * Finds the problems of a file that is the agent's only one. No option sets certificates, so a
    * key that needs a missing certificate is refused, too.
    */
-  public static List<Problem> validateComplete(Path file) {
-    return validate(file, /* whole= */ true);
+  public static List<Problem> validateComplete(ConfigSchema schema, Path file) {
+    return validate(schema, file, /* whole= */ true);
   }
 
-  private static List<Problem> validate(Path file, boolean whole) {
-    ConfigReader reader = new ConfigReader(new AgentOptions());
-    reader.checksWatches = true;
+  private static List<Problem> validate(ConfigSchema schema, Path file, boolean whole) {
+    ConfigReader reader = new ConfigReader(schema, new AgentOptions());
+    reader.checksFollowedKeys = true;
     try {
       reader.readFile(file, true);
       if (reader.problems.isEmpty()) {
         reader.checkValues();
         if (whole) {
-          var _ = reader.protection();
+          TlsKeys.checkComplete(reader.values);
         }
       }
     } catch (ConfigException e) {
@@ -145,16 +156,36 @@ public final class ConfigReader {
   }
 
   private AgentConfig finish(String refused) throws ConfigException {
-    options.hcl.forEach(text -> read(HclOption.NAME, HclOption.parse(text, problems)));
+    options.hcl.forEach(text -> read(HclOption.NAME, HclOption.parse(schema, text, problems)));
     read("command line", new Value.Obj(Position.START, options.keys));
-    draft.override(options);
+    options.override(values);
     if (!problems.isEmpty()) {
       throw new ConfigException(problems);
     }
-    checkCompleteness();
+    if (values.get(NodeKeys.DATA_DIR).isEmpty() && !options.dev) {
+      throw new ConfigException("data_dir is not set; write data_dir in a file, or -data-dir=PATH");
+    }
+    ServerKeys.checkBootstrap(values);
     checkValues();
-    notices.addAll(draft.closeHttpsWithoutCertificate());
-    return complete(refused);
+    values.derive();
+    if (ListenerKeys.lacksCertificate(values)) {
+      notices.add(
+          new Problem(
+              "configuration",
+              Position.START,
+              "ports.https",
+              String.valueOf(values.get(ListenerKeys.GIVEN_HTTPS_PORT)),
+              "the port stays closed, because there is no certificate",
+              "write cert_file and key_file, or \"https\": -1"));
+    }
+    List<Path> sources =
+        Stream.concat(options.configFiles.stream(), options.configDirectories.stream()).toList();
+    return new AgentConfig(values, sources, List.copyOf(files), refused, List.copyOf(notices));
+  }
+
+  private void checkValues() throws ConfigException {
+    values.check();
+    ListenerKeys.checkAddresses(values);
   }
 
   /**
@@ -187,210 +218,24 @@ public final class ConfigReader {
 
   private void read(String source, Value.Obj object) {
     Problems found = new Problems(source);
-    draft.read(object, found);
-    if (checksWatches) {
-      var _ = PolicyReader.readAll(object, found);
-      Sections.check(object, found);
-      WatchReader.readAll(source, object, DefinitionPermissions.FULL)
-          .forEach(each -> problems.addAll(each.problems()));
-    }
+    values.read(object, found);
     problems.addAll(found.all());
     notices.addAll(found.notices());
+    if (checksFollowedKeys) {
+      problems.addAll(FollowedFiles.check(schema, source, object));
+    }
   }
 
-  /** Whether an object has a configuration key other than those that never stop a start. */
-  public static boolean isConfiguration(Value.Obj object) {
+  /**
+   * Whether an object has a key whose mistakes stop a start. Files of any other program may have
+   * the key {@code version}.
+   */
+  private boolean isConfiguration(Value.Obj object) {
     return object.members().keySet().stream()
-        .anyMatch(key -> ConfigKeys.marksConfiguration(key) && !isReadWithDefinitions(key));
-  }
-
-  private static boolean isReadWithDefinitions(String key) {
-    return PolicyFiles.isKey(key) || Sections.isKey(key);
-  }
-
-  private AgentConfig complete(String refused) throws ConfigException {
-    List<String> client = ConfigDraft.words(draft.clientAddress);
-    List<String> http = ConfigDraft.words(draft.httpAddress);
-    List<String> https = ConfigDraft.words(draft.httpsAddress);
-    List<String> dns = ConfigDraft.words(draft.dnsAddress);
-    String bind = draft.bindAddress;
-    return new AgentConfig(
-        draft.nodeName.isEmpty() ? Addresses.hostName() : draft.nodeName,
-        draft.nodeId.toLowerCase(Locale.ROOT),
-        draft.nodeMeta,
-        draft.taggedAddresses,
-        draft.datacenter,
-        Path.of(draft.dataDirectory),
-        draft.dataDirectory.isEmpty(),
-        draft.pidFile.isEmpty() ? null : Path.of(draft.pidFile),
-        draft.server,
-        bind,
-        draft.advertiseAddress.isEmpty() ? Addresses.advertised(bind) : draft.advertiseAddress,
-        Addresses.http("addresses.http", http.isEmpty() ? client : http, draft.ports.http()),
-        Addresses.http("addresses.https", https.isEmpty() ? client : https, draft.ports.https()),
-        dns.isEmpty() ? client : dns,
-        draft.ports,
-        new AgentConfig.Cluster(
-            draft.bootstrapExpect == 0 ? 1 : draft.bootstrapExpect,
-            Addresses.servers(draft.joinAddresses(), draft.ports),
-            draft.wan.finish(draft.ports),
-            draft.raftMultiplier,
-            draft.autopilot,
-            draft.stateMaxMb),
-        draft.gossip.finish(draft.server, bind, draft.ports),
-        protection(),
-        draft.access.finish(),
-        draft.limits.finish(),
-        draft.ui.finish(bind),
-        dns(),
-        draft.serverService,
-        draft.settleNew,
-        draft.settleRemoved,
-        draft.settleRun,
-        draft.snapshots.finish(draft.server, draft.dataDirectory),
-        draft.sessionTtlMin,
-        Path.of(draft.puppetStateDirectory),
-        draft.scriptChecksOverHttp,
-        draft.logLevel.toLowerCase(Locale.ROOT),
-        draft.logJson,
-        new AgentConfig.Sources(
-            List.copyOf(options.configFiles), List.copyOf(options.configDirectories)),
-        draft.values,
-        List.copyOf(files),
-        refused,
-        List.copyOf(notices));
-  }
-
-  private AgentConfig.Dns dns() throws ConfigException {
-    return new AgentConfig.Dns(
-        trimDots(draft.domain),
-        trimDots(draft.altDomain),
-        draft.nodeTtl,
-        draft.serviceTtls,
-        draft.negativeTtl,
-        draft.onlyPassing,
-        draft.maxStale,
-        Addresses.recursors(draft.recursors),
-        draft.transfers);
-  }
-
-  private AgentConfig.Protection protection() throws ConfigException {
-    Set<String> servers = new TreeSet<>();
-    for (String domain : List.of(trimDots(draft.domain), trimDots(draft.altDomain))) {
-      if (!domain.isEmpty()) {
-        servers.add("server." + draft.datacenter + "." + domain);
-      }
-    }
-    return new AgentConfig.Protection(
-        draft.tls.servers(servers, draft.bootstrapExpect <= 1 && draft.joinAddresses().isEmpty()),
-        draft.ports.https() < 0 ? null : draft.tls.https());
-  }
-
-  private void checkCompleteness() throws ConfigException {
-    if (draft.dataDirectory.isEmpty() && !options.dev) {
-      throw new ConfigException("data_dir is not set; write data_dir in a file, or -data-dir=PATH");
-    }
-    if (!draft.server) {
-      if (draft.bootstrap || draft.bootstrapExpect > 0) {
-        throw new ConfigException(
-            (draft.bootstrap ? "bootstrap is true" : "bootstrap_expect is " + draft.bootstrapExpect)
-                + ", but this agent is not a server;"
-                + " write \"server\": true, or remove it");
-      }
-      return;
-    }
-    if (!draft.bootstrap && draft.bootstrapExpect == 0) {
-      throw new ConfigException(
-          "a server needs bootstrap_expect, the number of servers that form its cluster;"
-              + " write \"bootstrap_expect\": 1, or use -bootstrap-expect=1");
-    }
-    if (draft.bootstrapExpect > 1 && draft.joinAddresses().isEmpty() && draft.ports.serfLan() < 0) {
-      throw new ConfigException(
-          "bootstrap_expect is %d, but no other server is named, and without ports.serf_lan none"
-                  .formatted(draft.bootstrapExpect)
-              + " can be found; write their addresses in retry_join, or use -retry-join=ADDRESS");
-    }
-    if (draft.bootstrap && draft.bootstrapExpect > 1) {
-      throw new ConfigException(
-          "bootstrap is true, so this server elects itself, but bootstrap_expect is %d;"
-                  .formatted(draft.bootstrapExpect)
-              + " remove bootstrap");
-    }
-  }
-
-  /** Checks values that no other file or option can make valid, except by replacing them. */
-  private void checkValues() throws ConfigException {
-    if (!isName(draft.datacenter)) {
-      throw new ConfigException(
-          "datacenter "
-              + DisplayText.quoted(draft.datacenter)
-              + " is not valid in a DNS name; write letters, digits, - and _ only");
-    }
-    if (!LEVELS.contains(draft.logLevel.toLowerCase(Locale.ROOT))) {
-      throw new ConfigException(
-          "log_level "
-              + DisplayText.quoted(draft.logLevel)
-              + " is not a log level; write trace, debug, info, warn or error");
-    }
-    if (!draft.nodeId.isEmpty() && !isUuid(draft.nodeId)) {
-      throw new ConfigException(
-          "node_id "
-              + DisplayText.quoted(draft.nodeId)
-              + " is not a UUID; write 36 characters as uuidgen prints them");
-    }
-    checkAddresses();
-  }
-
-  private void checkAddresses() throws ConfigException {
-    draft.expandAddressTemplates();
-    Addresses.checked("bind_addr", draft.bindAddress);
-    for (String address : ConfigDraft.words(draft.clientAddress)) {
-      Addresses.checked("client_addr", address);
-    }
-    for (String address : ConfigDraft.words(draft.dnsAddress)) {
-      Addresses.checked("addresses.dns", address);
-    }
-    Addresses.http("addresses.http", ConfigDraft.words(draft.httpAddress), draft.ports.http());
-    Addresses.http("addresses.https", ConfigDraft.words(draft.httpsAddress), draft.ports.https());
-    Addresses.servers(draft.joinAddresses(), draft.ports);
-    if (!draft.advertiseAddress.isEmpty()) {
-      Addresses.checked("advertise_addr", draft.advertiseAddress);
-    }
-  }
-
-  private static boolean isUuid(String text) {
-    try {
-      return UUID.fromString(text).toString().equalsIgnoreCase(text);
-    } catch (IllegalArgumentException e) {
-      return false;
-    }
-  }
-
-  private static boolean isName(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      boolean fits =
-          (c >= 'a' && c <= 'z')
-              || (c >= 'A' && c <= 'Z')
-              || (c >= '0' && c <= '9')
-              || c == '-'
-              || c == '_';
-      if (!fits) {
-        return false;
-      }
-    }
-    return !text.isEmpty();
-  }
-
-  private static String trimDots(String domain) {
-    int from = 0;
-    int to = domain.length();
-    while (from < to && domain.charAt(from) == '.') {
-      from++;
-    }
-    while (to > from && domain.charAt(to - 1) == '.') {
-      to--;
-    }
-    return domain.substring(from, to);
+        .anyMatch(
+            key ->
+                schema.find(key) != null
+                    && !schema.isFollowed(key)
+                    && !Keys.fold(key).equals("version"));
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.config;
 
+import io.discovery.config.schema.ConfigSchema;
 import io.discovery.document.DocumentException;
 import io.discovery.document.Documents;
 import io.discovery.document.Keys;
@@ -8,29 +9,25 @@ import io.discovery.document.Problem;
 import io.discovery.document.Value;
 import io.discovery.localstate.definition.SourceKind;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Set;
 
 /** The option {@code -hcl}: configuration keys on the command line. */
 final class HclOption {
   static final String NAME = "-hcl";
 
-  /** Like definitions, these keys have an effect only in the files that the agent watches. */
-  private static final Set<String> SECTIONS =
-      Set.of("consulmirror", "datacenters", "gitsync", "notify", "policies", "queries", "watches");
-
   private HclOption() {}
 
   /** Returns the keys of the text, and adds what is wrong with it to the problems. */
-  static Value.Obj parse(String text, List<Problem> problems) {
+  static Value.Obj parse(ConfigSchema schema, String text, Collection<Problem> problems) {
     try {
       Value.Obj object = Documents.readHcl(NAME, text.getBytes(StandardCharsets.UTF_8));
       object
           .members()
           .forEach(
               (key, member) -> {
-                if (needsFile(Keys.fold(key))) {
+                // These keys have an effect only in the files that the agent watches.
+                if (schema.isFollowed(key) || SourceKind.DEFINITION_KEYS.contains(Keys.fold(key))) {
                   problems.add(refusal(key, member.keyAt()));
                 }
               });
@@ -39,10 +36,6 @@ final class HclOption {
       problems.add(e.problem());
       return new Value.Obj(Position.START, new LinkedHashMap<>());
     }
-  }
-
-  private static boolean needsFile(String folded) {
-    return SECTIONS.contains(folded) || SourceKind.DEFINITION_KEYS.contains(folded);
   }
 
   private static Problem refusal(String key, Position at) {

@@ -2,6 +2,8 @@ package io.discovery.config;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.discovery.config.schema.ConfigException;
+import io.discovery.config.schema.ConfigSchema;
 import io.discovery.document.DocumentException;
 import io.discovery.document.Fields;
 import io.discovery.document.JsonDocument;
@@ -119,15 +121,16 @@ public final class LastGoodConfiguration {
    *
    * @param refused why the current files cannot be used, one line for each problem
    */
-  public static Optional<AgentConfig> read(AgentOptions options, String refused) {
+  public static Optional<AgentConfig> read(
+      ConfigSchema schema, AgentOptions options, String refused) {
     if (!ServiceManager.isAvailable()) {
       return Optional.empty();
     }
-    for (Path directory : directories(options)) {
+    for (Path directory : directories(schema, options)) {
       Path file = directory.resolve(NAME);
       try {
         if (Files.exists(file)) {
-          return Optional.of(ConfigReader.read(options, files(file), refused));
+          return Optional.of(ConfigReader.read(schema, options, files(file), refused));
         }
       } catch (IOException e) {
         LOG.log(System.Logger.Level.WARNING, unusable(file, FileFailure.why(e)));
@@ -142,10 +145,10 @@ public final class LastGoodConfiguration {
     return "last good configuration not usable file=" + file + " why=" + why;
   }
 
-  private static Set<Path> directories(AgentOptions options) {
+  private static Set<Path> directories(ConfigSchema schema, AgentOptions options) {
     Set<Path> directories = new LinkedHashSet<>();
     try {
-      String named = ConfigReader.dataDirectory(options);
+      String named = ConfigReader.dataDirectory(schema, options);
       if (!named.isEmpty()) {
         directories.add(Path.of(named));
       }

@@ -2,11 +2,18 @@ package io.discovery.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.AutopilotSettings;
+import io.discovery.config.keys.CoreKeys;
+import io.discovery.config.keys.DnsKeys;
+import io.discovery.config.keys.ListenerKeys;
+import io.discovery.config.keys.MemberKeys;
+import io.discovery.config.keys.NodeKeys;
+import io.discovery.config.keys.ServerKeys;
+import io.discovery.config.schema.ConfigException;
+import io.discovery.config.schema.ConfigSchema;
 import io.discovery.gossip.swim.Timing;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigReaderTest {
+  private static final ConfigSchema SCHEMA = CoreKeys.with(List.of());
   private static final String SINGLE_SERVER =
       "\"server\": true, \"bootstrap_expect\": 1, \"data_dir\": \"d\", \"bind_addr\":"
           + " \"127.0.0.1\"";
@@ -34,7 +42,22 @@ class ConfigReaderTest {
 
   private AgentConfig read(String keys) throws IOException, ConfigException {
     options.configFiles.add(write("agent.json", "{" + SINGLE_SERVER + keys + "}"));
-    return ConfigReader.read(options);
+    return ConfigReader.read(SCHEMA, options);
+  }
+
+  private static List<Object> ui(AgentConfig config) {
+    return List.of(
+        config.get(ListenerKeys.UI),
+        config.get(ListenerKeys.UI_SHOWS_VALUES),
+        config.get(ListenerKeys.UI_ADDRESSES),
+        config.get(ListenerKeys.UI_PORT));
+  }
+
+  private static List<Object> limits(AgentConfig config) {
+    return List.of(
+        config.get(ListenerKeys.MAX_CONNECTIONS),
+        config.get(ListenerKeys.MAX_RPC_CONNECTIONS),
+        config.get(ListenerKeys.RPC_HANDSHAKE));
   }
 
   private String refusal(String keys) {
@@ -42,26 +65,16 @@ class ConfigReaderTest {
   }
 
   @Test
-  void aRefusedWatchDoesNotStopAnAgentButIsReportedByValidation() throws Exception {
-    String watches = ", \"watches\": [{\"type\": \"nodes\"}]";
-    assertEquals("dc1", read(watches).datacenter());
-    assertTrue(
-        ConfigReader.validateComplete(directory.resolve("agent.json"))
-            .toString()
-            .contains("watches[0]: needs exactly one of args and handler; write \"args\":"));
-  }
-
-  @Test
   void aDevelopmentAgentNeedsNoConfiguration() throws ConfigException {
     options.dev = true;
-    AgentConfig config = ConfigReader.read(options);
+    AgentConfig config = ConfigReader.read(SCHEMA, options);
     assertEquals("127.0.0.1", config.bindAddress());
-    assertEquals(List.of("127.0.0.1:8500"), config.httpAddresses());
-    assertEquals(List.of("127.0.0.1"), config.dnsAddresses());
-    assertEquals("discovery", config.dns().domain());
-    assertEquals("consul", config.dns().altDomain());
+    assertEquals(List.of("127.0.0.1:8500"), config.get(ListenerKeys.ADDRESSES));
+    assertEquals(List.of("127.0.0.1"), config.get(DnsKeys.ADDRESSES));
+    assertEquals("discovery", config.get(DnsKeys.DOMAIN));
+    assertEquals("consul", config.get(DnsKeys.ALT_DOMAIN));
     assertTrue(config.temporary());
-    assertEquals(Duration.ofSeconds(10), config.settleRun());
+    assertEquals(Duration.ofSeconds(10), config.get(NodeKeys.SETTLE_RUN));
     assertEquals(Path.of("/run/discovery/puppet"), config.puppetStateDirectory());
   }
 
@@ -73,17 +86,15 @@ class ConfigReaderTest {
                 + " \"puppetmaster.example.lan\", \"ui_dir\": \"/opt/ui\"");
     assertEquals("home", config.datacenter());
     assertEquals("puppetmaster.example.lan", config.nodeName());
-    assertEquals(List.of("0.0.0.0:8500"), config.httpAddresses());
+    assertEquals(List.of("0.0.0.0:8500"), config.get(ListenerKeys.ADDRESSES));
     assertEquals(List.of(), config.notices());
-    assertEquals(new AgentConfig.Ui(true, false, List.of(), -1), config.ui());
+    assertEquals(List.of(true, false, List.of(), -1), ui(config));
   }
 
   @Test
   void theReadOnlyPortListensOnTheBindAddress() throws IOException, ConfigException {
     AgentConfig config = read(", \"ports\": {\"ui\": 8580}, \"ui\": false");
-    assertEquals(
-        new AgentConfig.Ui(false, false, List.of(config.bindAddress() + ":8580"), 8580),
-        config.ui());
+    assertEquals(List.of(false, false, List.of(config.bindAddress() + ":8580"), 8580), ui(config));
   }
 
   @Test
@@ -92,12 +103,12 @@ class ConfigReaderTest {
         read(
             ", \"ports\": {\"ui\": 80}, \"addresses\": {\"ui\": \"::1\"}, \"ui_config\":"
                 + " {\"show_values\": true, \"metrics_provider\": \"prometheus\"}");
-    assertEquals(new AgentConfig.Ui(true, true, List.of("[::1]:80"), 80), config.ui());
+    assertEquals(List.of(true, true, List.of("[::1]:80"), 80), ui(config));
   }
 
   @Test
   void addressesToJoinGetTheGossipPortAndTheServerPort() throws IOException, ConfigException {
-    options.bootstrapExpect = 3;
+    options.set(ServerKeys.BOOTSTRAP_EXPECT, 3);
     options.servers.add("10.0.0.9");
     AgentConfig config =
         read(
@@ -106,7 +117,7 @@ class ConfigReaderTest {
                 + " \"performance\": {\"raft_multiplier\": 2}, \"state_max_mb\": 64,"
                 + " \"autopilot\": {\"min_quorum\": 3, \"last_contact_threshold\": \"1s\"}");
     assertEquals(
-        new AgentConfig.Cluster(
+        List.of(
             3,
             List.of(
                 "10.0.0.2:8300",
@@ -114,15 +125,19 @@ class ConfigReaderTest {
                 "s4.example.lan:8300",
                 "10.0.0.9:8300",
                 "[fd00::5]:8300"),
-            List.of(),
             2,
             new AutopilotSettings(true, Duration.ofSeconds(1), 250, 3, Duration.ofSeconds(10)),
             64),
-        config.cluster());
+        List.of(
+            config.get(ServerKeys.EXPECT),
+            config.get(MemberKeys.SERVERS),
+            config.get(ServerKeys.RAFT_MULTIPLIER),
+            config.get(ServerKeys.AUTOPILOT),
+            config.get(ServerKeys.STATE_MAX_MB)));
     assertEquals(
         List.of("10.0.0.2:8301", "10.0.0.3:8301", "s4.example.lan:9000", "10.0.0.9:8301"),
-        config.gossip().retryJoin());
-    assertEquals(List.of("[fd00::5]:8301", "10.0.0.2:8301"), config.gossip().startJoin());
+        config.get(MemberKeys.RETRY_MEMBERS));
+    assertEquals(List.of("[fd00::5]:8301", "10.0.0.2:8301"), config.get(MemberKeys.START_MEMBERS));
   }
 
   @Test
@@ -133,7 +148,7 @@ class ConfigReaderTest {
                 + " \"udp_answer_limit\": 3}");
     assertEquals(
         Map.of("*", Duration.ofSeconds(5), "web", Duration.ofSeconds(10)),
-        config.dns().serviceTtls());
+        config.get(DnsKeys.SERVICE_TTLS));
     assertTrue(config.notices().getFirst().toString().contains("udp_answer_limit"));
   }
 
@@ -141,8 +156,7 @@ class ConfigReaderTest {
   void theTimingOfGossipMayBeConfigured() throws IOException, ConfigException {
     Timing timing =
         read(", \"gossip_lan\": {\"probe_interval\": \"5s\", \"gossip_nodes\": 4}")
-            .gossip()
-            .timing();
+            .get(MemberKeys.TIMING);
     assertEquals(Duration.ofSeconds(5).toNanos(), timing.probeIntervalNanos());
     assertEquals(4, timing.gossipNodes());
     assertEquals(Timing.LAN.gossipIntervalNanos(), timing.gossipIntervalNanos());
@@ -151,9 +165,9 @@ class ConfigReaderTest {
   @Test
   void aServerRemainsAMemberWhenItStopsUnlessConfiguredOtherwise()
       throws IOException, ConfigException {
-    assertFalse(read("").gossip().leaveOnTerminate());
-    assertTrue(read("").gossip().skipLeaveOnInterrupt());
-    assertTrue(read(", \"leave_on_terminate\": true").gossip().leaveOnTerminate());
+    assertFalse(read("").get(MemberKeys.LEAVE_ON_TERMINATE));
+    assertTrue(read("").get(MemberKeys.SKIP_LEAVE_ON_INTERRUPT));
+    assertTrue(read(", \"leave_on_terminate\": true").get(MemberKeys.LEAVE_ON_TERMINATE));
   }
 
   @Test
@@ -168,18 +182,18 @@ class ConfigReaderTest {
   void theGossipKeyIsNotPrintedWithTheConfiguration() throws IOException, ConfigException {
     String key = "MDEyMzQ1Njc4OWFiY2RlZg==";
     AgentConfig config = read(", \"encrypt\": \"" + key + "\"");
-    assertEquals(key, config.gossip().encryption().key().reveal());
+    assertEquals(key, config.get(MemberKeys.ENCRYPT).reveal());
     assertFalse(config.toString().contains(key));
   }
 
   @Test
   void aBootstrapExpectationThatCannotBeMetIsRefused() {
-    options.bootstrapExpect = 3;
+    options.set(ServerKeys.BOOTSTRAP_EXPECT, 3);
     assertTrue(refusal(", \"ports\": {\"serf_lan\": -1}").contains("write their addresses"));
     options.servers.add("10.0.0.2");
-    options.bootstrap = true;
+    options.set(ServerKeys.BOOTSTRAP, true);
     assertTrue(refusal("").contains("remove bootstrap"));
-    options.bootstrap = false;
+    options.set(ServerKeys.BOOTSTRAP, false);
     options.servers.add("provider=aws secret_access_key=x");
     assertTrue(refusal("").contains("retry_join <hidden> is not the address of a server"));
   }
@@ -189,10 +203,10 @@ class ConfigReaderTest {
     options.configFiles.add(
         write("1.json", "{" + SINGLE_SERVER + ", \"ports\": {\"http\": 1, \"dns\": 2}}"));
     options.configFiles.add(write("2.json", "{\"ports\": {\"dns\": 3}, \"node_name\": \"b\"}"));
-    options.nodeName = "c";
-    AgentConfig config = ConfigReader.read(options);
-    assertEquals(1, config.ports().http());
-    assertEquals(3, config.ports().dns());
+    options.set(NodeKeys.GIVEN_NAME, "c");
+    AgentConfig config = ConfigReader.read(SCHEMA, options);
+    assertEquals(1, config.get(ListenerKeys.PORT));
+    assertEquals(3, config.get(DnsKeys.PORT));
     assertEquals("c", config.nodeName());
   }
 
@@ -212,8 +226,8 @@ class ConfigReaderTest {
     Files.createDirectory(definitions.resolve("d.json"));
     Files.writeString(definitions.resolve("e.yaml"), "node_name: web-1\n");
     options.configDirectories.add(definitions);
-    assertEquals("home", ConfigReader.read(options).datacenter());
-    assertEquals("web-1", ConfigReader.read(options).nodeName());
+    assertEquals("home", ConfigReader.read(SCHEMA, options).datacenter());
+    assertEquals("web-1", ConfigReader.read(SCHEMA, options).nodeName());
   }
 
   @ParameterizedTest
@@ -266,10 +280,10 @@ class ConfigReaderTest {
         write(
             "a.json",
             "{\"data_dir\": \"d\", \"bind_addr\": \"127.0.0.1\", \"retry_join\": [\"10.0.0.2\"]}"));
-    AgentConfig config = ConfigReader.read(options);
+    AgentConfig config = ConfigReader.read(SCHEMA, options);
     assertFalse(config.server());
-    assertEquals(List.of("10.0.0.2:8300"), config.cluster().addresses());
-    assertEquals(Duration.ofDays(3_650), config.dns().maxStale());
+    assertEquals(List.of("10.0.0.2:8300"), config.get(MemberKeys.SERVERS));
+    assertEquals(Duration.ofDays(3_650), config.get(DnsKeys.MAX_STALE));
   }
 
   @Test
@@ -277,24 +291,10 @@ class ConfigReaderTest {
     options.configFiles.add(write("a.json", "{\"data_dir\": \"d\", \"bootstrap_expect\": 3}"));
     String message =
         String.valueOf(
-            assertThrows(ConfigException.class, () -> ConfigReader.read(options)).getMessage());
+            assertThrows(ConfigException.class, () -> ConfigReader.read(SCHEMA, options))
+                .getMessage());
     assertTrue(message.contains("bootstrap_expect is 3, but this agent is not a server"), message);
     assertTrue(message.contains("\"server\": true"), message);
-  }
-
-  @Test
-  void aServerStoresSnapshotsNextToItsDataDirectoryByDefault() throws IOException, ConfigException {
-    assertEquals(
-        new AgentConfig.Snapshots(Duration.ofDays(1), 7, Path.of("d-snapshots").toAbsolutePath()),
-        read("").snapshots());
-    assertEquals(
-        new AgentConfig.Snapshots(Duration.ofHours(6), 28, Path.of("/b")),
-        read(", \"snapshots\": {\"every\": \"6h\", \"keep\": 28, \"directory\": \"/b\"}")
-            .snapshots());
-    assertNull(read(", \"snapshots\": {\"every\": 0}").snapshots());
-    assertTrue(refusal(", \"snapshots\": {\"every\": \"1ms\"}").contains("snapshots.every"));
-    assertTrue(refusal(", \"snapshots\": {\"directory\": \"b\"}").contains("not an absolute path"));
-    assertTrue(refusal(", \"snapshots\": {\"kept\": 3}").contains("snapshots.kept"));
   }
 
   @Test
@@ -304,21 +304,21 @@ class ConfigReaderTest {
             ", \"settle_new\": \"1m30s\", \"settle_removed\": 5, \"settle_run\": \"0s\","
                 + " \"puppet_state_dir\": \"/x\", \"enable_script_checks\": \"true\","
                 + " \"session_ttl_min\": \"2s\"");
-    assertEquals(Duration.ofSeconds(90), config.settleNew());
-    assertEquals(Duration.ofSeconds(5), config.settleRemoved());
-    assertEquals(Duration.ZERO, config.settleRun());
+    assertEquals(Duration.ofSeconds(90), config.get(NodeKeys.SETTLE_NEW));
+    assertEquals(Duration.ofSeconds(5), config.get(NodeKeys.SETTLE_REMOVED));
+    assertEquals(Duration.ZERO, config.get(NodeKeys.SETTLE_RUN));
     assertEquals(Path.of("/x"), config.puppetStateDirectory());
-    assertTrue(config.scriptChecksOverHttp());
-    assertEquals(Duration.ofSeconds(2), config.sessionTtlMin());
+    assertTrue(config.get(NodeKeys.SCRIPT_CHECKS_OVER_HTTP));
+    assertEquals(Duration.ofSeconds(2), config.get(ServerKeys.SESSION_TTL_MIN));
   }
 
   @Test
   void theConnectionsOfOneClientAreLimitedAsInConsul() throws Exception {
-    assertEquals(new AgentConfig.Limits(4096, 100, Duration.ofSeconds(10)), read("").limits());
-    AgentConfig.Limits given =
-        read(", \"limits\": {\"http_max_conns_per_client\": 200, \"rpc_rate\": -1,"
-                + " \"rpc_max_conns_per_client\": 0, \"rpc_handshake_timeout\": \"5s\"}")
-            .limits();
-    assertEquals(new AgentConfig.Limits(200, Integer.MAX_VALUE, Duration.ofSeconds(5)), given);
+    assertEquals(List.of(4096, 100, Duration.ofSeconds(10)), limits(read("")));
+    AgentConfig given =
+        read(
+            ", \"limits\": {\"http_max_conns_per_client\": 200, \"rpc_rate\": -1,"
+                + " \"rpc_max_conns_per_client\": 0, \"rpc_handshake_timeout\": \"5s\"}");
+    assertEquals(List.of(200, Integer.MAX_VALUE, Duration.ofSeconds(5)), limits(given));
   }
 }

@@ -7,12 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.config.keys.CoreKeys;
+import io.discovery.config.keys.ListenerKeys;
+import io.discovery.config.keys.ServerKeys;
+import io.discovery.config.keys.TlsKeys;
+import io.discovery.config.schema.ConfigException;
+import io.discovery.config.schema.ConfigSchema;
 import io.discovery.tls.TlsFiles;
 import io.discovery.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -22,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reads the keys of TLS in both forms of Consul's configuration. */
 class TlsConfigurationTest {
+  private static final ConfigSchema SCHEMA = CoreKeys.with(List.of());
   private static final String CERTIFICATES =
       ", \"ca_file\": \"/ca\", \"cert_file\": \"/cert\", \"key_file\": \"/key\"";
   private static final TlsFiles FILES = new TlsFiles("/ca", "/cert", "/key", "");
@@ -33,9 +41,9 @@ class TlsConfigurationTest {
     Files.writeString(
         file, "{\"server\": true, \"data_dir\": \"d\", \"bind_addr\": \"127.0.0.1\"" + keys + "}");
     AgentOptions options = new AgentOptions();
-    options.bootstrapExpect = 1;
+    options.set(ServerKeys.BOOTSTRAP_EXPECT, 1);
     options.configFiles.add(file);
-    return ConfigReader.read(options);
+    return ConfigReader.read(SCHEMA, options);
   }
 
   private static TlsSettings present(@Nullable TlsSettings settings) {
@@ -43,15 +51,19 @@ class TlsConfigurationTest {
     return settings;
   }
 
+  private static List<Optional<TlsSettings>> protection(AgentConfig config) {
+    return List.of(config.get(TlsKeys.SERVERS), config.get(TlsKeys.HTTPS));
+  }
+
   @Test
   void withoutCertificatesThereIsNoTls() throws IOException, ConfigException {
-    assertEquals(new AgentConfig.Protection(null, null), read("").protection());
-    assertEquals(List.of(), read("").httpsAddresses());
+    assertEquals(List.of(Optional.empty(), Optional.empty()), protection(read("")));
+    assertEquals(List.of(), read("").get(ListenerKeys.HTTPS_ADDRESSES));
   }
 
   @Test
   void certificatesAloneEnableTlsButDoNotRequireIt() throws IOException, ConfigException {
-    TlsSettings servers = present(read(CERTIFICATES).protection().servers());
+    TlsSettings servers = present(read(CERTIFICATES).get(TlsKeys.SERVERS).orElse(null));
     assertEquals(FILES, servers.files());
     assertFalse(servers.required() || servers.verifyIncoming() || servers.outgoing());
   }
@@ -66,7 +78,8 @@ class TlsConfigurationTest {
       })
   void revocationListsHaveNoneOneOrSeveralAddresses(String value, String urls) throws Exception {
     AgentConfig config = read(CERTIFICATES + ", \"crl_url\": " + value);
-    assertEquals(urls, present(config.protection().servers()).revocationsUrls().toString());
+    assertEquals(
+        urls, present(config.get(TlsKeys.SERVERS).orElse(null)).revocationsUrls().toString());
   }
 
   @Test
@@ -84,13 +97,13 @@ class TlsConfigurationTest {
                 + " \"tls_min_version\": \"TLSv1_3\"},"
                 + " \"internal_rpc\": {\"verify_server_hostname\": true},"
                 + " \"https\": {\"verify_incoming\": false}}, \"ports\": {\"https\": 8501}");
-    assertEquals(old.protection(), now.protection());
-    assertEquals(List.of("127.0.0.1:8501"), now.httpsAddresses());
-    TlsSettings servers = present(now.protection().servers());
+    assertEquals(protection(old), protection(now));
+    assertEquals(List.of("127.0.0.1:8501"), now.get(ListenerKeys.HTTPS_ADDRESSES));
+    TlsSettings servers = present(now.get(TlsKeys.SERVERS).orElse(null));
     assertTrue(servers.required() && servers.verifyIncoming() && servers.outgoing());
     assertEquals(Set.of("server.dc1.discovery", "server.dc1.consul"), servers.names());
     assertEquals(List.of("TLSv1.3"), servers.protocols());
-    TlsSettings https = present(now.protection().https());
+    TlsSettings https = present(now.get(TlsKeys.HTTPS).orElse(null));
     assertTrue(https.required());
     assertFalse(https.verifyIncoming());
   }
@@ -102,15 +115,15 @@ class TlsConfigurationTest {
             read(CERTIFICATES
                     + ", \"verify_server_hostname\": true,"
                     + " \"server_certnames\": [\"Puppet.Example.test\"]")
-                .protection()
-                .servers());
+                .get(TlsKeys.SERVERS)
+                .orElse(null));
     assertTrue(servers.names().contains("puppet.example.test"));
     assertTrue(servers.outgoing(), "verifying a name requires TLS");
   }
 
   @Test
   void httpsNeedsNoCertificateWhileItIsOff() throws IOException, ConfigException {
-    assertNull(read(CERTIFICATES).protection().https());
+    assertNull(read(CERTIFICATES).get(TlsKeys.HTTPS).orElse(null));
   }
 
   @ParameterizedTest
@@ -144,8 +157,8 @@ class TlsConfigurationTest {
   @Test
   void httpsWithoutACertificateStaysClosed() throws Exception {
     AgentConfig config = read(", \"ports\": {\"https\": 8501}");
-    assertEquals(List.of(), config.httpsAddresses());
-    assertNull(config.protection().https());
+    assertEquals(List.of(), config.get(ListenerKeys.HTTPS_ADDRESSES));
+    assertNull(config.get(TlsKeys.HTTPS).orElse(null));
     assertTrue(config.notices().toString().contains("ports.https: the port stays closed"));
   }
 

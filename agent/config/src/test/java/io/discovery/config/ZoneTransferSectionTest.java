@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.config.keys.CoreKeys;
+import io.discovery.config.keys.DnsKeys;
+import io.discovery.config.schema.ConfigException;
+import io.discovery.config.schema.ConfigSchema;
 import io.discovery.dns.transfer.TransferSettings;
 import io.discovery.dns.wire.SoaTimers;
 import java.io.IOException;
@@ -20,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ZoneTransferSectionTest {
+  private static final ConfigSchema SCHEMA = CoreKeys.with(List.of());
   private static final String SECRET = "c2l4dGVlbiBieXRlcyBvciBtb3Jl";
 
   @TempDir private Path directory;
@@ -30,12 +35,12 @@ class ZoneTransferSectionTest {
     String text = "{'zone_transfer': {" + section.replace("SECRET", SECRET) + "}}";
     options.configFiles.add(
         Files.writeString(directory.resolve("a.json"), text.replace('\'', '"')));
-    return ConfigReader.read(options);
+    return ConfigReader.read(SCHEMA, options);
   }
 
   @Test
   void withoutSecondariesTransfersAreOff() throws Exception {
-    assertNull(read("'secondaries': []").dns().transfers());
+    assertNull(read("'secondaries': []").get(DnsKeys.TRANSFERS).orElse(null));
   }
 
   @Test
@@ -46,7 +51,7 @@ class ZoneTransferSectionTest {
             'expire': '1h', 'secondaries': [{'address': '192.0.2.1', 'port': 54},
               {'address': '192.0.2.0/24'}, {'key_name': 'k', 'key_secret': 'SECRET'}]
             """);
-    TransferSettings settings = Objects.requireNonNull(config.dns().transfers());
+    TransferSettings settings = Objects.requireNonNull(config.get(DnsKeys.TRANSFERS).orElse(null));
     List<TransferSettings.Secondary> all = settings.secondaries();
     InetAddress neighbour = InetAddress.ofLiteral("192.0.2.2");
     assertEquals(new SoaTimers(60, 10, 3600), settings.timers());

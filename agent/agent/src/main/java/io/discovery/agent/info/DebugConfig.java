@@ -3,6 +3,11 @@ package io.discovery.agent.info;
 import io.discovery.agent.Version;
 import io.discovery.api.AgentInfo.Setting;
 import io.discovery.config.AgentConfig;
+import io.discovery.config.keys.DnsKeys;
+import io.discovery.config.keys.ListenerKeys;
+import io.discovery.config.keys.MemberKeys;
+import io.discovery.config.keys.NetworkKeys;
+import io.discovery.config.keys.NodeKeys;
 import io.discovery.os.HostPort;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,51 +32,57 @@ final class DebugConfig {
   private void agent(AgentConfig config) {
     text("DataDir", config.dataDirectory().toString());
     text("Datacenter", config.datacenter());
-    text("LogLevel", config.logLevel());
+    text("LogLevel", config.get(NodeKeys.LOG_LEVEL));
     text("NodeName", config.nodeName());
     text("Version", Version.CURRENT);
     flag("ACLsEnabled", config.access().acl().enabled());
     text("ACLDefaultPolicy", config.access().acl().defaultAllow() ? "allow" : "deny");
     flag("ConnectEnabled", false);
     flag("EnableDebug", false);
-    flag("EnableRemoteScriptChecks", config.scriptChecksOverHttp());
+    flag("EnableRemoteScriptChecks", config.get(NodeKeys.SCRIPT_CHECKS_OVER_HTTP));
     flag("ServerMode", config.server());
   }
 
   private void clients(AgentConfig config) {
-    AgentConfig.Ports ports = config.ports();
-    texts("ClientAddrs", config.dnsAddresses());
-    text("DNSAltDomain", config.dns().altDomain());
-    text("DNSDomain", config.dns().domain());
-    flag("DNSOnlyPassing", config.dns().onlyPassing());
-    number("DNSPort", ports.dns());
+    texts("ClientAddrs", config.get(DnsKeys.ADDRESSES));
+    text("DNSAltDomain", config.get(DnsKeys.ALT_DOMAIN));
+    text("DNSDomain", config.get(DnsKeys.DOMAIN));
+    flag("DNSOnlyPassing", config.get(DnsKeys.ONLY_PASSING));
+    number("DNSPort", config.get(DnsKeys.PORT));
     List<String> dns = new ArrayList<>();
-    for (String protocol : ports.dns() < 0 ? List.<String>of() : List.of("tcp", "udp")) {
-      config.dnsAddresses().forEach(host -> dns.add(url(protocol, host, ports.dns())));
+    for (String protocol :
+        config.get(DnsKeys.PORT) < 0 ? List.<String>of() : List.of("tcp", "udp")) {
+      config
+          .get(DnsKeys.ADDRESSES)
+          .forEach(host -> dns.add(url(protocol, host, config.get(DnsKeys.PORT))));
     }
     texts("DNSAddrs", dns);
-    texts("HTTPAddrs", urls(config.httpAddresses()));
-    number("HTTPPort", ports.http());
-    texts("HTTPSAddrs", urls(config.httpsAddresses()));
-    number("HTTPSPort", ports.https());
+    texts("HTTPAddrs", urls(config.get(ListenerKeys.ADDRESSES)));
+    number("HTTPPort", config.get(ListenerKeys.PORT));
+    texts("HTTPSAddrs", urls(config.get(ListenerKeys.HTTPS_ADDRESSES)));
+    number("HTTPSPort", config.get(ListenerKeys.HTTPS_PORT));
     texts("GRPCAddrs", List.of());
     number("GRPCPort", -1);
   }
 
   private void members(AgentConfig config) {
-    AgentConfig.Ports ports = config.ports();
-    AgentConfig.Gossip gossip = config.gossip();
     text("AdvertiseAddrLAN", config.advertiseAddress());
     text("BindAddr", config.bindAddress());
-    text("RPCAdvertiseAddr", url("tcp", config.advertiseAddress(), ports.server()));
-    text("RPCBindAddr", url("tcp", config.bindAddress(), ports.server()));
-    number("ServerPort", ports.server());
-    text("SerfAdvertiseAddrLAN", url("tcp", config.advertiseAddress(), ports.serfLan()));
-    text("SerfBindAddrLAN", url("tcp", gossip.bindAddress(), ports.serfLan()));
-    number("SerfPortLAN", ports.serfLan());
-    flag("LeaveOnTerm", gossip.leaveOnTerminate());
-    flag("SkipLeaveOnInt", gossip.skipLeaveOnInterrupt());
-    flag("RejoinAfterLeave", gossip.rejoinAfterLeave());
+    text(
+        "RPCAdvertiseAddr",
+        url("tcp", config.advertiseAddress(), config.get(NetworkKeys.SERVER_PORT)));
+    text("RPCBindAddr", url("tcp", config.bindAddress(), config.get(NetworkKeys.SERVER_PORT)));
+    number("ServerPort", config.get(NetworkKeys.SERVER_PORT));
+    text(
+        "SerfAdvertiseAddrLAN",
+        url("tcp", config.advertiseAddress(), config.get(NetworkKeys.GOSSIP_PORT)));
+    text(
+        "SerfBindAddrLAN",
+        url("tcp", config.get(MemberKeys.BIND), config.get(NetworkKeys.GOSSIP_PORT)));
+    number("SerfPortLAN", config.get(NetworkKeys.GOSSIP_PORT));
+    flag("LeaveOnTerm", config.get(MemberKeys.LEAVE_ON_TERMINATE));
+    flag("SkipLeaveOnInt", config.get(MemberKeys.SKIP_LEAVE_ON_INTERRUPT));
+    flag("RejoinAfterLeave", config.get(MemberKeys.REJOIN_AFTER_LEAVE));
   }
 
   private static String url(String protocol, String host, int port) {

@@ -8,6 +8,10 @@ import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.files.ConfigDirectories;
+import io.discovery.config.keys.MemberKeys;
+import io.discovery.config.keys.NetworkKeys;
+import io.discovery.config.keys.NodeKeys;
+import io.discovery.config.keys.ServerKeys;
 import io.discovery.document.Problem;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.LocalView;
@@ -71,7 +75,7 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
 
   /** Address and port under which other servers reach this one. */
   public static String serverAddress(AgentConfig config) {
-    return new HostPort(config.advertiseAddress(), config.ports().server()).toString();
+    return new HostPort(config.advertiseAddress(), config.get(NetworkKeys.SERVER_PORT)).toString();
   }
 
   @Override
@@ -83,7 +87,7 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
         config.server(),
         "",
         Version.OF_API,
-        new TreeMap<>(config.nodeMeta()));
+        new TreeMap<>(config.get(NodeKeys.META)));
   }
 
   @Override
@@ -106,7 +110,7 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
             view.checks().values().stream().filter(check -> check.type().equals("ttl")).count()));
     stats.put("build", statsOf("version", Version.CURRENT));
     stats.put("runtime", runtime());
-    stats.put("serf_lan", statsOf("encrypted", !config.gossip().encryption().key().isEmpty()));
+    stats.put("serf_lan", statsOf("encrypted", !config.get(MemberKeys.ENCRYPT).isEmpty()));
     if (!config.refused().isEmpty()) {
       stats.put("config", statsOf("in_force", "last good", "refused", config.refused()));
     }
@@ -127,7 +131,7 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
         "consul",
         statsOf(
             "bootstrap",
-            config.cluster().expect() == 1,
+            config.get(ServerKeys.EXPECT) == 1,
             "known_datacenters",
             1,
             "leader",
@@ -224,20 +228,23 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
   @Override
   public Member self() {
     SortedMap<String, String> tags =
-        config.server() ? serverTags(config.ports().server(), nodeId) : tags("node", nodeId);
+        config.server()
+            ? serverTags(config.get(NetworkKeys.SERVER_PORT), nodeId)
+            : tags("node", nodeId);
     return member(config.nodeName(), config.advertiseAddress(), tags, MemberView.Status.ALIVE);
   }
 
   private Member member(
       String name, String address, SortedMap<String, String> tags, MemberView.Status status) {
-    return new Member(name, address, config.ports().serfLan(), tags, status, PROTOCOL, DELEGATE);
+    return new Member(
+        name, address, config.get(NetworkKeys.GOSSIP_PORT), tags, status, PROTOCOL, DELEGATE);
   }
 
   private SortedMap<String, String> serverTags(int port, String id) {
     SortedMap<String, String> tags = tags("consul", id);
     tags.put("port", Integer.toString(port));
-    if (config.cluster().expect() > 1) {
-      tags.put("expect", Integer.toString(config.cluster().expect()));
+    if (config.get(ServerKeys.EXPECT) > 1) {
+      tags.put("expect", Integer.toString(config.get(ServerKeys.EXPECT)));
     } else if (config.server()) {
       tags.put("bootstrap", "1");
     }

@@ -1,7 +1,11 @@
 package io.discovery.document;
 
+import static java.util.stream.Collectors.joining;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 
 /**
  * A value of a document, with its position. Objects keep the order of their keys; the parser
@@ -11,8 +15,53 @@ public sealed interface Value {
   /** The position at which the value begins. */
   Position at();
 
+  /** Whether the value enables nothing: null, false, empty, or made of such values. */
+  default boolean isBlank() {
+    return switch (this) {
+      case Null _ -> true;
+      case Bool bool -> !bool.value();
+      case Text text -> text.text().isEmpty();
+      case Num _ -> false;
+      case Arr list -> list.items().stream().allMatch(Value::isBlank);
+      case Obj object ->
+          object.members().values().stream().allMatch(each -> each.value().isBlank());
+    };
+  }
+
+  /**
+   * The value as one line of JSON.
+   *
+   * @param sorted whether members are sorted by key; otherwise they keep their order
+   */
+  default String toJson(boolean sorted) {
+    return switch (this) {
+      case Null _ -> "null";
+      case Bool bool -> Boolean.toString(bool.value());
+      case Num number -> number.digits();
+      case Text text -> quoted(text.text());
+      case Arr list ->
+          list.items().stream().map(each -> each.toJson(sorted)).collect(joining(", ", "[", "]"));
+      case Obj object ->
+          (sorted ? new TreeMap<>(object.members()) : object.members())
+              .entrySet().stream()
+                  .map(
+                      each -> quoted(each.getKey()) + ": " + each.getValue().value().toJson(sorted))
+                  .collect(joining(", ", "{", "}"));
+    };
+  }
+
+  private static String quoted(String text) {
+    return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+  }
+
   /** An object: its members by key. */
-  record Obj(Position at, SequencedMap<String, Member> members) implements Value {}
+  record Obj(Position at, SequencedMap<String, Member> members) implements Value {
+    /** Whether it has the key, in any spelling. */
+    public boolean has(String key) {
+      String folded = Keys.fold(key);
+      return members.keySet().stream().anyMatch(each -> Keys.fold(each).equals(folded));
+    }
+  }
 
   /** A member of an object: the position of its key, and its value. */
   record Member(Position keyAt, Value value) {}

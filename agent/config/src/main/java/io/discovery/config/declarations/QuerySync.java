@@ -10,6 +10,7 @@ import io.discovery.catalog.Versioned;
 import io.discovery.config.declarations.DeclarationSync.Declaration;
 import io.discovery.config.declarations.DeclarationSync.Executors;
 import io.discovery.config.files.ConfigDirectories;
+import io.discovery.config.keys.ServerKeys;
 import java.lang.System.Logger.Level;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class QuerySync implements AutoCloseable {
   }
 
   private Declaration declaration(Snapshot state, ConfigDirectories.Definitions files) {
-    List<PreparedQuery> queries = files.sections().queries();
+    List<PreparedQuery> queries = files.get(ServerKeys.QUERIES).all();
     QueryCommands.Declare command = new QueryCommands.Declare(node, queries, broken(state, files));
     return new Declaration(
         command,
@@ -59,7 +60,7 @@ public final class QuerySync implements AutoCloseable {
   private static List<String> broken(Snapshot state, ConfigDirectories.Definitions files) {
     // A file that cannot be read or parsed counts as broken for policies and queries alike.
     Set<String> refused = new HashSet<>(files.policies().brokenPaths());
-    refused.addAll(files.sections().refusedQueryFiles());
+    refused.addAll(files.get(ServerKeys.QUERIES).refusedFiles());
     return state.queries().byId().values().stream()
         .map(Versioned::value)
         .filter(PreparedQuery::isFromFile)

@@ -1,20 +1,21 @@
 package io.discovery.config.files;
 
 import io.discovery.config.ConfigFile;
-import io.discovery.config.PolicyFiles;
-import io.discovery.config.Sections;
-import io.discovery.config.WatchFiles;
+import io.discovery.config.keys.AccessKeys;
+import io.discovery.config.keys.PolicyFiles;
+import io.discovery.config.schema.ConfigSchema;
+import io.discovery.config.schema.FollowedFiles;
+import io.discovery.config.schema.FollowedKey;
+import io.discovery.config.schema.FollowedValues;
 import io.discovery.document.Problem;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.DefinitionSet;
 import io.discovery.runtime.Threads;
-import io.discovery.watches.Watch;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.nio.file.WatchKey;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -30,9 +31,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the configuration directories, and passes the definitions, watches, policies and Git
- * sources to its listener, at the start and after every change. All methods may be called from any
- * thread and return at once.
+ * Watches the configuration directories, and passes the definitions and the followed keys to its
+ * listener, at the start and after every change. All methods may be called from any thread and
+ * return at once.
  */
 public final class ConfigDirectories implements AutoCloseable {
   private static final Logger LOG = System.getLogger("io.discovery.files");
@@ -63,16 +64,19 @@ public final class ConfigDirectories implements AutoCloseable {
    *
    * @param inEffect what each file declares, as far as it is in effect
    * @param quarantined the problems of each file that is refused, in part or as a whole
-   * @param watches the watches in effect, of all files
+   * @param followed the values of the followed keys
    * @param policies the policies that the files declare
-   * @param sections Git sources, prepared queries and the settings of notifications
    */
   public record Definitions(
       SortedMap<String, Declaration> inEffect,
       SortedMap<String, List<Problem>> quarantined,
-      Set<Watch> watches,
-      PolicyFiles.Declared policies,
-      Sections.InEffect sections) {}
+      FollowedValues followed,
+      PolicyFiles.Declared policies) {
+    /** The value of a followed key. */
+    public <V> V get(FollowedKey<V> key) {
+      return followed.get(key);
+    }
+  }
 
   /** Receives changes. */
   @FunctionalInterface
@@ -94,22 +98,14 @@ public final class ConfigDirectories implements AutoCloseable {
   private final BooleanSupplier puppetRuns;
   private final Listener listener;
   private final DefinitionSet set;
-  private final WatchFiles watchFiles = new WatchFiles();
-  private final PolicyFiles policyFiles = new PolicyFiles();
-  private final Sections sections = new Sections();
+  private final FollowedFiles followed;
   private final FileStates states;
   private final UnreadFiles unread = new UnreadFiles();
 
   /** Completes when the files thread has ended, so that no message is processed any more. */
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
-  private volatile Definitions latest =
-      new Definitions(
-          Collections.emptySortedMap(),
-          Collections.emptySortedMap(),
-          Set.of(),
-          PolicyFiles.Declared.NOTHING,
-          Sections.InEffect.NOTHING);
+  private volatile Definitions latest;
 
   // The fields below are used by the files thread only.
   private @Nullable InotifyWatches watches;
@@ -126,14 +122,23 @@ public final class ConfigDirectories implements AutoCloseable {
 
   private ConfigDirectories(
       List<WatchedPath> roots,
-      DefinitionSet.Settings settings,
+      ConfigSchema schema,
+      Duration settleRemoved,
       BooleanSupplier puppetRuns,
       Listener listener) {
     this.roots = roots;
     this.puppetRuns = puppetRuns;
     this.listener = listener;
-    this.set = new DefinitionSet(settings);
-    this.states = new FileStates(roots);
+    this.set =
+        new DefinitionSet(new DefinitionSet.Settings(settleRemoved, Set.copyOf(schema.names())));
+    this.followed = new FollowedFiles(schema);
+    this.states = new FileStates(roots, schema);
+    this.latest =
+        new Definitions(
+            Collections.emptySortedMap(),
+            quarantined,
+            followed.inEffect(),
+            PolicyFiles.Declared.NOTHING);
   }
 
   /**
@@ -142,7 +147,7 @@ public final class ConfigDirectories implements AutoCloseable {
    * @param paths directories, and single files; they need not exist yet
    * @param lastGood earlier contents of files in which something is refused now; what they declared
    *     stays in effect
-   * @param configKeys keys of the agent's configuration, which the same files may contain
+   * @param schema keys of the agent's configuration, which the same files may contain
    * @param settleRemoved how long a removed definition stays in effect in case it returns
    * @param puppetRuns whether a run of the Puppet agent is in progress; definitions that it removes
    *     stay in effect until its end; called on the files thread
@@ -150,31 +155,21 @@ public final class ConfigDirectories implements AutoCloseable {
   public static ConfigDirectories start(
       Collection<Path> paths,
       Collection<ConfigFile> lastGood,
-      Set<String> configKeys,
+      ConfigSchema schema,
       Duration settleRemoved,
       BooleanSupplier puppetRuns,
       Listener listener) {
-    List<WatchedPath> roots = new ArrayList<>();
-    for (Path path : paths) {
-      WatchedPath root = WatchedPath.of(path);
-      if (!roots.contains(root)) {
-        roots.add(root);
-      }
-    }
+    List<WatchedPath> roots = paths.stream().map(WatchedPath::of).distinct().toList();
     ConfigDirectories directories =
-        new ConfigDirectories(
-            List.copyOf(roots),
-            new DefinitionSet.Settings(settleRemoved, configKeys),
-            puppetRuns,
-            listener);
+        new ConfigDirectories(roots, schema, settleRemoved, puppetRuns, listener);
     directories.adopt(lastGood);
     Threads.start("files", directories::run);
     return directories;
   }
 
   /**
-   * Adopts earlier contents before the first scan, which finds how the files have changed. Their
-   * policies are ignored, because the cluster has newer ones.
+   * Adopts earlier contents before the first scan, which finds how the files have changed. The
+   * policies of an adopted file never take effect: the cluster has newer ones.
    */
   private void adopt(Collection<ConfigFile> lastGood) {
     SortedMap<String, DefinitionSet.PathState> files = new TreeMap<>();
@@ -183,10 +178,8 @@ public final class ConfigDirectories implements AutoCloseable {
       files.put(path.toString(), states.adopt(path, file.content(), file.trusted()));
     }
     if (!files.isEmpty()) {
-      var _ =
-          take(
-              new DefinitionSet.Input.Seen(
-                  sections.observe(watchFiles.observe(System.nanoTime(), files))));
+      var _ = take(new DefinitionSet.Input.Seen(followed.observe(System.nanoTime(), files)));
+      files.keySet().forEach(path -> followed.forget(AccessKeys.POLICIES, path));
     }
   }
 
@@ -352,21 +345,20 @@ public final class ConfigDirectories implements AutoCloseable {
     boolean changed = false;
     if (watchRun || input instanceof DefinitionSet.Input.Seen) {
       boolean live = puppetRuns.getAsBoolean();
-      watchFiles.puppetRun(System.nanoTime(), live);
+      followed.puppetRun(System.nanoTime(), live);
       changed = take(new DefinitionSet.Input.PuppetRun(live)).changed();
     }
     DefinitionSet.Output output =
         take(
             input instanceof DefinitionSet.Input.Seen seen
-                ? new DefinitionSet.Input.Seen(
-                    sections.observe(
-                        policyFiles.observe(watchFiles.observe(System.nanoTime(), seen.byPath()))))
+                ? new DefinitionSet.Input.Seen(followed.observe(System.nanoTime(), seen.byPath()))
                 : input);
-    Set<Watch> following = watchFiles.inEffect();
+    FollowedValues values = followed.inEffect();
     changed |= output.changed() || !output.quarantined().equals(quarantined) || !notified;
-    PolicyFiles.Declared policies = policyFiles.declared(states.missingDirectories());
-    changed |= !following.equals(latest.watches()) || !policies.equals(latest.policies());
-    changed |= !sections.inEffect().equals(latest.sections());
+    PolicyFiles.Declared policies =
+        values.get(AccessKeys.POLICIES).without(states.missingDirectories());
+    changed |= !values.equals(latest.followed()) || !policies.equals(latest.policies());
+
     quarantined = output.quarantined();
     if (!changed) {
       return;
@@ -374,8 +366,7 @@ public final class ConfigDirectories implements AutoCloseable {
     DefinitionChanges.between(notified ? latest.inEffect() : null, output.inEffect())
         .forEach(DefinitionLog::log);
     notified = true;
-    latest =
-        new Definitions(output.inEffect(), quarantined, following, policies, sections.inEffect());
+    latest = new Definitions(output.inEffect(), quarantined, values, policies);
     try {
       listener.changed(latest);
     } catch (RuntimeException e) {
@@ -386,12 +377,10 @@ public final class ConfigDirectories implements AutoCloseable {
   private DefinitionSet.Output take(DefinitionSet.Input input) {
     long now = System.nanoTime();
     DefinitionSet.Output output = set.step(now, input);
-    watchRun = output.watchRun() || watchFiles.keepsForRun();
+    watchRun = output.watchRun() || followed.keepsForRun();
     setWakesAt =
         watchRun ? Math.min(output.wakeAt(), now + RUN_CHECK_INTERVAL.toNanos()) : output.wakeAt();
-    output
-        .reports()
-        .forEach(report -> DefinitionLog.log(report, watchFiles, policyFiles, sections));
+    output.reports().forEach(report -> DefinitionLog.log(report, followed));
     return output;
   }
 }

@@ -1,8 +1,7 @@
 package io.discovery.config.files;
 
-import io.discovery.config.PolicyFiles;
-import io.discovery.config.Sections;
-import io.discovery.config.WatchFiles;
+import io.discovery.config.schema.FileFollower;
+import io.discovery.config.schema.FollowedFiles;
 import io.discovery.document.Problem;
 import io.discovery.localstate.definition.DeclaredId;
 import io.discovery.localstate.definition.DefinitionSet.InEffect;
@@ -10,6 +9,7 @@ import io.discovery.localstate.definition.DefinitionSet.Report;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The log lines of definition files, one per problem. */
 final class DefinitionLog {
@@ -17,32 +17,12 @@ final class DefinitionLog {
 
   private DefinitionLog() {}
 
-  static void log(Report report, WatchFiles watches, PolicyFiles policies, Sections sections) {
+  static void log(Report report, FollowedFiles followed) {
     switch (report) {
-      case Report.Refused refused -> {
-        for (Problem problem : refused.problems()) {
-          if (policies.isOfPolicy(problem)) {
-            LOG.log(Level.WARNING, line("policy file refused", problem, " in_force=unchanged"));
-            continue;
-          }
-          String key = sections.keyOf(problem);
-          if (!key.isEmpty()) {
-            LOG.log(Level.WARNING, line(key + " refused", problem, " in_force=unchanged"));
-            continue;
-          }
-          boolean watch = watches.isOfWatch(problem);
-          InEffect kept =
-              watch || refused.inEffect() == InEffect.NONE
-                  ? watches.inEffect(refused.path())
-                  : refused.inEffect();
-          LOG.log(
-              Level.WARNING,
-              line(
-                  watch ? "watch refused" : "definition refused",
-                  problem,
-                  " in_force=" + kept.name().toLowerCase(Locale.ROOT)));
-        }
-      }
+      case Report.Refused refused ->
+          refused
+              .problems()
+              .forEach(problem -> LOG.log(Level.WARNING, refusal(refused, problem, followed)));
       case Report.Repaired repaired ->
           LOG.log(Level.INFO, "definition file no longer refused file=" + repaired.path());
       case Report.Kept kept -> {
@@ -63,6 +43,21 @@ final class DefinitionLog {
         }
       }
     }
+  }
+
+  private static String refusal(Report.Refused refused, Problem problem, FollowedFiles followed) {
+    FileFollower<?> follower = followed.followerOf(problem);
+    Optional<InEffect> kept =
+        follower != null
+            ? follower.kept(refused.path())
+            : Optional.of(
+                refused.inEffect() == InEffect.NONE
+                    ? followed.kept(refused.path())
+                    : refused.inEffect());
+    return line(
+        (follower == null ? "definition" : follower.subject()) + " refused",
+        problem,
+        " in_force=" + kept.map(each -> each.name().toLowerCase(Locale.ROOT)).orElse("unchanged"));
   }
 
   static void log(String change) {

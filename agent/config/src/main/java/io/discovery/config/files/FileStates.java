@@ -1,14 +1,18 @@
 package io.discovery.config.files;
 
+import io.discovery.config.schema.ConfigSchema;
+import io.discovery.document.Keys;
 import io.discovery.document.Problem;
 import io.discovery.localstate.definition.DefinitionPermissions;
 import io.discovery.localstate.definition.DefinitionSet.PathState;
 import io.discovery.os.FileTrust;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,6 +41,11 @@ final class FileStates {
   private static final FileProbe.Stat NO_ATTRIBUTES =
       new FileProbe.Stat(0, 0, -1, FileTime.fromMillis(0), FileTime.fromMillis(0));
 
+  /**
+   * Folded keys under which a file may make the agent do something: commands, and followed keys.
+   */
+  private final List<String> keysOfTrust = new ArrayList<>(List.of("args", "script", "handler"));
+
   private final List<WatchedPath> roots;
   private final Map<Path, Seen> seen = new HashMap<>();
   private final Map<WatchedPath, Long> missingSince = new HashMap<>();
@@ -57,7 +66,8 @@ final class FileStates {
     CONTENT
   }
 
-  FileStates(List<WatchedPath> roots) {
+  FileStates(List<WatchedPath> roots, ConfigSchema schema) {
+    schema.followed().forEach(key -> keysOfTrust.add(Keys.fold(key.name())));
     this.roots = List.copyOf(roots);
   }
 
@@ -216,30 +226,9 @@ final class FileStates {
    * Whether the content may contain a key for commands, policies, queries, Git sources, a mirror,
    * datacenters or notifications, in any spelling.
    */
-  private static boolean mayNeedTrust(byte[] bytes) {
-    return contains(bytes, "args")
-        || contains(bytes, "script")
-        || contains(bytes, "handler")
-        || contains(bytes, "policies")
-        || contains(bytes, "queries")
-        || contains(bytes, "sync")
-        || contains(bytes, "mirror")
-        || contains(bytes, "datacenters")
-        || contains(bytes, "notify");
-  }
-
-  /** Whether the letters occur in a row, in lower or upper case. */
-  private static boolean contains(byte[] bytes, String letters) {
-    int matched = 0;
-    for (byte each : bytes) {
-      int letter = each | 0x20;
-      matched =
-          letter == letters.charAt(matched) ? matched + 1 : letter == letters.charAt(0) ? 1 : 0;
-      if (matched == letters.length()) {
-        return true;
-      }
-    }
-    return false;
+  private boolean mayNeedTrust(byte[] bytes) {
+    String folded = Keys.fold(new String(bytes, StandardCharsets.ISO_8859_1));
+    return keysOfTrust.stream().anyMatch(folded::contains);
   }
 
   private static DefinitionPermissions trust(Path path) throws IOException {

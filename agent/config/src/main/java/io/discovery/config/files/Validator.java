@@ -1,8 +1,7 @@
 package io.discovery.config.files;
 
-import io.discovery.config.PolicyFiles;
-import io.discovery.config.Sections;
-import io.discovery.config.WatchFiles;
+import io.discovery.config.schema.ConfigSchema;
+import io.discovery.config.schema.FollowedFiles;
 import io.discovery.document.DocumentException;
 import io.discovery.document.Documents;
 import io.discovery.document.Keys;
@@ -155,17 +154,15 @@ public final class Validator {
    * Checks directories and single files together, including ids that two of them declare. Blocks
    * while it reads.
    *
-   * @param configKeys keys of the agent's configuration, which the same files may contain and which
-   *     are not checked here
+   * @param schema keys of the agent's configuration, which the same files may contain and which are
+   *     not checked here
    */
-  public static Verdict validate(Collection<Path> paths, Set<String> configKeys) {
-    List<WatchedPath> roots = new ArrayList<>();
-    for (Path path : paths) {
-      roots.add(WatchedPath.of(path));
-    }
+  public static Verdict validate(Collection<Path> paths, ConfigSchema schema) {
+    List<WatchedPath> roots = paths.stream().map(WatchedPath::of).toList();
+    Set<String> configKeys = Set.copyOf(schema.names());
     DefinitionSet set = new DefinitionSet(new DefinitionSet.Settings(Duration.ZERO, configKeys));
     SortedMap<String, DefinitionSet.PathState> seen =
-        new FileStates(roots).scan(0, FileStates.Depth.STAT, Set.of());
+        new FileStates(roots, schema).scan(0, FileStates.Depth.STAT, Set.of());
     for (WatchedPath root : roots) {
       // The agent ignores a single file that is missing, but here the caller has named it.
       if (root.single() && !seen.containsKey(root.path().toString())) {
@@ -176,8 +173,7 @@ public final class Validator {
       }
     }
     List<Problem> notices = new ArrayList<>();
-    seen = new PolicyFiles().observe(new WatchFiles().observe(0, seen));
-    seen = new Sections().observe(seen);
+    seen = new FollowedFiles(schema).observe(0, seen);
     for (Report report : set.step(0, new DefinitionSet.Input.Seen(seen)).reports()) {
       if (report instanceof Report.Noticed noticed) {
         notices.addAll(noticed.notices());

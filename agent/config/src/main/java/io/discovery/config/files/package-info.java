@@ -18,8 +18,8 @@
  * change. A directory that disappears counts as empty only after a moment, because a tool may be
  * replacing it.
  *
- * <p><b>Watches</b> are declared in the same files and follow the same path: {@link
- * io.discovery.config.WatchFiles}.
+ * <p><b>Followed keys</b>, such as watches, are declared in the same files and follow the same
+ * path: {@link io.discovery.config.schema.FollowedFiles}.
  *
  * <p><b>Not in this package:</b> subdirectories, which are not read, and the rest of the agent's
  * own configuration.

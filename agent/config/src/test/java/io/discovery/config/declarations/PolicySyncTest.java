@@ -15,7 +15,7 @@ import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
-import io.discovery.config.PolicyFiles;
+import io.discovery.config.keys.PolicyFiles;
 import io.discovery.rpc.wire.Applied;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.config.files.ConfigDirectories.Definitions;
+import io.discovery.config.keys.CoreKeys;
+import io.discovery.config.schema.ConfigSchema;
 import io.discovery.document.Problem;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -39,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * files, is present at a start, and is checked by the validator.
  */
 class BrokenFilesTest {
+  private static final ConfigSchema SCHEMA = CoreKeys.with(List.of());
   @TempDir Path base;
 
   /** Creates the broken file. */
@@ -269,7 +272,7 @@ class BrokenFilesTest {
       watching.awaitPorts("{good1=1, good2=2}");
       String cold = firstProblem(watching, last);
       assertTrue(cold.startsWith(last + ":" + broken.message()), cold);
-      Validator.Verdict verdict = Validator.validate(List.of(dir), Set.of());
+      Validator.Verdict verdict = Validator.validate(List.of(dir), SCHEMA);
       assertEquals(cold, verdict.problems().getFirst().toString());
       assertEquals(2, verdict.services());
       assertEquals(1, verdict.checks());
@@ -360,7 +363,7 @@ class BrokenFilesTest {
     Path file = base.resolve("no.json");
     assertEquals(
         List.of(file + ":1:1: does not exist; check the name"),
-        Validator.validate(List.of(file), Set.of()).problems().stream()
+        Validator.validate(List.of(file), SCHEMA).problems().stream()
             .map(Problem::toString)
             .toList());
   }

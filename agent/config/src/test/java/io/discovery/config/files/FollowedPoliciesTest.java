@@ -8,8 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.catalog.AclPolicy;
 import io.discovery.catalog.CertificateSelector;
 import io.discovery.config.ConfigFile;
-import io.discovery.config.ConfigKeys;
 import io.discovery.config.ConfigReader;
+import io.discovery.config.keys.CoreKeys;
+import io.discovery.config.schema.ConfigSchema;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Policies in the configuration directories, for a running agent and for {@code validate}. */
 class FollowedPoliciesTest {
+  private static final ConfigSchema SCHEMA = CoreKeys.with(List.of());
   @TempDir Path dir;
 
   private static String policy(String name) {
@@ -52,7 +54,7 @@ class FollowedPoliciesTest {
   }
 
   private String problems() {
-    return Validator.validate(List.of(dir), Set.copyOf(ConfigKeys.names())).problems().toString();
+    return Validator.validate(List.of(dir), SCHEMA).problems().toString();
   }
 
   @Test
@@ -119,8 +121,8 @@ class FollowedPoliciesTest {
     put(dir.resolve("b.yaml"), policy("b"));
     String problems = problems();
     assertTrue(problems.contains(file + ":" + line + ":") && problems.contains(reason), problems);
-    assertEquals(List.of(), ConfigReader.validate(List.of(dir)));
-    assertNotEquals(List.of(), ConfigReader.validateFragment(file));
+    assertEquals(List.of(), ConfigReader.validate(SCHEMA, List.of(dir)));
+    assertNotEquals(List.of(), ConfigReader.validateFragment(SCHEMA, file));
     try (WatchedDirectories watching = new WatchedDirectories(dir)) {
       await(watching, "[b]", file);
       assertEquals(Set.of(file.toString()), watching.rescan().keySet());
@@ -168,12 +170,7 @@ class FollowedPoliciesTest {
     CompletableFuture<ConfigDirectories.Definitions> first = new CompletableFuture<>();
     try (var _ =
         ConfigDirectories.start(
-            List.of(dir),
-            List.of(old),
-            Set.of("policies"),
-            Duration.ZERO,
-            () -> false,
-            first::complete)) {
+            List.of(dir), List.of(old), SCHEMA, Duration.ZERO, () -> false, first::complete)) {
       assertEquals(policies, first.get(1, TimeUnit.MINUTES).policies().policies().size());
     }
   }

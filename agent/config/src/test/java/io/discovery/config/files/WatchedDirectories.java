@@ -1,6 +1,7 @@
 package io.discovery.config.files;
 
 import io.discovery.config.files.ConfigDirectories.Definitions;
+import io.discovery.config.keys.CoreKeys;
 import io.discovery.document.Problem;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.ServiceDefinition;
@@ -11,7 +12,6 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -41,7 +41,7 @@ final class WatchedDirectories implements AutoCloseable {
         ConfigDirectories.start(
             List.of(paths),
             List.of(),
-            Set.of("node_name", "policies", "watches"),
+            CoreKeys.with(List.of()),
             settleRemoved,
             puppetRuns,
             received::add);

@@ -11,6 +11,8 @@ import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.ServiceEntry;
 import io.discovery.catalog.Topic;
 import io.discovery.config.AgentConfig;
+import io.discovery.config.keys.DnsKeys;
+import io.discovery.config.keys.ServerKeys;
 import io.discovery.document.Problem;
 import io.discovery.federation.Reachability;
 import io.discovery.local.LocalAgent;
@@ -90,13 +92,17 @@ public final class ServiceExplainer {
       LocalAgent local,
       Supplier<SortedMap<String, List<Problem>>> refused,
       Supplier<String> serverProblem) {
-    AgentConfig.Dns dns = config.dns();
     ExplanationInput.LocalNode here =
         new ExplanationInput.LocalNode(
-            config.nodeName(), config.advertiseAddress(), config.datacenter(), dns.onlyPassing());
+            config.nodeName(),
+            config.advertiseAddress(),
+            config.datacenter(),
+            config.get(DnsKeys.ONLY_PASSING));
     List<String> domains =
-        dns.altDomain().isEmpty() ? List.of(dns.domain()) : List.of(dns.domain(), dns.altDomain());
-    ServerProblem servers = new ServerProblem(config.serverService(), serverProblem);
+        config.get(DnsKeys.ALT_DOMAIN).isEmpty()
+            ? List.of(config.get(DnsKeys.DOMAIN))
+            : List.of(config.get(DnsKeys.DOMAIN), config.get(DnsKeys.ALT_DOMAIN));
+    ServerProblem servers = new ServerProblem(config.get(ServerKeys.SERVICE), serverProblem);
     return new ServiceExplainer(here, domains, catalog, local, refused, servers);
   }
 

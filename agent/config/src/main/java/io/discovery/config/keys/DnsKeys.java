@@ -1,0 +1,85 @@
+package io.discovery.config.keys;
+
+import io.discovery.config.schema.ConfigKey;
+import io.discovery.config.schema.ConfigSection;
+import io.discovery.dns.DnsSettings;
+import io.discovery.dns.transfer.TransferSettings;
+import io.discovery.document.Fields;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The name server. */
+public final class DnsKeys {
+  static final ConfigSection SECTION =
+      new ConfigSection()
+          .describe(
+              "dns_config",
+              "node_ttl (5s), service_ttl by name or * (1s), soa.min_ttl (1s, for unknown names);"
+                  + " only_passing omits instances that warn; max_stale (ten years):"
+                  + " docs/cluster.md.");
+
+  public static final ConfigKey<Integer> PORT = SECTION.port("ports.dns", 8600);
+
+  private static final ConfigKey<String> GIVEN_ADDRESSES =
+      SECTION.text("addresses.dns", "").check(Addresses::several);
+
+  /** IP addresses on which DNS listens. */
+  public static final ConfigKey<List<String>> ADDRESSES =
+      SECTION.derive(config -> NetworkKeys.orClient(config, GIVEN_ADDRESSES));
+
+  public static final ConfigKey<String> DOMAIN =
+      domain("domain", "discovery").doc("DNS domain that the agent serves. Default: discovery.");
+
+  /** Empty: none. */
+  public static final ConfigKey<String> ALT_DOMAIN =
+      domain("alt_domain", "consul")
+          .doc("Second DNS domain that the agent serves. Default: consul.");
+
+  public static final ConfigKey<Duration> NODE_TTL =
+      SECTION.duration("dns_config.node_ttl", Duration.ofSeconds(DnsSettings.NODE_TTL_SECONDS));
+
+  public static final ConfigKey<Boolean> ONLY_PASSING =
+      SECTION.bool("dns_config.only_passing", false);
+
+  /** Age up to which the last known data is served; the default is Consul's. */
+  public static final ConfigKey<Duration> MAX_STALE =
+      SECTION.duration("dns_config.max_stale", Duration.ofDays(3_650));
+
+  /** By service name, by prefix with a star, and the default under a star alone. */
+  public static final ConfigKey<Map<String, Duration>> SERVICE_TTLS =
+      SECTION.map("dns_config.service_ttl", Fields::durations);
+
+  public static final ConfigKey<Duration> NEGATIVE_TTL =
+      SECTION.duration(
+          "dns_config.soa.min_ttl", Duration.ofSeconds(DnsSettings.NEGATIVE_TTL_SECONDS));
+
+  private static final ConfigKey<List<String>> GIVEN_RECURSORS =
+      SECTION
+          .texts("recursors")
+          .doc(
+              "Name servers for all other names, IP or IP:port, queried in this order. Default:"
+                  + " none.");
+
+  public static final ConfigKey<List<InetSocketAddress>> RECURSORS =
+      SECTION.derive(config -> Addresses.recursors(config.get(GIVEN_RECURSORS)));
+
+  /** Empty if nobody may transfer the zones. The last source with the key sets all of it. */
+  public static final ConfigKey<Optional<TransferSettings>> TRANSFERS =
+      SECTION
+          .<Optional<TransferSettings>>key(
+              "zone_transfer",
+              Optional.empty(),
+              (fields, name, _) ->
+                  Optional.ofNullable(fields.child(name)).map(ZoneTransferSection::read))
+          .doc("Secondary name servers that may copy the zone: docs/zone-transfer.md.");
+
+  private DnsKeys() {}
+
+  /** Without dots at its ends. */
+  private static ConfigKey<String> domain(String path, String fallback) {
+    return SECTION.text(path, fallback).check((_, name) -> name.replaceAll("^\\.+|\\.+\\z", ""));
+  }
+}

@@ -1,0 +1,123 @@
+package io.discovery.config.keys;
+
+import io.discovery.config.schema.ConfigException;
+import io.discovery.config.schema.ConfigKey;
+import io.discovery.config.schema.ConfigSection;
+import io.discovery.config.schema.ConfigValues;
+import java.time.Duration;
+import java.util.List;
+
+/** The ports of the HTTP API and of the web page, and the limits of one client. */
+public final class ListenerKeys {
+  static final ConfigSection SECTION =
+      new ConfigSection()
+          .describe(
+              "limits",
+              "Limits for one client address: http_max_conns_per_client (4096),"
+                  + " rpc_max_conns_per_client (100); rpc_handshake_timeout (10s).")
+          .describe(
+              "ui_config",
+              "enabled is the same as ui. show_values (default: false) shows the values of keys on"
+                  + " ports.ui: docs/web.md.");
+
+  public static final ConfigKey<Integer> PORT = SECTION.port("ports.http", 8500);
+  public static final ConfigKey<Integer> GIVEN_HTTPS_PORT = SECTION.port("ports.https", -1);
+
+  /** The read-only port. */
+  public static final ConfigKey<Integer> UI_PORT = SECTION.port("ports.ui", -1);
+
+  private static final ConfigKey<String> GIVEN_HTTP =
+      SECTION.text("addresses.http", "").check(AddressTemplate::expand);
+  private static final ConfigKey<String> GIVEN_HTTPS =
+      SECTION.text("addresses.https", "").check(AddressTemplate::expand);
+  private static final ConfigKey<String> GIVEN_UI = SECTION.text("addresses.ui", "");
+
+  /** -1 also if there is no certificate; Consul starts then, too. */
+  public static final ConfigKey<Integer> HTTPS_PORT =
+      SECTION.derive(
+          config -> config.get(TlsKeys.HTTPS).isEmpty() ? -1 : config.get(GIVEN_HTTPS_PORT));
+
+  /** On which HTTP listens: {@code ip:port} or {@code unix:///path}. */
+  public static final ConfigKey<List<String>> ADDRESSES =
+      SECTION.derive(config -> listeners(config, GIVEN_HTTP, PORT));
+
+  /** The same for HTTPS; empty: it is off. */
+  public static final ConfigKey<List<String>> HTTPS_ADDRESSES =
+      SECTION.derive(
+          config ->
+              lacksCertificate(config) ? List.of() : listeners(config, GIVEN_HTTPS, HTTPS_PORT));
+
+  /** The same for the read-only port. */
+  public static final ConfigKey<List<String>> UI_ADDRESSES =
+      SECTION.derive(ListenerKeys::uiListeners);
+
+  private static final ConfigKey<Boolean> GIVEN_UI_ENABLED =
+      SECTION
+          .bool("ui", true)
+          .also("ui_config.enabled")
+          .doc("Whether the HTTP API serves the web page at /ui/. Default: true.");
+
+  private static final ConfigKey<String> UI_DIR =
+      SECTION
+          .text("ui_dir", "")
+          .also("ui_config.dir")
+          .doc("Turns the built-in web page on, like ui; the directory is not read.");
+
+  /** Whether HTTP and HTTPS serve the web page. As in Consul, a directory turns it on. */
+  public static final ConfigKey<Boolean> UI =
+      SECTION.derive(config -> config.get(GIVEN_UI_ENABLED) || !config.get(UI_DIR).isEmpty());
+
+  public static final ConfigKey<Boolean> UI_SHOWS_VALUES =
+      SECTION.bool("ui_config.show_values", false);
+
+  /**
+   * Connections of one address to HTTP and HTTPS together. A forwarder or a template renderer on
+   * the same machine keeps one blocking query for each thing that it watches.
+   */
+  public static final ConfigKey<Integer> MAX_CONNECTIONS =
+      limit("limits.http_max_conns_per_client", 4096);
+
+  /**
+   * Connections of one address to the server port, as in Consul. An agent has one connection to a
+   * server, a server has three. Many agents may share one address.
+   */
+  public static final ConfigKey<Integer> MAX_RPC_CONNECTIONS =
+      limit("limits.rpc_max_conns_per_client", 100);
+
+  /** A client of the server port that has not identified itself by then is disconnected. */
+  public static final ConfigKey<Duration> RPC_HANDSHAKE =
+      SECTION.positive("limits.rpc_handshake_timeout", Duration.ofSeconds(10));
+
+  private ListenerKeys() {}
+
+  /** As in Consul, 0 and -1 mean no limit; only the total is bounded then. */
+  private static ConfigKey<Integer> limit(String path, int fallback) {
+    return SECTION
+        .integer(path, fallback, -1, Integer.MAX_VALUE)
+        .check((_, most) -> most > 0 ? most : Integer.MAX_VALUE);
+  }
+
+  /** Whether HTTPS has a port that stays closed. */
+  public static boolean lacksCertificate(ConfigValues config) {
+    return config.get(GIVEN_HTTPS_PORT) >= 0 && config.get(HTTPS_PORT) < 0;
+  }
+
+  /** Refuses wrong addresses of the ports that are on. */
+  public static void checkAddresses(ConfigValues config) throws ConfigException {
+    var _ = listeners(config, GIVEN_HTTP, PORT);
+    var _ = listeners(config, GIVEN_HTTPS, GIVEN_HTTPS_PORT);
+  }
+
+  private static List<String> listeners(
+      ConfigValues config, ConfigKey<String> addresses, ConfigKey<Integer> port)
+      throws ConfigException {
+    return Addresses.http(
+        addresses.toString(), NetworkKeys.orClient(config, addresses), config.get(port));
+  }
+
+  private static List<String> uiListeners(ConfigValues config) throws ConfigException {
+    String on = config.get(config.get(GIVEN_UI).isBlank() ? NetworkKeys.BIND : GIVEN_UI);
+    int port = config.get(UI_PORT);
+    return port < 0 ? List.of() : Addresses.http("addresses.ui", Addresses.words(on), port);
+  }
+}

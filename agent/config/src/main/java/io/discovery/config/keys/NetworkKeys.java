@@ -1,0 +1,91 @@
+package io.discovery.config.keys;
+
+import io.discovery.config.schema.ConfigKey;
+import io.discovery.config.schema.ConfigSection;
+import io.discovery.config.schema.ConfigValues;
+import io.discovery.document.Fields;
+import io.discovery.document.Value;
+import java.util.List;
+import java.util.Map;
+
+/** The addresses of this node, and the ports for other agents. */
+public final class NetworkKeys {
+  static final ConfigSection SECTION =
+      new ConfigSection()
+          .describe(
+              "addresses",
+              "Listen addresses of http, https and dns (client_addr), and of ui (bind_addr).")
+          .describe(
+              "advertise_addr_wan",
+              "Address of this node for other datacenters. Default: advertise_addr.")
+          .describe(
+              "ports",
+              "Ports: dns, http, https, server, serf_lan, serf_wan, ui. -1 turns a port off; https"
+                  + " and ui are off by default.");
+
+  public static final int DEFAULT_SERVER_PORT = 8300;
+  public static final int DEFAULT_WAN_PORT = 8302;
+
+  public static final ConfigKey<Integer> SERVER_PORT =
+      SECTION.port("ports.server", DEFAULT_SERVER_PORT);
+  public static final ConfigKey<Integer> GOSSIP_PORT = SECTION.port("ports.serf_lan", 8301);
+
+  /** Nothing listens there; in an address of another datacenter it stands for the server port. */
+  public static final ConfigKey<Integer> WAN_PORT =
+      SECTION.port("ports.serf_wan", DEFAULT_WAN_PORT);
+
+  public static final ConfigKey<String> BIND =
+      SECTION
+          .text("bind_addr", "0.0.0.0")
+          .check((key, text) -> Addresses.checked(key, AddressTemplate.expand(key, text)))
+          .doc("Address for traffic between agents. Default: 0.0.0.0, all addresses.");
+
+  public static final ConfigKey<String> GIVEN_ADVERTISE =
+      SECTION
+          .text("advertise_addr", "")
+          .check(Addresses::optional)
+          .doc(
+              "Address of this node for other agents. Default: bind_addr, or the host's private"
+                  + " one.");
+
+  /** IP address of this node that is sent to other agents and clients. */
+  public static final ConfigKey<String> ADVERTISE =
+      SECTION.derive(
+          config ->
+              config.get(GIVEN_ADVERTISE).isEmpty()
+                  ? Addresses.advertised(config.get(BIND))
+                  : config.get(GIVEN_ADVERTISE));
+
+  public static final ConfigKey<String> CLIENT =
+      SECTION
+          .text("client_addr", "127.0.0.1")
+          .check(Addresses::several)
+          .doc("Addresses for HTTP and DNS, separated by spaces. Default: 127.0.0.1.");
+
+  public static final ConfigKey<Map<String, String>> TAGGED_ADDRESSES =
+      SECTION
+          .map("tagged_addresses", Fields::textMap)
+          .also("advertise_addr_wan", NetworkKeys::wanAddress)
+          .doc("Further addresses of this node, by role.");
+
+  private NetworkKeys() {}
+
+  /** Earlier versions accepted any value, so one that cannot be used is only reported. */
+  private static Map<String, String> wanAddress(
+      Fields fields, String key, Map<String, String> tagged) {
+    if (fields.raw(key) instanceof Value.Text(var _, String address)
+        && io.discovery.catalog.Addresses.literal(address) != null) {
+      return ConfigSection.merged(
+          tagged, Map.of("wan", address, address.contains(":") ? "wan_ipv6" : "wan_ipv4", address));
+    }
+    if (ConfigSection.isSet(fields, key)) {
+      fields.notice(key, "is not an IP address, and is ignored", "write one such as 192.0.2.7");
+    }
+    return tagged;
+  }
+
+  /** The words of a key below {@code addresses}; by default those of {@code client_addr}. */
+  static List<String> orClient(ConfigValues config, ConfigKey<String> key) {
+    return Addresses.words(config.get(config.get(key).isBlank() ? CLIENT : key));
+  }
+}

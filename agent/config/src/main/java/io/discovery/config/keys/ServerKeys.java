@@ -1,0 +1,142 @@
+package io.discovery.config.keys;
+
+import static io.discovery.catalog.AutopilotSettings.DEFAULT;
+
+import io.discovery.catalog.AutopilotSettings;
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.PreparedQuery;
+import io.discovery.catalog.Session;
+import io.discovery.config.schema.ConfigException;
+import io.discovery.config.schema.ConfigKey;
+import io.discovery.config.schema.ConfigSection;
+import io.discovery.config.schema.ConfigValues;
+import io.discovery.config.schema.Entries;
+import io.discovery.config.schema.FollowedKey;
+import io.discovery.localstate.query.QueryReader;
+import io.discovery.raft.Configuration;
+import java.time.Duration;
+
+/** Whether the agent is a server, how its cluster forms, and the limits of the catalog. */
+public final class ServerKeys {
+  static final ConfigSection SECTION =
+      new ConfigSection()
+          .describe(
+              "autopilot",
+              "Settings of autopilot until the cluster stores its own: cleanup_dead_servers,"
+                  + " last_contact_threshold, max_trailing_logs, min_quorum,"
+                  + " server_stabilization_time.")
+          .describe(
+              "performance",
+              "raft_multiplier: factor for the timeouts between servers. Default: 1.");
+
+  /** All queries of a server are declared in one log entry. */
+  private static final int MAX_QUERIES = 1024;
+
+  public static final ConfigKey<Boolean> SERVER =
+      SECTION
+          .bool("server", false)
+          .doc("Whether this agent is a server, which stores the catalog. Default: false.");
+
+  public static final ConfigKey<Boolean> BOOTSTRAP =
+      SECTION
+          .bool("bootstrap", false)
+          .doc("Whether this server may elect itself; the same as bootstrap_expect 1.");
+
+  public static final ConfigKey<Integer> BOOTSTRAP_EXPECT =
+      SECTION
+          .integer("bootstrap_expect", 0, 0, Configuration.MAX_VOTERS)
+          .doc("Number of servers that form a new cluster; required on servers.");
+
+  /** Number of servers that form a new cluster; at least 1. */
+  public static final ConfigKey<Integer> EXPECT =
+      SECTION.derive(config -> Math.max(1, config.get(BOOTSTRAP_EXPECT)));
+
+  /** The upper bound is Consul's. */
+  public static final ConfigKey<Integer> RAFT_MULTIPLIER =
+      SECTION.integer("performance.raft_multiplier", 1, 1, 10);
+
+  /** 0: determined by the available memory. The bound is far more than a catalog should need. */
+  public static final ConfigKey<Integer> STATE_MAX_MB =
+      SECTION
+          .integer("state_max_mb", 0, 1, 1 << 20)
+          .doc("Largest size of the catalog, MiB. Default: by memory, up to 256.");
+
+  public static final ConfigKey<String> SERVICE =
+      SECTION
+          .text("server_service", "consul")
+          .doc("Name of the service that consists of the servers. Default: consul.");
+
+  public static final ConfigKey<Duration> SESSION_TTL_MIN =
+      SECTION
+          .duration("session_ttl_min", Session.MIN_TTL)
+          .refuseIf(
+              ttl -> ttl.isZero() || ttl.compareTo(Session.MAX_TTL) > 0,
+              "is 0, or longer than the longest TTL of a session",
+              "write at most " + Session.MAX_TTL.toHours() + "h, or remove it")
+          .doc("Shortest TTL of a session. Default: 10s.");
+
+  private static final ConfigKey<Boolean> CLEANUP_DEAD_SERVERS =
+      SECTION.bool("autopilot.cleanup_dead_servers", DEFAULT.cleanupDeadServers());
+  private static final ConfigKey<Duration> LAST_CONTACT =
+      SECTION.duration("autopilot.last_contact_threshold", DEFAULT.lastContactThreshold());
+  private static final ConfigKey<Integer> TRAILING_LOGS =
+      SECTION.integer(
+          "autopilot.max_trailing_logs", (int) DEFAULT.maxTrailingLogs(), 0, Integer.MAX_VALUE);
+  private static final ConfigKey<Integer> MIN_QUORUM =
+      SECTION.integer("autopilot.min_quorum", DEFAULT.minQuorum(), 0, Configuration.MAX_VOTERS);
+  private static final ConfigKey<Duration> STABILIZATION =
+      SECTION.duration("autopilot.server_stabilization_time", DEFAULT.serverStabilizationTime());
+
+  public static final ConfigKey<AutopilotSettings> AUTOPILOT =
+      SECTION.derive(
+          config ->
+              new AutopilotSettings(
+                  config.get(CLEANUP_DEAD_SERVERS),
+                  config.get(LAST_CONTACT),
+                  config.get(TRAILING_LOGS),
+                  config.get(MIN_QUORUM),
+                  config.get(STABILIZATION)));
+
+  public static final FollowedKey<Entries<PreparedQuery>> QUERIES =
+      SECTION.entries(
+          "queries",
+          "Prepared queries, read by servers: docs/queries.md.",
+          MAX_QUERIES,
+          QueryReader::ofFile,
+          (one, other) ->
+              FoldedNames.fold(one.name()).equals(FoldedNames.fold(other.name()))
+                  ? "has the same name as"
+                  : "");
+
+  private ServerKeys() {}
+
+  /** Refuses a configuration with which no cluster can form. */
+  public static void checkBootstrap(ConfigValues config) throws ConfigException {
+    boolean bootstrap = config.get(BOOTSTRAP);
+    int expect = config.get(BOOTSTRAP_EXPECT);
+    if (!config.get(SERVER) && (bootstrap || expect > 0)) {
+      throw new ConfigException(
+          (bootstrap ? "bootstrap is true" : "bootstrap_expect is " + expect)
+              + ", but this agent is not a server; write \"server\": true, or remove it");
+    }
+    if (config.get(SERVER) && !bootstrap && expect == 0) {
+      throw new ConfigException(
+          "a server needs bootstrap_expect, the number of servers that form its cluster;"
+              + " write \"bootstrap_expect\": 1, or use -bootstrap-expect=1");
+    }
+    if (expect > 1
+        && MemberKeys.joinAddresses(config).isEmpty()
+        && config.get(NetworkKeys.GOSSIP_PORT) < 0) {
+      throw new ConfigException(
+          "bootstrap_expect is %d, but no other server is named, and without ports.serf_lan none"
+                  .formatted(expect)
+              + " can be found; write their addresses in retry_join, or use -retry-join=ADDRESS");
+    }
+    if (bootstrap && expect > 1) {
+      throw new ConfigException(
+          "bootstrap is true, so this server elects itself, but bootstrap_expect is %d;"
+                  .formatted(expect)
+              + " remove bootstrap");
+    }
+  }
+}

@@ -1,0 +1,311 @@
+package io.discovery.config.keys;
+
+import io.discovery.config.schema.ConfigException;
+import io.discovery.config.schema.ConfigKey;
+import io.discovery.config.schema.ConfigSection;
+import io.discovery.config.schema.ConfigValues;
+import io.discovery.document.Fields;
+import io.discovery.document.SecretFields;
+import io.discovery.document.Value;
+import io.discovery.document.secret.Secret;
+import io.discovery.tls.TlsFiles;
+import io.discovery.tls.TlsSettings;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * TLS. Settings for all ports are at the top level, as up to Consul 1.11, or in {@code
+ * tls.defaults}, as from Consul 1.12 on. Settings for one port are in {@code tls.internal_rpc} and
+ * {@code tls.https}.
+ */
+public final class TlsKeys {
+  static final ConfigSection SECTION =
+      new ConfigSection().describe("tls", "TLS settings by port: defaults, internal_rpc, https.");
+
+  private static final List<String> OLDEST_FIRST = List.of("TLSv1.2", "TLSv1.3");
+
+  /** Each address that does not answer delays a poll by ten seconds. */
+  private static final int MAX_CRL_URLS = 16;
+
+  private enum Port {
+    SERVER,
+    HTTPS
+  }
+
+  /** A setting that each port may have a value of its own for. */
+  private record ByPort<T>(
+      ConfigKey<T> common, ConfigKey<Optional<T>> server, ConfigKey<Optional<T>> https) {
+    static <T> ByPort<T> of(String name, T fallback, ConfigKey.Reader<T> reader, String doc) {
+      BiFunction<Fields, String, T> own = (fields, key) -> reader.read(fields, key, fallback);
+      return new ByPort<>(
+          SECTION.key(name, fallback, reader).also("tls.defaults." + name).doc(doc),
+          SECTION.optional("tls.internal_rpc." + name, own),
+          SECTION.optional("tls.https." + name, own));
+    }
+
+    T get(ConfigValues config, Port port) {
+      return config.get(port == Port.SERVER ? server : https).orElse(config.get(common));
+    }
+  }
+
+  private static final ByPort<String> CA_FILE =
+      path("ca_file", "Certificates of the trusted authorities, in PEM.");
+  private static final ByPort<String> CA_PATH =
+      path("ca_path", "Directory with such files; used if ca_file is not set.");
+  private static final ByPort<String> CERT_FILE =
+      path("cert_file", "This agent's certificate, in PEM.");
+  private static final ByPort<String> KEY_FILE =
+      path("key_file", "The key of cert_file, in PEM, without a passphrase.");
+  private static final ByPort<String> CRL_FILE =
+      path("crl_file", "Lists of revoked certificates, in PEM.");
+  private static final ByPort<String> CIPHER_SUITES =
+      ByPort.of(
+          "tls_cipher_suites", "", Fields::text, "Cipher suites of TLS 1.2, separated by commas.");
+  private static final ByPort<Boolean> INCOMING =
+      ByPort.of(
+          "verify_incoming",
+          false,
+          Fields::bool,
+          "Whether clients of every TLS port must present a certificate.");
+  private static final ByPort<Boolean> OUTGOING =
+      ByPort.of(
+          "verify_outgoing",
+          false,
+          Fields::bool,
+          "Whether connections to other servers must use TLS.");
+  private static final ByPort<String> MIN_VERSION =
+      ByPort.of(
+          "tls_min_version", "", TlsKeys::minVersion, "TLSv1_2 or TLSv1_3. Default: TLSv1_2.");
+
+  static {
+    // These keys can only add to verify_incoming; those in tls.* can disable it.
+    ConfigKey.Reader<Optional<Boolean>> adds =
+        (fields, name, before) -> fields.bool(name, false) ? Optional.of(true) : before;
+    INCOMING.https().impliedBy("verify_incoming_https", "The same for HTTPS only.", adds);
+    INCOMING.server().impliedBy("verify_incoming_rpc", "The same for the server port only.", adds);
+  }
+
+  private static final ConfigKey<Boolean> VERIFY_SERVER_NAME =
+      SECTION
+          .bool("verify_server_hostname", false)
+          .also("tls.defaults.verify_server_hostname")
+          .also("tls.internal_rpc.verify_server_hostname")
+          .doc("Whether a server's certificate must name server.DC.DOMAIN.");
+
+  static final ConfigKey<List<String>> SERVER_CERTNAMES =
+      SECTION
+          .texts("server_certnames")
+          .doc("Further names that verify_server_hostname accepts for servers.");
+
+  private static final ConfigKey<Boolean> NEGOTIATE =
+      SECTION.bool("tls.internal_rpc.negotiate", false);
+
+  private static final ConfigKey<List<String>> CRL_URLS =
+      SECTION
+          .<List<String>>key("crl_url", List.of(), (fields, name, _) -> crlUrls(fields, name))
+          .doc(
+              "HTTPS address that servers ask for such lists every 15 seconds, or a list to try in"
+                  + " order.");
+
+  /** Settings of HTTPS; empty if it has no port or no certificate. */
+  public static final ConfigKey<Optional<TlsSettings>> HTTPS = SECTION.derive(TlsKeys::https);
+
+  /** Settings for connections between servers; empty: they use no TLS. */
+  public static final ConfigKey<Optional<TlsSettings>> SERVERS = SECTION.derive(TlsKeys::servers);
+
+  private TlsKeys() {}
+
+  /** A key that is pasted in place of its path must not reach the log. */
+  private static ByPort<String> path(String name, String doc) {
+    ConfigKey.Reader<String> reader =
+        (fields, key, _) -> {
+          String path = SecretFields.text(fields, key).reveal();
+          if (path.contains("BEGIN ") || path.chars().anyMatch(Character::isISOControl)) {
+            fields.refuse(key, "is not a path", "put the text into a file, and write its path");
+          }
+          return path;
+        };
+    return ByPort.of(name, "", reader, doc);
+  }
+
+  private static String minVersion(Fields fields, String key, String before) {
+    String name = fields.text(key, before);
+    if (!name.isEmpty() && version(name) == null) {
+      fields.refuse(key, "is not a supported version", "write TLSv1_2 or TLSv1_3");
+    }
+    return name;
+  }
+
+  private static @Nullable String version(String name) {
+    return switch (name.toLowerCase(Locale.ROOT)) {
+      case "tlsv1_2", "tls12" -> "TLSv1.2";
+      case "tlsv1_3", "tls13" -> "TLSv1.3";
+      default -> null;
+    };
+  }
+
+  /** Reads one address or a list. An empty string turns the downloads off. */
+  private static List<String> crlUrls(Fields fields, String key) {
+    List<Secret> given =
+        fields.raw(key) instanceof Value.Arr
+            ? SecretFields.textList(fields, key)
+            : List.of(SecretFields.text(fields, key));
+    List<String> urls =
+        given.stream().map(Secret::reveal).filter(each -> !each.isEmpty()).distinct().toList();
+    if (urls.size() > MAX_CRL_URLS) {
+      fields.refuse(key, "has " + urls.size() + " addresses", "write at most " + MAX_CRL_URLS);
+    } else if (!urls.stream().allMatch(TlsKeys::isHttpsUrl)) {
+      fields.refuse(
+          key,
+          "is not an HTTPS address",
+          "write one such as https://puppet:8140/puppet-ca/v1/certificate_revocation_list/ca, or a"
+              + " list of them");
+    }
+    return urls;
+  }
+
+  private static boolean isHttpsUrl(String text) {
+    try {
+      URI url = new URI(text);
+      return "https".equals(url.getScheme()) && url.getHost() != null && url.getUserInfo() == null;
+    } catch (URISyntaxException e) {
+      return false;
+    }
+  }
+
+  /** Refuses keys that need a certificate which the configuration lacks. */
+  public static void checkComplete(ConfigValues config) throws ConfigException {
+    var _ = servers(config);
+    var _ = https(config);
+  }
+
+  private static Optional<TlsSettings> servers(ConfigValues config) throws ConfigException {
+    TlsFiles files = files(config, Port.SERVER);
+    boolean verifyName = config.get(VERIFY_SERVER_NAME);
+    boolean incoming = INCOMING.get(config, Port.SERVER);
+    // As in Consul: the name in a certificate can only be verified if a certificate is required.
+    boolean outgoing = verifyName || OUTGOING.get(config, Port.SERVER);
+    if (incoming) {
+      check("verify_incoming", files);
+    }
+    if (outgoing) {
+      check(verifyName ? "verify_server_hostname" : "verify_outgoing", files);
+    }
+    if (config.get(NEGOTIATE)) {
+      check("tls.internal_rpc.negotiate", files);
+    }
+    if (!config.get(CRL_URLS).isEmpty()
+        && files.authorities().isEmpty()
+        && files(config, Port.HTTPS).authorities().isEmpty()) {
+      throw new ConfigException(
+          "crl_url is set, but ca_file is not set; write the file of the authority that issues the"
+              + " list");
+    }
+    boolean alone =
+        config.get(ServerKeys.BOOTSTRAP_EXPECT) <= 1 && MemberKeys.joinAddresses(config).isEmpty();
+    if (incoming && !outgoing && !alone) {
+      throw new ConfigException(
+          "verify_incoming is true and verify_outgoing is not, so servers would refuse each other;"
+              + " write \"verify_outgoing\": true");
+    }
+    return files.certificate().isEmpty()
+        ? Optional.empty()
+        : Optional.of(settings(config, Port.SERVER, outgoing, serverNames(config)));
+  }
+
+  /** The names of which a server's certificate needs one; empty if names are not verified. */
+  private static Set<String> serverNames(ConfigValues config) throws ConfigException {
+    List<String> names = new ArrayList<>(config.get(SERVER_CERTNAMES));
+    if (config.get(VERIFY_SERVER_NAME)) {
+      // The names that the certificates of servers have in Consul's clusters.
+      Stream.of(config.get(DnsKeys.DOMAIN), config.get(DnsKeys.ALT_DOMAIN))
+          .filter(domain -> !domain.isEmpty())
+          .forEach(domain -> names.add("server." + config.get(NodeKeys.DATACENTER) + "." + domain));
+    } else if (!names.isEmpty()) {
+      throw new ConfigException(
+          "server_certnames has no effect without verify_server_hostname; write"
+              + " \"verify_server_hostname\": true");
+    }
+    names.replaceAll(name -> name.toLowerCase(Locale.ROOT));
+    return new TreeSet<>(names);
+  }
+
+  private static Optional<TlsSettings> https(ConfigValues config) throws ConfigException {
+    if (config.get(ListenerKeys.GIVEN_HTTPS_PORT) < 0) {
+      return Optional.empty();
+    }
+    TlsFiles files = files(config, Port.HTTPS);
+    if (INCOMING.get(config, Port.HTTPS)) {
+      check("verify_incoming", files);
+    }
+    return files.certificate().isEmpty()
+        ? Optional.empty()
+        : Optional.of(settings(config, Port.HTTPS, /* outgoing= */ false, Set.of()));
+  }
+
+  private static TlsFiles files(ConfigValues config, Port port) throws ConfigException {
+    String file = CA_FILE.get(config, port);
+    TlsFiles files =
+        new TlsFiles(
+            file.isEmpty() ? CA_PATH.get(config, port) : file,
+            CERT_FILE.get(config, port),
+            KEY_FILE.get(config, port),
+            CRL_FILE.get(config, port));
+    if (files.certificate().isEmpty() != files.key().isEmpty()) {
+      throw new ConfigException(
+          files.key().isEmpty()
+              ? "cert_file is set, but key_file is not set; write both"
+              : "key_file is set, but cert_file is not set; write both");
+    }
+    if (files.authorities().isEmpty() && !files.revocations().isEmpty()) {
+      throw new ConfigException(
+          "crl_file is set, but ca_file is not set; write the file of the authority that issued the"
+              + " list");
+    }
+    return files;
+  }
+
+  private static void check(String key, TlsFiles files) throws ConfigException {
+    if (files.authorities().isEmpty()) {
+      throw new ConfigException(
+          key
+              + " is true, but no authority is trusted; write ca_file, the authority's"
+              + " certificate");
+    }
+    if (files.certificate().isEmpty()) {
+      throw new ConfigException(
+          key + " is true, but this agent has no certificate; write cert_file and key_file");
+    }
+  }
+
+  private static TlsSettings settings(
+      ConfigValues config, Port port, boolean outgoing, Set<String> names) throws ConfigException {
+    TlsFiles files = files(config, port);
+    boolean incoming = INCOMING.get(config, port);
+    boolean required = incoming || port == Port.HTTPS;
+    String oldest = version(MIN_VERSION.get(config, port));
+    return new TlsSettings(
+        files,
+        required,
+        incoming,
+        outgoing,
+        names,
+        OLDEST_FIRST.subList(
+            oldest == null ? 0 : OLDEST_FIRST.indexOf(oldest), OLDEST_FIRST.size()),
+        Stream.of(CIPHER_SUITES.get(config, port).split(",", -1))
+            .map(String::strip)
+            .filter(each -> !each.isEmpty())
+            .toList(),
+        config.get(NEGOTIATE) && !required,
+        files.authorities().isEmpty() ? List.of() : config.get(CRL_URLS));
+  }
+}

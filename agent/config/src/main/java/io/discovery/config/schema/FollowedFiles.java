@@ -1,0 +1,149 @@
+package io.discovery.config.schema;
+
+import io.discovery.document.DocumentException;
+import io.discovery.document.Documents;
+import io.discovery.document.Problem;
+import io.discovery.document.Problems;
+import io.discovery.document.Value;
+import io.discovery.localstate.definition.DefinitionPermissions;
+import io.discovery.localstate.definition.DefinitionSet.InEffect;
+import io.discovery.localstate.definition.DefinitionSet.PathState;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses changed files once, passes them to the {@link FileFollower} of every followed key, and
+ * adds their problems to those of the definitions in the same files. Deterministic; used by one
+ * thread.
+ */
+public final class FollowedFiles {
+  /** A file with a followed key, and the problems of its content with those who found them. */
+  private record OfFile(PathState.Contents contents, Map<Problem, FileFollower<?>> problems) {}
+
+  private final Map<FollowedKey<?>, FileFollower<?>> followers = new LinkedHashMap<>();
+  private final Map<String, OfFile> byPath = new HashMap<>();
+  private Map<String, Map<Problem, FileFollower<?>>> conflicts = Map.of();
+
+  public FollowedFiles(ConfigSchema schema) {
+    schema.followed().forEach(key -> followers.put(key, key.follower().apply(schema)));
+  }
+
+  /**
+   * Reads changed files.
+   *
+   * @param now monotonic, nanoseconds
+   * @return the changes with their problems, and the unchanged files in which a conflict has begun
+   *     or ended
+   */
+  public SortedMap<String, PathState> observe(long now, SortedMap<String, PathState> changes) {
+    changes.forEach((path, state) -> observe(now, path, state));
+    Map<String, Map<Problem, FileFollower<?>>> before = conflicts;
+    conflicts = resolve();
+    SortedMap<String, PathState> evaluated = new TreeMap<>(changes);
+    byPath.forEach(
+        (path, file) -> {
+          if (changes.containsKey(path) || !Objects.equals(before.get(path), conflicts.get(path))) {
+            evaluated.put(
+                path, file.contents().otherProblems(List.copyOf(problemsOf(path).keySet())));
+          }
+        });
+    return evaluated;
+  }
+
+  private void observe(long now, String path, PathState state) {
+    byPath.remove(path);
+    switch (state) {
+      case PathState.Gone _ -> followers.values().forEach(each -> each.removed(now, path));
+      case PathState.Unreadable _ -> followers.values().forEach(each -> each.unreadable(path));
+      case PathState.Contents contents -> {
+        try {
+          Value.Obj top = Documents.readObject(path, contents.bytes());
+          OfFile file = new OfFile(contents, read(path, top, contents.trust()));
+          if (followers.keySet().stream().anyMatch(key -> top.has(key.name()))) {
+            byPath.put(path, file);
+          }
+        } catch (DocumentException e) {
+          followers.values().forEach(each -> each.unreadable(path));
+        }
+      }
+    }
+  }
+
+  private Map<Problem, FileFollower<?>> read(
+      String path, Value.Obj top, DefinitionPermissions trust) {
+    Map<Problem, FileFollower<?>> problems = new LinkedHashMap<>();
+    for (FileFollower<?> follower : followers.values()) {
+      follower.read(path, top, trust).forEach(problem -> problems.putIfAbsent(problem, follower));
+    }
+    return problems;
+  }
+
+  /** The problems of the followed keys in one document, wherever it will be installed. */
+  public static Set<Problem> check(ConfigSchema schema, String source, Value.Obj top) {
+    return new FollowedFiles(schema).read(source, top, DefinitionPermissions.FULL).keySet();
+  }
+
+  private Map<String, Map<Problem, FileFollower<?>>> resolve() {
+    Map<String, Map<Problem, FileFollower<?>>> found = new HashMap<>();
+    for (FileFollower<?> follower : followers.values()) {
+      for (Problem conflict : follower.resolve()) {
+        var ofFile = found.computeIfAbsent(conflict.source(), _ -> new LinkedHashMap<>());
+        if (ofFile.size() < Problems.MAX_KEPT) {
+          ofFile.put(conflict, follower);
+        }
+      }
+    }
+    return found;
+  }
+
+  private Map<Problem, FileFollower<?>> problemsOf(String path) {
+    OfFile file = byPath.get(path);
+    Map<Problem, FileFollower<?>> all =
+        new LinkedHashMap<>(file == null ? Map.of() : file.problems());
+    all.putAll(conflicts.getOrDefault(path, Map.of()));
+    return all;
+  }
+
+  /** Withdraws what a file declares under one key, until the file is read again. */
+  public void forget(FollowedKey<?> key, String path) {
+    Objects.requireNonNull(followers.get(key)).removed(0, path);
+    conflicts = resolve();
+  }
+
+  /** Who has found the problem; null if it is one of a definition. */
+  public @Nullable FileFollower<?> followerOf(Problem problem) {
+    return problemsOf(problem.source()).get(problem);
+  }
+
+  /** What the followers keep of a refused file, as far as they tell. */
+  public InEffect kept(String path) {
+    return followers.values().stream()
+        .flatMap(each -> each.kept(path).stream())
+        .findFirst()
+        .orElse(InEffect.NONE);
+  }
+
+  /** See {@link FileFollower#puppetRun}. */
+  public void puppetRun(long now, boolean live) {
+    followers.values().forEach(each -> each.puppetRun(now, live));
+  }
+
+  /** See {@link FileFollower#keepsForRun}. */
+  public boolean keepsForRun() {
+    return followers.values().stream().anyMatch(FileFollower::keepsForRun);
+  }
+
+  public FollowedValues inEffect() {
+    Map<FollowedKey<?>, Object> values = new LinkedHashMap<>();
+    followers.forEach((key, follower) -> values.put(key, follower.inEffect()));
+    return new FollowedValues(Collections.unmodifiableMap(values));
+  }
+}

@@ -1,0 +1,19 @@
+package io.discovery.config.schema;
+
+import java.util.Map;
+import java.util.Objects;
+
+/** The values of all followed keys at one moment. */
+public record FollowedValues(Map<FollowedKey<?>, Object> byKey) {
+  /** The value of a key of the schema. */
+  @SuppressWarnings("unchecked") // Each value comes from the follower of its key.
+  public <V> V get(FollowedKey<V> key) {
+    return (V) Objects.requireNonNull(byKey.get(key), key.name());
+  }
+
+  /** Whether any of the keys with {@link Entries}, which only servers use, has one. */
+  public boolean hasEntries() {
+    return byKey.values().stream()
+        .anyMatch(value -> value instanceof Entries<?> entries && !entries.all().isEmpty());
+  }
+}

@@ -1,0 +1,301 @@
+package io.discovery.config.schema;
+
+import io.discovery.document.Value;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The keys of Consul 1.8 to 2.1 that have no effect here, each with the reason and with what to do
+ * about it. The log and docs/configuration.md both show these texts.
+ */
+public final class IgnoredKeys {
+  /**
+   * Keys that are ignored for the same reason.
+   *
+   * @param paths such as {@code ports.grpc}; everything below such a key is ignored, too
+   */
+  public record Row(List<String> paths, String why, String remedy) {
+    Row(String paths, String why, String remedy) {
+      this(List.of(paths.split(" ", -1)), why, remedy);
+    }
+  }
+
+  /** The remedy of a key whose absence changes nothing that an operator relies on. */
+  private static final String HARMLESS = "no change is needed";
+
+  public static final List<Row> ALL =
+      List.of(
+          // Service mesh
+          new Row(
+              "connect config_entries enable_central_service_config default_intention_policy"
+                  + " enable_xds_load_balancing xds feature_gates primary_gateways"
+                  + " primary_gateways_interval peering federation_state_anti_entropy_sync_interval"
+                  + " addresses.grpc addresses.grpc_tls ports.grpc ports.grpc_tls"
+                  + " ports.proxy_min_port ports.proxy_max_port ports.sidecar_min_port"
+                  + " ports.sidecar_max_port ports.expose_min_port ports.expose_max_port tls.grpc"
+                  + " performance.grpc_keepalive_interval performance.grpc_keepalive_timeout"
+                  + " performance.enable_xds_load_balancing",
+              "there is no service mesh, no peering and no gRPC port",
+              "it matters only if services depend on proxies or peers"),
+          // Enterprise
+          new Row(
+              "license_path license_poll_base_time license_poll_max_time license_update_base_time"
+                  + " license_update_max_time reporting cloud global_registry"
+                  + " acl.msp_disable_bootstrap acl.tokens.managed_service_provider"
+                  + " disable_update_check disable_anonymous_signature",
+              "the agent needs no licence and contacts no vendor",
+              HARMLESS),
+          new Row(
+              "non_voting_server read_replica",
+              "every server becomes a voter",
+              "run this machine as a client agent, which answers reads from memory"),
+          new Row(
+              "segment segments segment_limit segment_name_limit partition"
+                  + " dns_config.prefer_namespace",
+              "there are no segments, partitions or namespaces",
+              "all agents of a datacenter must reach each other, and all see the same catalog"),
+          new Row(
+              "locality",
+              "answers do not prefer a region or zone",
+              "clients can sort by distance with ?near="),
+          new Row(
+              "autopilot.disable_upgrade_migration autopilot.redundancy_zone_tag"
+                  + " autopilot.upgrade_version_tag",
+              "autopilot has no zones and does not replace servers at an upgrade",
+              "upgrade with discovery restart -safe"),
+          new Row(
+              "snapshot_agent",
+              "servers make snapshots by themselves",
+              "configure them with the key snapshots"),
+          new Row("audit.sink audit.rpc_enabled", "the audit log is one file", "write audit.path"),
+          // Access
+          new Row(
+              "acl_enforce_version_8",
+              "rules always apply to nodes, sessions and agents, too",
+              HARMLESS),
+          new Row(
+              "acl_disabled_ttl acl.disabled_ttl acl.policy_ttl acl.role_ttl",
+              "changes of policies and roles reach all agents at once",
+              HARMLESS),
+          new Row(
+              "acl_replication_token acl.enable_token_replication acl.tokens.replication"
+                  + " primary_datacenter",
+              "tokens and policies are not replicated between datacenters",
+              "with several datacenters, create them in each"),
+          new Row(
+              "acl.tokens.config_file_service_registration",
+              "definition files need no token",
+              HARMLESS),
+          new Row(
+              "auto_config",
+              "agents do not get their configuration from servers",
+              "write the gossip key, certificates and tokens on each agent"),
+          new Row(
+              "http_config",
+              "no endpoint is blocked, no source of writes is excluded and no header is added",
+              "restrict clients with the key access: docs/security.md"),
+          new Row(
+              "serf_lan_allowed_cidrs serf_wan_allowed_cidrs",
+              "members are not restricted by address",
+              "restrict them with encrypt or a firewall"),
+          new Row(
+              "unix_sockets",
+              "only root and the agent's user and group can open a socket",
+              "add other users to that group"),
+          new Row(
+              "disable_http_unprintable_char_filter",
+              "paths with unprintable characters are always refused",
+              "rename keys that contain them"),
+          new Row(
+              "disable_kv_key_validation",
+              "the agent does not apply Consul's validation of key names",
+              HARMLESS),
+          new Row("disable_remote_exec", "agents never run commands that others send", HARMLESS),
+          new Row("enable_debug", "there are no profiling endpoints", HARMLESS),
+          new Row(
+              "server_name",
+              "the name in a server's certificate is server.DC.DOMAIN",
+              "add other names with server_certnames"),
+          new Row(
+              "tls_prefer_server_cipher_suites",
+              "the TLS library chooses the cipher suite",
+              HARMLESS),
+          // Addresses and members
+          new Row(
+              "advertise_addr_ipv4 advertise_addr_ipv6 advertise_addr_wan_ipv4"
+                  + " advertise_addr_wan_ipv6",
+              "a node advertises one address",
+              "publish others with tagged_addresses"),
+          new Row("serf_lan_bind", "it is the name that Consul used before 1.0", "write serf_lan"),
+          new Row(
+              "serf_wan serf_wan_bind gossip_wan reconnect_timeout_wan",
+              "there is no gossip between datacenters",
+              HARMLESS),
+          new Row(
+              "advertise_reconnect_timeout",
+              "all failed members are removed after the same time",
+              "set reconnect_timeout"),
+          new Row(
+              "disable_coordinates sync_coordinate_interval_min sync_coordinate_rate_target",
+              "coordinates are part of gossip and cause no writes",
+              HARMLESS),
+          new Row(
+              "disable_host_node_id", "the id of a node is never derived from the host", HARMLESS),
+          new Row("server_rejoin_age_max", "a server may return after any time", HARMLESS),
+          new Row(
+              "retry_interval_wan retry_max_wan",
+              "other datacenters are dialed every few seconds, without an end",
+              HARMLESS),
+          new Row(
+              "translate_wan_addrs",
+              "other datacenters get the same addresses as this one",
+              "register services with addresses that they can reach"),
+          // Servers
+          new Row(
+              "protocol raft_protocol raft_prevote_disabled rpc use_streaming_backend"
+                  + " experiments",
+              "agents have their own protocol and agree on its version by themselves",
+              HARMLESS),
+          new Row(
+              "raft_boltdb raft_logstore raft_snapshot_interval raft_snapshot_threshold"
+                  + " raft_trailing_logs",
+              "the log has its own format and is compacted automatically",
+              HARMLESS),
+          new Row(
+              "performance.leave_drain_time performance.rpc_hold_timeout"
+                  + " limits.rpc_client_timeout limits.https_handshake_timeout ae_interval"
+                  + " check_reap_interval check_deregister_interval_min",
+              "this time is fixed",
+              HARMLESS),
+          new Row(
+              "limits.request_limits limits.rpc_rate limits.rpc_max_burst",
+              "connections and queues are limited, the rate of requests is not",
+              HARMLESS),
+          new Row(
+              "limits.kv_max_value_size limits.txn_max_req_len",
+              "a value or a transaction has at most 512 KiB",
+              "split larger values"),
+          new Row(
+              "revision version version_prerelease version_metadata build_date",
+              "it describes a build of Consul",
+              HARMLESS),
+          // Reads
+          new Row(
+              "cache discovery_max_stale dns_config.use_cache dns_config.cache_max_age"
+                  + " dns_config.allow_stale",
+              "agents answer DNS, ?stale and ?cached from memory, which servers keep current",
+              HARMLESS),
+          new Row(
+              "default_query_time max_query_time",
+              "a blocking query waits 5 minutes by default, and at most 10",
+              "clients can ask for less with ?wait="),
+          new Row(
+              "dns_config.a_record_limit dns_config.udp_answer_limit dns_config.enable_truncate"
+                  + " dns_config.disable_compression",
+              "an answer is compressed and has all records that fit",
+              HARMLESS),
+          new Row(
+              "dns_config.enable_additional_node_meta_txt",
+              "metadata of a node is answered to TXT queries",
+              HARMLESS),
+          new Row(
+              "dns_config.recursor_strategy dns_config.recursor_timeout",
+              "recursors are asked in their order, each for 2 seconds",
+              HARMLESS),
+          new Row(
+              "dns_config.soa.expire dns_config.soa.refresh dns_config.soa.retry",
+              "these timers matter only to secondary name servers",
+              "see docs/zone-transfer.md"),
+          // Checks
+          new Row(
+              "check_output_max_size discard_check_output",
+              "4096 bytes of a check's output are kept",
+              "write output_max_size in checks whose output must be shorter"),
+          new Row(
+              "check_update_interval",
+              "a changed output is written at most every 30 seconds",
+              HARMLESS),
+          new Row(
+              "auto_reload_config", "definitions and certificates are always watched", HARMLESS),
+          // Log, metrics and web page
+          new Row(
+              "enable_syslog syslog_facility log_file log_rotate_bytes log_rotate_duration"
+                  + " log_rotate_max_files",
+              "the log is written to standard error",
+              "read it with journalctl -u discovery"),
+          new Row("log_sublevels", "the log has one level", HARMLESS),
+          new Row(
+              "telemetry statsd_addr statsite_addr",
+              "metrics are not sent anywhere",
+              "collect them from /v1/agent/metrics: docs/metrics.md"),
+          new Row(
+              "ui_content_path ui_config.content_path",
+              "the web page is always at /ui/",
+              "change links to another path"),
+          new Row(
+              "ui_config.dashboard_url_templates ui_config.metrics_provider"
+                  + " ui_config.metrics_provider_files ui_config.metrics_provider_options_json"
+                  + " ui_config.metrics_proxy",
+              "the web page shows no metrics of other systems",
+              HARMLESS));
+
+  /** Keys that enable protection, on which an operator would rely; they are refused. */
+  private static final List<ConfigSchema.Row> REFUSED =
+      List.of(
+          refused(
+              "auto_encrypt",
+              "servers issue no certificates, so write cert_file and key_file, or use Puppet's:"
+                  + " docs/tls.md"),
+          refused("enable_acl_replication", "create tokens and policies in each datacenter"),
+          refused(
+              "enable_agent_tls_for_checks",
+              "checks present no certificate, so run curl --cert in a check with args"));
+
+  private IgnoredKeys() {}
+
+  private static ConfigSchema.Row refused(String name, String remedy) {
+    return new ConfigSchema.Row(name, ConfigSchema.Use.PROTECTION, /* live= */ false, remedy);
+  }
+
+  /** The ignored and the refused names of the top level. */
+  static List<ConfigSchema.Row> topLevel() {
+    Stream<ConfigSchema.Row> ignored =
+        ALL.stream()
+            .flatMap(row -> row.paths().stream())
+            .filter(path -> !path.contains("."))
+            .map(name -> new ConfigSchema.Row(name, ConfigSchema.Use.NOT_ACTED_ON, false, ""));
+    return Stream.concat(ignored, REFUSED.stream()).toList();
+  }
+
+  /**
+   * Adds a notice for each ignored key that a source sets, and a problem for each refused one. Both
+   * omit the value, which may be a secret.
+   */
+  static void accept(Source source) {
+    for (Row row : ALL) {
+      for (String path : row.paths()) {
+        source.ifPresent(
+            path,
+            (fields, name) -> {
+              if (fields.raw(name) instanceof Value value && !value.isBlank()) {
+                fields
+                    .problems()
+                    .notice(value.at(), path, "", "has no effect: " + row.why(), row.remedy());
+              }
+            });
+      }
+    }
+    for (ConfigSchema.Row row : REFUSED) {
+      source.ifPresent(
+          row.name(),
+          (fields, name) -> {
+            if (ConfigSection.isSet(fields, name)) {
+              fields.refuse(
+                  name,
+                  "enables protection that this version does not provide",
+                  "remove it; " + row.doc());
+            }
+          });
+    }
+  }
+}
