@@ -16,7 +16,7 @@ final class AclBody {
   /** Begins with the members of an object that was read from the agent. */
   static AclBody copyOf(Value existing) {
     AclBody body = new AclBody();
-    Json.members(existing).forEach(body::set);
+    JsonValues.members(existing).forEach(body::set);
     return body;
   }
 
@@ -42,10 +42,12 @@ final class AclBody {
    *     again
    */
   void links(String key, List<Value> given, boolean merge) {
-    List<Value> all = new ArrayList<>(merge ? Json.items(Json.member(value(), key)) : List.of());
+    List<Value> all =
+        new ArrayList<>(merge ? JsonValues.items(JsonValues.member(value(), key)) : List.of());
     for (Value each : given) {
-      String service = Json.text(each, "ServiceName");
-      all.removeIf(old -> !service.isEmpty() && service.equals(Json.text(old, "ServiceName")));
+      String service = JsonValues.text(each, "ServiceName");
+      all.removeIf(
+          old -> !service.isEmpty() && service.equals(JsonValues.text(old, "ServiceName")));
     }
     all.addAll(given);
     list(key, all);
@@ -61,6 +63,6 @@ final class AclBody {
 
   /** Sends the object and returns the response. */
   Value put(ApiClient client, String path) {
-    return client.put(path, Json.write(value())).json();
+    return client.put(path, JsonValues.write(value())).json();
   }
 }

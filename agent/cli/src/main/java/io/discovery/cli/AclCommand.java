@@ -76,7 +76,7 @@ final class AclCommand {
       client()
           .put(
               "/v1/agent/token/" + kind,
-              Json.write(new AclBody().text("Token", text(token).strip()).value()));
+              JsonValues.write(new AclBody().text("Token", text(token).strip()).value()));
       out().println("ACL token \"" + type + "\" set successfully");
     }
   }

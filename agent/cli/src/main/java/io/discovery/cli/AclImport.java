@@ -51,8 +51,8 @@ final class AclImport {
     Response answer = run.ours.send("GET", "/v1/acl/policies");
     if (answer.status() == 401) {
       String why = ": ACLs are off here; set acl.enabled (docs/acl.md), and import again";
-      state.policies.forEach(each -> run.omitted("policies" + why, Json.text(each, "Name")));
-      state.roles.forEach(each -> run.omitted("roles" + why, Json.text(each, "Name")));
+      state.policies.forEach(each -> run.omitted("policies" + why, JsonValues.text(each, "Name")));
+      state.roles.forEach(each -> run.omitted("roles" + why, JsonValues.text(each, "Name")));
       state.tokens.forEach(each -> run.omitted("tokens" + why, name(each)));
       return;
     }
@@ -62,7 +62,8 @@ final class AclImport {
     // A policy from a file may have the same name, and cannot be changed.
     Map<String, Value> ourPolicies =
         JsonEntries.by(
-            "Name", list("policies").stream().filter(p -> Json.text(p, "File").isEmpty()).toList());
+            "Name",
+            list("policies").stream().filter(p -> JsonValues.text(p, "File").isEmpty()).toList());
     state.policies.forEach(each -> policy(each, ourPolicies));
     Map<String, Value> ourRoles = JsonEntries.by("Name", list("roles"));
     state.roles.forEach(each -> role(each, ourRoles));
@@ -71,50 +72,50 @@ final class AclImport {
   }
 
   private List<Value> list(String kind) {
-    return Json.items(run.ours.get("/v1/acl/" + kind).json());
+    return JsonValues.items(run.ours.get("/v1/acl/" + kind).json());
   }
 
   private void policy(Value theirs, Map<String, Value> existing) {
-    if (Json.text(theirs, "ID").equals(MANAGEMENT_POLICY)) {
+    if (JsonValues.text(theirs, "ID").equals(MANAGEMENT_POLICY)) {
       return;
     }
     UnaryOperator<Value> content =
         of -> JsonEntries.only(of, "Name", "Description", "Rules", "Datacenters");
-    String name = Json.text(theirs, "Name");
+    String name = JsonValues.text(theirs, "Name");
     Value listed = existing.get(name);
-    String path = "/v1/acl/policy" + (listed == null ? "" : "/" + Json.text(listed, "ID"));
+    String path = "/v1/acl/policy" + (listed == null ? "" : "/" + JsonValues.text(listed, "ID"));
     Value wanted = content.apply(theirs);
     Outcome outcome =
         Outcome.of(wanted, listed == null ? null : content.apply(run.ours.get(path).json()));
     if (!run.write("policies", name, outcome, path, wanted)) {
-      refused.add(Json.text(theirs, "ID"));
+      refused.add(JsonValues.text(theirs, "ID"));
     }
   }
 
   private void role(Value theirs, Map<String, Value> existing) {
-    String name = Json.text(theirs, "Name");
+    String name = JsonValues.text(theirs, "Name");
     Value ours = existing.get(name);
     Value wanted = grants(linkedByName(theirs));
     Outcome outcome = Outcome.of(wanted, ours == null ? null : grants(ours));
-    String path = "/v1/acl/role" + (ours == null ? "" : "/" + Json.text(ours, "ID"));
+    String path = "/v1/acl/role" + (ours == null ? "" : "/" + JsonValues.text(ours, "ID"));
     boolean there =
         isComplete(theirs)
             ? run.write("roles", name, outcome, path, wanted)
             : run.count("roles", name, outcome, INCOMPLETE);
     if (!there) {
-      refused.add(Json.text(theirs, "ID"));
+      refused.add(JsonValues.text(theirs, "ID"));
     }
   }
 
   private void token(Value theirs, Map<String, Value> existing, long now) {
-    String accessor = Json.text(theirs, "AccessorID");
+    String accessor = JsonValues.text(theirs, "AccessorID");
     String name = name(theirs);
     Value ours = existing.get(accessor);
     Value wanted = grants(linkedByName(theirs));
     Outcome outcome = Outcome.of(wanted, ours == null ? null : grants(ours));
-    if (!Json.text(theirs, "AuthMethod").isEmpty()) {
+    if (!JsonValues.text(theirs, "AuthMethod").isEmpty()) {
       run.omitted("tokens from a login: there are no auth methods", name);
-    } else if (!Json.text(theirs, "Rules").isEmpty()) {
+    } else if (!JsonValues.text(theirs, "Rules").isEmpty()) {
       run.omitted(LEGACY, name);
     } else if (isExpired(theirs, now)) {
       run.omitted("tokens that have expired", name);
@@ -128,7 +129,7 @@ final class AclImport {
   }
 
   private void create(Value theirs, Value grants) {
-    String secret = Json.text(theirs, "SecretID");
+    String secret = JsonValues.text(theirs, "SecretID");
     if (!secret.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
       String why =
           secret.equals("<hidden>")
@@ -140,7 +141,7 @@ final class AclImport {
     }
     Value body = grants;
     for (String key : List.of("AccessorID", "SecretID", "Local", "ExpirationTime")) {
-      body = JsonEntries.with(body, key, Json.member(theirs, key));
+      body = JsonEntries.with(body, key, JsonValues.member(theirs, key));
     }
     String refusal = run.put("/v1/acl/token", body);
     if (!refusal.isEmpty() && isValidHere(secret)) {
@@ -156,13 +157,14 @@ final class AclImport {
   }
 
   private static String name(Value token) {
-    String description = Json.text(token, "Description");
-    return Json.text(token, "AccessorID") + (description.isEmpty() ? "" : " (" + description + ")");
+    String description = JsonValues.text(token, "Description");
+    return JsonValues.text(token, "AccessorID")
+        + (description.isEmpty() ? "" : " (" + description + ")");
   }
 
   private static boolean isExpired(Value token, long now) {
     try {
-      OffsetDateTime end = OffsetDateTime.parse(Json.text(token, "ExpirationTime"));
+      OffsetDateTime end = OffsetDateTime.parse(JsonValues.text(token, "ExpirationTime"));
       // The year 1 is Go's time that is not set.
       return end.getYear() > 1 && end.toEpochSecond() <= now / 1000;
     } catch (DateTimeParseException e) {
@@ -173,8 +175,8 @@ final class AclImport {
 
   private boolean isComplete(Value of) {
     return List.of(POLICIES, ROLES).stream()
-        .flatMap(key -> Json.items(Json.member(of, key)).stream())
-        .noneMatch(link -> refused.contains(Json.text(link, "ID")));
+        .flatMap(key -> JsonValues.items(JsonValues.member(of, key)).stream())
+        .noneMatch(link -> refused.contains(JsonValues.text(link, "ID")));
   }
 
   /** In a snapshot a link has only an id, and stays when its target is deleted. */
@@ -182,8 +184,8 @@ final class AclImport {
     Value linked = of;
     for (String key : List.of(POLICIES, ROLES)) {
       List<Value> links = new ArrayList<>();
-      for (Value link : Json.items(Json.member(of, key))) {
-        String id = Json.text(link, "ID");
+      for (Value link : JsonValues.items(JsonValues.member(of, key))) {
+        String id = JsonValues.text(link, "ID");
         Value target = (key.equals(POLICIES) ? policies : roles).get(id);
         if (id.equals(MANAGEMENT_POLICY)) {
           links.add(
@@ -203,14 +205,14 @@ final class AclImport {
     for (String key : List.of(POLICIES, ROLES, "ServiceIdentities", "NodeIdentities")) {
       boolean links = key.equals(POLICIES) || key.equals(ROLES);
       List<Value> items =
-          Json.items(Json.member(of, key)).stream()
+          JsonValues.items(JsonValues.member(of, key)).stream()
               .map(
                   each ->
                       links
                           ? JsonEntries.only(each, "Name")
                           : JsonEntries.only(
                               each, "ServiceName", "Datacenters", "NodeName", "Datacenter"))
-              .sorted(Comparator.comparing(Json::write))
+              .sorted(Comparator.comparing(JsonValues::write))
               .toList();
       grants = JsonEntries.with(grants, key, JsonEntries.list(items));
     }

@@ -65,8 +65,8 @@ enum AclKind {
       return prefix;
     }
     List<String> ids =
-        Json.items(list(client)).stream()
-            .map(each -> Json.text(each, idKey))
+        JsonValues.items(list(client)).stream()
+            .map(each -> JsonValues.text(each, idKey))
             .filter(each -> each.startsWith(prefix))
             .toList();
     if (ids.size() != 1) {
@@ -81,7 +81,7 @@ enum AclKind {
   String id(ApiClient client, String prefix, @Nullable String name) {
     return !prefix.isEmpty() || name == null
         ? id(client, prefix)
-        : Json.text(
+        : JsonValues.text(
             get(client, path("name") + "/" + ApiClient.encode(name), "name \"" + name + "\""),
             idKey);
   }

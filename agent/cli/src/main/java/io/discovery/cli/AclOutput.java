@@ -51,7 +51,7 @@ final class AclOutput {
   }
 
   void tokens(Value list) {
-    print(list, () -> Json.items(list).forEach(this::token));
+    print(list, () -> JsonValues.items(list).forEach(this::token));
   }
 
   void policy(Value policy) {
@@ -60,7 +60,7 @@ final class AclOutput {
         () -> {
           namedFields(policy, AclKind.POLICY);
           line("Rules:");
-          line(Json.text(policy, "Rules").replace("\r\n", "\n"));
+          line(JsonValues.text(policy, "Rules").replace("\r\n", "\n"));
         });
   }
 
@@ -78,8 +78,8 @@ final class AclOutput {
     print(
         list,
         () -> {
-          for (Value each : Json.items(list)) {
-            line(Json.text(each, "Name") + ":");
+          for (Value each : JsonValues.items(list)) {
+            line(JsonValues.text(each, "Name") + ":");
             indent = INDENT;
             namedFields(each, kind);
             indent = "";
@@ -90,7 +90,7 @@ final class AclOutput {
 
   private void print(Value value, Runnable pretty) {
     if (json) {
-      line(Json.indented(value));
+      line(JsonValues.indented(value));
     } else {
       pretty.run();
     }
@@ -99,9 +99,9 @@ final class AclOutput {
   private void tokenFields(Value token) {
     width = TOKEN_LABEL_WIDTH;
     optionalFields(token, "AccessorID", "SecretID", "Description", "Local");
-    time("Create Time", Json.text(token, "CreateTime"));
-    time("Expiration Time", Json.text(token, "ExpirationTime"));
-    if (Json.member(token, "SecretID") == null) {
+    time("Create Time", JsonValues.text(token, "CreateTime"));
+    time("Expiration Time", JsonValues.text(token, "ExpirationTime"));
+    if (JsonValues.member(token, "SecretID") == null) {
       field("Legacy", "false");
     }
     metaAndLinks(token);
@@ -114,9 +114,9 @@ final class AclOutput {
     }
     optionalFields(value, "Description");
     if (kind == AclKind.POLICY) {
-      field("Datacenters", joined(Json.member(value, "Datacenters"), ""));
+      field("Datacenters", joined(JsonValues.member(value, "Datacenters"), ""));
       optionalFields(value, "File");
-      Json.members(Json.member(value, "Certificates"))
+      JsonValues.members(JsonValues.member(value, "Certificates"))
           .forEach((key, names) -> field(key, joined(names, "")));
     }
     metaAndLinks(value);
@@ -124,11 +124,14 @@ final class AclOutput {
 
   private void metaAndLinks(Value value) {
     if (meta) {
-      field("Hash", HexFormat.of().formatHex(Base64.getDecoder().decode(Json.text(value, "Hash"))));
-      field("Create Index", Json.text(value, "CreateIndex"));
-      field("Modify Index", Json.text(value, "ModifyIndex"));
+      field(
+          "Hash",
+          HexFormat.of().formatHex(Base64.getDecoder().decode(JsonValues.text(value, "Hash"))));
+      field("Create Index", JsonValues.text(value, "CreateIndex"));
+      field("Modify Index", JsonValues.text(value, "ModifyIndex"));
     }
-    Function<Value, String> link = each -> Json.text(each, "ID") + " - " + Json.text(each, "Name");
+    Function<Value, String> link =
+        each -> JsonValues.text(each, "ID") + " - " + JsonValues.text(each, "Name");
     section(value, "Policies", link);
     section(value, "Roles", link);
     section(
@@ -137,18 +140,18 @@ final class AclOutput {
         each ->
             "%s (Datacenters: %s)"
                 .formatted(
-                    Json.text(each, "ServiceName"),
-                    joined(Json.member(each, "Datacenters"), "all")));
+                    JsonValues.text(each, "ServiceName"),
+                    joined(JsonValues.member(each, "Datacenters"), "all")));
     section(
         value,
         "Node Identities",
         each ->
             "%s (Datacenter: %s)"
-                .formatted(Json.text(each, "NodeName"), Json.text(each, "Datacenter")));
+                .formatted(JsonValues.text(each, "NodeName"), JsonValues.text(each, "Datacenter")));
   }
 
   private void section(Value value, String heading, Function<Value, String> format) {
-    List<Value> items = Json.items(Json.member(value, heading.replace(" ", "")));
+    List<Value> items = JsonValues.items(JsonValues.member(value, heading.replace(" ", "")));
     if (!items.isEmpty()) {
       line(heading + ":");
       items.forEach(each -> line(INDENT + format.apply(each)));
@@ -156,7 +159,8 @@ final class AclOutput {
   }
 
   private static String joined(@Nullable Value list, String ifEmpty) {
-    List<String> texts = Json.items(list).stream().map(each -> Json.text(each)).toList();
+    List<String> texts =
+        JsonValues.items(list).stream().map(each -> JsonValues.text(each)).toList();
     return texts.isEmpty() ? ifEmpty : String.join(", ", texts);
   }
 
@@ -172,8 +176,8 @@ final class AclOutput {
 
   private void optionalFields(Value value, String... keys) {
     for (String key : keys) {
-      if (Json.member(value, key) != null) {
-        field(key, Json.text(value, key));
+      if (JsonValues.member(value, key) != null) {
+        field(key, JsonValues.text(value, key));
       }
     }
   }

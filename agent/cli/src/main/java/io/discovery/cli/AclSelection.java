@@ -29,8 +29,9 @@ final class AclSelection {
    */
   Value update(AclKind kind, ApiClient client, boolean merge, Consumer<AclBody> change) {
     Value old = read(kind, client);
-    AclBody body = merge ? AclBody.copyOf(old) : new AclBody().text("Name", Json.text(old, "Name"));
+    AclBody body =
+        merge ? AclBody.copyOf(old) : new AclBody().text("Name", JsonValues.text(old, "Name"));
     change.accept(body.text("Name", name));
-    return body.put(client, kind.path(Json.text(old, "ID")));
+    return body.put(client, kind.path(JsonValues.text(old, "ID")));
   }
 }

@@ -103,9 +103,9 @@ final class AgentProcess {
   }
 
   private static String stat(ApiClient client, String group, String name) {
-    Value stats = Json.member(client.get("/v1/agent/self").json(), "Stats");
-    Value groups = stats == null ? null : Json.member(stats, group);
-    return groups == null ? "" : Json.text(groups, name);
+    Value stats = JsonValues.member(client.get("/v1/agent/self").json(), "Stats");
+    Value groups = stats == null ? null : JsonValues.member(stats, group);
+    return groups == null ? "" : JsonValues.text(groups, name);
   }
 
   /**
@@ -117,8 +117,8 @@ final class AgentProcess {
 
   /** Returns whether the agent is a server, whose vote the cluster may need. */
   boolean isServer() {
-    Value config = Json.member(client.get("/v1/agent/self").json(), "Config");
-    return config != null && Json.text(config, "Server").equals("true");
+    Value config = JsonValues.member(client.get("/v1/agent/self").json(), "Config");
+    return config != null && JsonValues.text(config, "Server").equals("true");
   }
 
   /** Returns whether a new run of the agent answers; a server must know a leader, too. */

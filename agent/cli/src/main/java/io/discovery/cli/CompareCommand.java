@@ -134,8 +134,8 @@ final class CompareCommand extends ApiVerb {
 
   private static String setting(Comparison.Api api, String key, String option) {
     try {
-      Value config = Json.member(api.get("/v1/agent/self"), "DebugConfig");
-      return config == null ? "" : Json.text(config, key);
+      Value config = JsonValues.member(api.get("/v1/agent/self"), "DebugConfig");
+      return config == null ? "" : JsonValues.text(config, key);
     } catch (ApiException e) {
       throw new ApiException(e.getMessage() + " Give the DNS address with " + option + ".");
     }

@@ -79,14 +79,14 @@ final class Comparison {
     SortedMap<String, SortedSet<String>> services = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     SortedSet<String> nodes = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     for (Side side : List.of(consul, discovery)) {
-      Json.members(side.api().get("/v1/catalog/services"))
+      JsonValues.members(side.api().get("/v1/catalog/services"))
           .forEach(
               (name, tags) ->
                   services
                       .computeIfAbsent(name, _ -> new TreeSet<>())
-                      .addAll(Json.items(tags).stream().map(Json::text).toList()));
+                      .addAll(JsonValues.items(tags).stream().map(JsonValues::text).toList()));
       Set<String> names =
-          JsonEntries.by("Node", Json.items(side.api().get("/v1/catalog/nodes"))).keySet();
+          JsonEntries.by("Node", JsonValues.items(side.api().get("/v1/catalog/nodes"))).keySet();
       if (names.isEmpty()) {
         // Two empty catalogs would be equal.
         throw new ApiException(
@@ -104,11 +104,11 @@ final class Comparison {
           tags.forEach(tag -> ask(questions, tag + "." + name + ".service", DnsProbe.Type.SRV));
         });
     nodes.forEach(name -> ask(questions, name + ".node", DnsProbe.Type.A, DnsProbe.Type.AAAA));
-    for (Value query : Json.items(consul.api().get("/v1/query"))) {
+    for (Value query : JsonValues.items(consul.api().get("/v1/query"))) {
       Value plain = JsonEntries.only(query, "Template", "Session");
       // A template has no name of its own to ask for, and a query of a session is not imported.
-      if (Json.members(plain).isEmpty()) {
-        ask(questions, Json.text(query, "Name") + ".query", DnsProbe.Type.SRV);
+      if (JsonValues.members(plain).isEmpty()) {
+        ask(questions, JsonValues.text(query, "Name") + ".query", DnsProbe.Type.SRV);
       }
     }
     return questions;
@@ -170,39 +170,41 @@ final class Comparison {
   /** What clients use of each instance, by node and id. */
   private static SortedMap<String, Map<String, String>> instances(Side side, String name) {
     SortedMap<String, Map<String, String>> instances = new TreeMap<>();
-    for (Value entry : Json.items(side.api().get("/v1/health/service/" + ApiClient.encode(name)))) {
-      Value node = Json.members(entry).getOrDefault("Node", JsonEntries.EMPTY);
-      Value service = Json.members(entry).getOrDefault("Service", JsonEntries.EMPTY);
-      if (!Json.text(service, "Kind").isEmpty()) {
+    for (Value entry :
+        JsonValues.items(side.api().get("/v1/health/service/" + ApiClient.encode(name)))) {
+      Value node = JsonValues.members(entry).getOrDefault("Node", JsonEntries.EMPTY);
+      Value service = JsonValues.members(entry).getOrDefault("Service", JsonEntries.EMPTY);
+      if (!JsonValues.text(service, "Kind").isEmpty()) {
         // Proxies and gateways of the service mesh have no health list here.
         continue;
       }
       CheckStatus status = CheckStatus.PASSING;
-      for (Value check : Json.items(Json.member(entry, "Checks"))) {
-        String text = Json.text(check, "Status");
+      for (Value check : JsonValues.items(JsonValues.member(entry, "Checks"))) {
+        String text = JsonValues.text(check, "Status");
         status = status.worst(CheckStatus.ofWireName(text).orElse(CheckStatus.CRITICAL));
       }
-      Value meta = Json.members(service).getOrDefault("Meta", JsonEntries.EMPTY);
-      if (Json.text(meta, Mirrored.SOURCE).equals("consul")) {
+      Value meta = JsonValues.members(service).getOrDefault("Meta", JsonEntries.EMPTY);
+      if (JsonValues.text(meta, Mirrored.SOURCE).equals("consul")) {
         meta = JsonEntries.with(meta, Mirrored.SOURCE, null);
       }
-      String address = Json.text(service, "Address");
+      String address = JsonValues.text(service, "Address");
       Map<String, String> fields = new TreeMap<>();
       fields.put("the status", status.wireName());
-      fields.put("the address", address.isEmpty() ? Json.text(node, "Address") : address);
-      fields.put("the port", Json.text(service, "Port"));
+      fields.put("the address", address.isEmpty() ? JsonValues.text(node, "Address") : address);
+      fields.put("the port", JsonValues.text(service, "Port"));
       fields.put(
           "the list of tags",
-          Json.items(Json.member(service, "Tags")).stream()
-              .map(Json::text)
+          JsonValues.items(JsonValues.member(service, "Tags")).stream()
+              .map(JsonValues::text)
               .distinct()
               .sorted()
               .toList()
               .toString());
-      fields.put("the meta", "{" + Json.pairs(meta, ", ") + "}");
-      fields.put("the weight", "{" + Json.pairs(Json.member(service, "Weights"), ", ") + "}");
-      String on = Json.text(node, "Node").toLowerCase(Locale.ROOT);
-      instances.put(Json.text(service, "ID") + " on " + on, fields);
+      fields.put("the meta", "{" + JsonValues.pairs(meta, ", ") + "}");
+      fields.put(
+          "the weight", "{" + JsonValues.pairs(JsonValues.member(service, "Weights"), ", ") + "}");
+      String on = JsonValues.text(node, "Node").toLowerCase(Locale.ROOT);
+      instances.put(JsonValues.text(service, "ID") + " on " + on, fields);
     }
     return instances;
   }

@@ -89,10 +89,11 @@ final class ConsulSnapshot {
         case TOKEN -> state.tokens.add(value);
         case POLICY -> state.policies.add(value);
         case ROLE -> state.roles.add(value);
-        case LEGACY_TOKEN -> state.unsupported(AclImport.LEGACY, Json.text(value, "Name"));
+        case LEGACY_TOKEN -> state.unsupported(AclImport.LEGACY, JsonValues.text(value, "Name"));
         case INTENTION -> state.unsupported(ConsulState.INTENTIONS, intention(value));
         case CONFIG_ENTRY -> state.unsupported(ConsulState.CONFIG_ENTRIES, "");
-        case AUTH_METHOD -> state.unsupported(ConsulState.AUTH_METHODS, Json.text(value, "Name"));
+        case AUTH_METHOD ->
+            state.unsupported(ConsulState.AUTH_METHODS, JsonValues.text(value, "Name"));
         default -> {
           if (type > LAST_KNOWN) {
             state.unsupported("records that Consul 1.8 does not have", "type " + type);
@@ -104,20 +105,21 @@ final class ConsulSnapshot {
   }
 
   static String intention(Value of) {
-    return Json.text(of, "SourceName") + " to " + Json.text(of, "DestinationName");
+    return JsonValues.text(of, "SourceName") + " to " + JsonValues.text(of, "DestinationName");
   }
 
   /** There is one record for a node, and one for each of its services and checks. */
   private void registration(Value of) {
     ConsulState.Machine machine =
         state.nodes.computeIfAbsent(
-            Json.text(of, "Node"),
+            JsonValues.text(of, "Node"),
             _ ->
-                new ConsulState.Machine(JsonEntries.with(of, "Meta", Json.member(of, "NodeMeta"))));
-    if (Json.member(of, "Service") instanceof Value.Obj service) {
+                new ConsulState.Machine(
+                    JsonEntries.with(of, "Meta", JsonValues.member(of, "NodeMeta"))));
+    if (JsonValues.member(of, "Service") instanceof Value.Obj service) {
       machine.services().add(service);
     }
-    if (Json.member(of, "Check") instanceof Value.Obj check) {
+    if (JsonValues.member(of, "Check") instanceof Value.Obj check) {
       machine.checks().add(check);
     }
   }

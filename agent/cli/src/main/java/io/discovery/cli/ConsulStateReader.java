@@ -65,7 +65,7 @@ final class ConsulStateReader {
     }
     for (String kind : CONFIG_KINDS) {
       for (Value each : optional("/v1/config/" + kind, 400, 403, 404, 500)) {
-        state.unsupported(ConsulState.CONFIG_ENTRIES, kind + "/" + Json.text(each, "Name"));
+        state.unsupported(ConsulState.CONFIG_ENTRIES, kind + "/" + JsonValues.text(each, "Name"));
       }
     }
     return state;
@@ -112,12 +112,12 @@ final class ConsulStateReader {
 
   private void nodes() throws ConsulFailure {
     for (Value node : list("/v1/catalog/nodes")) {
-      state.nodes.put(Json.text(node, "Node"), new ConsulState.Machine(node));
+      state.nodes.put(JsonValues.text(node, "Node"), new ConsulState.Machine(node));
     }
     checkComplete("node", state.nodes.values());
-    checkComplete("service", Json.members(get("/v1/catalog/services")).values());
+    checkComplete("service", JsonValues.members(get("/v1/catalog/services")).values());
     for (Value check : list("/v1/health/state/any")) {
-      ConsulState.Machine machine = state.nodes.get(Json.text(check, "Node"));
+      ConsulState.Machine machine = state.nodes.get(JsonValues.text(check, "Node"));
       if (machine != null) {
         machine.checks().add(check);
       }
@@ -133,12 +133,12 @@ final class ConsulStateReader {
   private void services(ConsulState.Machine machine) throws ConsulFailure {
     try {
       Value entry = get("/v1/catalog/node/" + id(machine.node(), "Node"));
-      machine.services().addAll(Json.members(Json.member(entry, "Services")).values());
+      machine.services().addAll(JsonValues.members(JsonValues.member(entry, "Services")).values());
     } catch (ConsulFailure e) {
       if (!e.isOfName()) {
         throw e;
       }
-      state.unreadableNodes.add(Json.text(machine.node(), "Node"));
+      state.unreadableNodes.add(JsonValues.text(machine.node(), "Node"));
     }
   }
 
@@ -158,16 +158,16 @@ final class ConsulStateReader {
       }
     }
     for (Value each : optional("/v1/acl/auth-methods", 404)) {
-      state.unsupported(ConsulState.AUTH_METHODS, Json.text(each, "Name"));
+      state.unsupported(ConsulState.AUTH_METHODS, JsonValues.text(each, "Name"));
     }
   }
 
   private static String id(Value of, String key) {
-    return ApiClient.encode(Json.text(of, key));
+    return ApiClient.encode(JsonValues.text(of, key));
   }
 
   private List<Value> list(String path) throws ConsulFailure {
-    return Json.items(get(path));
+    return JsonValues.items(get(path));
   }
 
   private Value get(String path) throws ConsulFailure {

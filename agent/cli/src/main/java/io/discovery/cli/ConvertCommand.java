@@ -19,6 +19,6 @@ final class ConvertCommand extends Verb {
 
   @Override
   protected void run() {
-    out().println(Json.indented(DocumentFile.read(file)));
+    out().println(JsonValues.indented(DocumentFile.read(file)));
   }
 }

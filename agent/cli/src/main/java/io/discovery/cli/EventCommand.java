@@ -65,7 +65,7 @@ final class EventCommand extends ApiVerb {
             + "&tag="
             + ApiClient.encode(tag);
     byte[] body = String.join("", payload).getBytes(StandardCharsets.UTF_8);
-    String id = Json.text(client().put(path, body).json(), "ID");
+    String id = JsonValues.text(client().put(path, body).json(), "ID");
     out().println("Event ID: " + id);
   }
 }

@@ -25,7 +25,7 @@ final class ExclusiveLock extends Lock {
   }
 
   private static String holder(List<Value> entries) {
-    return entries.isEmpty() ? "" : Json.text(entries.getFirst(), "Session");
+    return entries.isEmpty() ? "" : JsonValues.text(entries.getFirst(), "Session");
   }
 
   @Override
@@ -52,9 +52,9 @@ final class ExclusiveLock extends Lock {
     boolean _ = change("&release=" + session);
     Response left = client.send("GET", path);
     if (left.status() == 200) {
-      Value entry = Json.items(left.json()).getFirst();
-      if (Json.text(entry, "Session").isEmpty()) {
-        client.send("DELETE", path + "?cas=" + Json.text(entry, "ModifyIndex"));
+      Value entry = JsonValues.items(left.json()).getFirst();
+      if (JsonValues.text(entry, "Session").isEmpty()) {
+        client.send("DELETE", path + "?cas=" + JsonValues.text(entry, "ModifyIndex"));
       }
     }
   }

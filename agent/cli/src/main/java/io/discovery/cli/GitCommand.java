@@ -42,7 +42,7 @@ final class GitCommand extends Verb {
 
   /** The beginning of the id in the member {@code Commit}. */
   static String commit(Value of) {
-    String id = Json.text(of, "Commit");
+    String id = JsonValues.text(of, "Commit");
     return id.substring(0, Math.min(id.length(), SHORT_ID));
   }
 
@@ -55,14 +55,14 @@ final class GitCommand extends Verb {
     }
 
     List<Value> sources() {
-      return Json.items(client().get("/v1/git/status").json());
+      return JsonValues.items(client().get("/v1/git/status").json());
     }
 
     /** The given names; if there are none, those of all sources. */
     List<String> namesOrAll(List<String> given) {
       List<String> names =
           given.isEmpty()
-              ? sources().stream().map(each -> Json.text(each, "Name")).toList()
+              ? sources().stream().map(each -> JsonValues.text(each, "Name")).toList()
               : given;
       if (names.isEmpty()) {
         throw new ApiException(
@@ -82,10 +82,10 @@ final class GitCommand extends Verb {
       show(
           "%s is at commit %s (%s), %s keys"
               .formatted(
-                  Json.text(source, "Name"),
+                  JsonValues.text(source, "Name"),
                   commit(source),
-                  Json.text(source, "Subject"),
-                  Json.text(source, "Keys")));
+                  JsonValues.text(source, "Subject"),
+                  JsonValues.text(source, "Keys")));
       return true;
     }
   }
@@ -102,14 +102,15 @@ final class GitCommand extends Verb {
       Columns table = new Columns("Name", "Prefix", "Commit", "Time", "Keys", "Edited", "State");
       List<String> findings = new ArrayList<>();
       for (Value each : sources()) {
-        Value problem = Json.member(each, "Problem") instanceof Value.Obj found ? found : null;
+        Value problem =
+            JsonValues.member(each, "Problem") instanceof Value.Obj found ? found : null;
         table.row(
-            Json.text(each, "Name"),
-            Json.text(each, "Prefix"),
+            JsonValues.text(each, "Name"),
+            JsonValues.text(each, "Prefix"),
             commit(each),
-            Json.text(each, "Time"),
-            Json.text(each, "Keys"),
-            Json.text(each, "EditedKeys"),
+            JsonValues.text(each, "Time"),
+            JsonValues.text(each, "Keys"),
+            JsonValues.text(each, "EditedKeys"),
             state(each, problem));
         addFindings(each, problem, findings);
       }
@@ -122,20 +123,24 @@ final class GitCommand extends Verb {
       if (problem == null) {
         return commit(source).isEmpty() ? "not fetched yet" : "up to date";
       }
-      String kind = Json.text(problem, "Kind");
+      String kind = JsonValues.text(problem, "Kind");
       return kind.equals("waiting") ? "waits for accept" : "blocked: " + kind;
     }
 
     private static void addFindings(Value source, @Nullable Value problem, List<String> findings) {
-      String name = Json.text(source, "Name");
+      String name = JsonValues.text(source, "Name");
       if (problem != null) {
         String commit = commit(problem).isEmpty() ? "" : ", commit " + commit(problem);
         String since =
-            Json.text(problem, "Since").isEmpty() ? "" : ", since " + Json.text(problem, "Since");
-        findings.add(name + commit + since + ": " + Json.text(problem, "Text"));
+            JsonValues.text(problem, "Since").isEmpty()
+                ? ""
+                : ", since " + JsonValues.text(problem, "Since");
+        findings.add(name + commit + since + ": " + JsonValues.text(problem, "Text"));
       }
       List<String> edited =
-          Json.items(Json.member(source, "Edited")).stream().map(Json::text).toList();
+          JsonValues.items(JsonValues.member(source, "Edited")).stream()
+              .map(JsonValues::text)
+              .toList();
       if (!edited.isEmpty()) {
         findings.add(
             "%s has keys that were edited by hand; commit the change, or run %s:\n  %s"
@@ -204,9 +209,10 @@ final class GitCommand extends Verb {
       return sources().stream()
           .filter(
               each ->
-                  Json.member(each, "Problem") instanceof Value.Obj problem
-                      && Json.text(problem, "Commit").startsWith(commit.toLowerCase(Locale.ROOT)))
-          .map(each -> Json.text(each, "Name"))
+                  JsonValues.member(each, "Problem") instanceof Value.Obj problem
+                      && JsonValues.text(problem, "Commit")
+                          .startsWith(commit.toLowerCase(Locale.ROOT)))
+          .map(each -> JsonValues.text(each, "Name"))
           .toList();
     }
   }
@@ -222,18 +228,19 @@ final class GitCommand extends Verb {
     protected void run() {
       for (String name : namesOrAll(names)) {
         Value plan = client().get("/v1/git/diff/" + ApiClient.encodePath(name)).json();
-        List<Value> changes = Json.items(Json.member(plan, "Changes"));
-        int total = Integer.parseInt(Json.text(plan, "Total"));
+        List<Value> changes = JsonValues.items(JsonValues.member(plan, "Changes"));
+        int total = Integer.parseInt(JsonValues.text(plan, "Total"));
         show(
             "%s: commit %s by %s (%s) changes %d keys"
                 .formatted(
                     name,
                     commit(plan),
-                    Json.text(plan, "Author"),
-                    Json.text(plan, "Subject"),
+                    JsonValues.text(plan, "Author"),
+                    JsonValues.text(plan, "Subject"),
                     total));
         Columns table = Columns.plain();
-        changes.forEach(each -> table.row(Json.text(each, "Action"), Json.text(each, "Key")));
+        changes.forEach(
+            each -> table.row(JsonValues.text(each, "Action"), JsonValues.text(each, "Key")));
         table.print(out());
         if (total > changes.size()) {
           out().println("and " + (total - changes.size()) + " more");

@@ -50,11 +50,11 @@ final class HistoryCommand extends ApiVerb {
             + "/history"
             + (node.isEmpty() ? "" : "?node=" + ApiClient.encode(node));
     Columns table = new Columns("Time", "Status", "Output");
-    for (Value each : Json.items(client().get(path).json())) {
-      String output = Json.text(each, "Output");
+    for (Value each : JsonValues.items(client().get(path).json())) {
+      String output = JsonValues.text(each, "Output");
       String line = output.lines().findFirst().orElse("");
-      String flapping = Json.text(each, "Flapping").equals("true") ? ", flapping" : "";
-      table.row(Json.text(each, "Time"), Json.text(each, "Status") + flapping, line);
+      String flapping = JsonValues.text(each, "Flapping").equals("true") ? ", flapping" : "";
+      table.row(JsonValues.text(each, "Time"), JsonValues.text(each, "Status") + flapping, line);
     }
     table.print(out());
   }

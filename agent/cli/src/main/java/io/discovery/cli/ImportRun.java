@@ -68,7 +68,7 @@ final class ImportRun {
   }
 
   String put(String path, Value body) {
-    return put(path, Json.write(body).getBytes(StandardCharsets.UTF_8));
+    return put(path, JsonValues.write(body).getBytes(StandardCharsets.UTF_8));
   }
 
   /** Writes an entry unless it is equal, and counts it. Returns whether it is there now. */

@@ -11,13 +11,14 @@ final class InfoCommand extends ApiVerb {
 
   @Override
   protected void run() {
-    Value stats = Json.member(client().get("/v1/agent/self").json(), "Stats");
-    new TreeMap<>(Json.members(stats))
+    Value stats = JsonValues.member(client().get("/v1/agent/self").json(), "Stats");
+    new TreeMap<>(JsonValues.members(stats))
         .forEach(
             (area, values) -> {
               out().println(area + ":");
-              new TreeMap<>(Json.members(values))
-                  .forEach((name, value) -> out().println("\t" + name + " = " + Json.text(value)));
+              new TreeMap<>(JsonValues.members(values))
+                  .forEach(
+                      (name, value) -> out().println("\t" + name + " = " + JsonValues.text(value)));
             });
   }
 }

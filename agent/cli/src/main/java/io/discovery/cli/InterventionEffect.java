@@ -36,8 +36,8 @@ final class InterventionEffect {
     this.client = client.withReadTimeout(WAIT);
     this.key = key;
     Value self = readable("/v1/agent/self");
-    Value config = self == null ? null : Json.member(self, "Config");
-    node = config == null ? "" : Json.text(config, "NodeName");
+    Value config = self == null ? null : JsonValues.member(self, "Config");
+    node = config == null ? "" : JsonValues.text(config, "NodeName");
     localChecks = readable(LOCAL_CHECKS);
   }
 
@@ -50,7 +50,7 @@ final class InterventionEffect {
   }
 
   private @Nullable Value local(Intervention.Key of) {
-    return localChecks == null ? null : Json.member(localChecks, of.checkId());
+    return localChecks == null ? null : JsonValues.member(localChecks, of.checkId());
   }
 
   /** Waits until the catalog shows the change. Returns why it does not, or an empty text. */
@@ -68,13 +68,14 @@ final class InterventionEffect {
     if (answer.status() != 200) {
       return answer.status() < SERVER_ERROR;
     }
-    List<Value> checks = Json.items(answer.json());
+    List<Value> checks = JsonValues.items(answer.json());
     // Meanwhile it may have expired, or another operator may have changed it.
     localChecks = client.get(LOCAL_CHECKS).json();
     Value wanted = local(key);
     for (Value each : checks) {
-      if (Json.text(each, "CheckID").equals(key.checkId())) {
-        return wanted != null && Json.text(wanted, "Output").equals(Json.text(each, "Output"));
+      if (JsonValues.text(each, "CheckID").equals(key.checkId())) {
+        return wanted != null
+            && JsonValues.text(wanted, "Output").equals(JsonValues.text(each, "Output"));
       }
     }
     // The node of an agent has a check, unless it is hidden from the caller.
@@ -82,7 +83,7 @@ final class InterventionEffect {
   }
 
   private static boolean isOfGossip(Value check) {
-    return Json.text(check, "CheckID").equals(Check.SERF_HEALTH);
+    return JsonValues.text(check, "CheckID").equals(Check.SERF_HEALTH);
   }
 
   /** Sentences about the other interventions that still apply to the service. */
@@ -103,7 +104,7 @@ final class InterventionEffect {
             "Still in force for the %s: %s. It ends with %s -disable."
                 .formatted(
                     other.serviceId().isEmpty() ? "node" : "service",
-                    Json.text(check, "Output"),
+                    JsonValues.text(check, "Output"),
                     other.kind() == Intervention.Kind.WEIGHT ? "drain" : "maint"));
       }
     }
@@ -136,9 +137,9 @@ final class InterventionEffect {
     if (check == null || node.isEmpty()) {
       return 0;
     }
-    String name = ApiClient.encode(Json.text(check, "ServiceName"));
+    String name = ApiClient.encode(JsonValues.text(check, "ServiceName"));
     int highest = 0;
-    for (Value each : Json.items(readable("/v1/health/service/" + name + "?passing"))) {
+    for (Value each : JsonValues.items(readable("/v1/health/service/" + name + "?passing"))) {
       boolean own =
           text(each, "Node", "Node").equalsIgnoreCase(node)
               && text(each, "Service", "ID").equals(key.serviceId());
@@ -152,8 +153,8 @@ final class InterventionEffect {
   private static String text(Value of, String... path) {
     Value found = of;
     for (String name : path) {
-      found = found == null ? null : Json.member(found, name);
+      found = found == null ? null : JsonValues.member(found, name);
     }
-    return Json.text(found);
+    return JsonValues.text(found);
   }
 }

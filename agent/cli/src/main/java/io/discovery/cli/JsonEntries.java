@@ -25,7 +25,7 @@ final class JsonEntries {
 
   /** The object with another member; null removes the member. */
   static Value with(Value object, String key, @Nullable Value value) {
-    Map<String, Value> members = Json.members(object);
+    Map<String, Value> members = JsonValues.members(object);
     if (value == null) {
       members.remove(key);
     } else {
@@ -40,7 +40,7 @@ final class JsonEntries {
    * them they write. Empty texts stay in the maps of users, where their keys count.
    */
   static Value only(Value object, String... keys) {
-    Map<String, Value> members = Json.members(object);
+    Map<String, Value> members = JsonValues.members(object);
     members.keySet().retainAll(List.of(keys));
     return normal(object(members), "");
   }
@@ -54,7 +54,7 @@ final class JsonEntries {
     }
     boolean keepsEmpty = name.endsWith("Meta") || name.equals("Weights");
     SortedMap<String, Value> members = new TreeMap<>();
-    Json.members(value).forEach((key, each) -> members.put(key, normal(each, key)));
+    JsonValues.members(value).forEach((key, each) -> members.put(key, normal(each, key)));
     members.values().removeIf(each -> !keepsEmpty && isEmpty(each));
     return object(members);
   }
@@ -72,13 +72,13 @@ final class JsonEntries {
 
   /** Whether two results of {@link #only} are equal. */
   static boolean isSame(Value one, Value other) {
-    return Json.write(one).equals(Json.write(other));
+    return JsonValues.write(one).equals(JsonValues.write(other));
   }
 
   /** The objects of a list by the text of one member. */
   static Map<String, Value> by(String key, List<Value> objects) {
     Map<String, Value> found = new LinkedHashMap<>();
-    objects.forEach(each -> found.put(Json.text(each, key), each));
+    objects.forEach(each -> found.put(JsonValues.text(each, key), each));
     return found;
   }
 

@@ -21,7 +21,7 @@ final class KeyImport {
 
   private record Write(Value entry, Outcome outcome, String operation) {
     String key() {
-      return Json.text(entry, "Key");
+      return JsonValues.text(entry, "Key");
     }
   }
 
@@ -40,26 +40,28 @@ final class KeyImport {
       run.omitted(
           "sessions: their clients renew them in Consul; here they create new ones, and all keys"
               + " are unlocked",
-          Json.text(each, "Name"));
+          JsonValues.text(each, "Name"));
     }
     Map<String, Value> existing = existing();
     for (Value each : state.keys) {
-      String key = Json.text(each, "Key");
-      Value holder = sessions.get(Json.text(each, "Session"));
+      String key = JsonValues.text(each, "Key");
+      Value holder = sessions.get(JsonValues.text(each, "Session"));
       Value entry = content(each);
       Value ours = existing.get(key);
       Outcome outcome = Outcome.of(entry, ours == null ? null : content(ours));
-      if (holder != null && Json.text(holder, "Behavior").equals("delete")) {
+      if (holder != null && JsonValues.text(holder, "Behavior").equals("delete")) {
         run.omitted("keys that are deleted when their session ends", key);
       } else if (key.indexOf('\ufffd') >= 0) {
         run.count(KIND, key, outcome, "the name is not valid UTF-8; rename the key in Consul");
       } else if (outcome == Outcome.EQUAL) {
         run.count(KIND, key, outcome, "");
-      } else if (ours != null && !Json.text(ours, "Session").isEmpty()) {
+      } else if (ours != null && !JsonValues.text(ours, "Session").isEmpty()) {
         run.omitted("keys that a session of discovery holds", key);
       } else {
         Value set = JsonEntries.with(entry, "Verb", JsonEntries.text("set"));
-        add(new Write(entry, outcome, Json.write(JsonEntries.with(JsonEntries.EMPTY, "KV", set))));
+        add(
+            new Write(
+                entry, outcome, JsonValues.write(JsonEntries.with(JsonEntries.EMPTY, "KV", set))));
       }
     }
     flush();
@@ -72,19 +74,21 @@ final class KeyImport {
   private Map<String, Value> existing() {
     Response answer = run.ours.send("GET", "/v1/kv/?recurse");
     answer.okOr(404);
-    return answer.status() == 404 ? Map.of() : JsonEntries.by("Key", Json.items(answer.json()));
+    return answer.status() == 404
+        ? Map.of()
+        : JsonEntries.by("Key", JsonValues.items(answer.json()));
   }
 
   private void add(Write write) {
     int bytes = write.operation().getBytes(StandardCharsets.UTF_8).length;
     if (bytes > MAX_BATCH_BYTES) {
       // In Base64, a value of the largest size does not fit into a transaction.
-      String flags = Json.text(write.entry(), "Flags");
+      String flags = JsonValues.text(write.entry(), "Flags");
       String path =
           "/v1/kv/"
               + ApiClient.encodePath(write.key())
               + (flags.isEmpty() ? "" : "?flags=" + flags);
-      byte[] value = Base64.getDecoder().decode(Json.text(write.entry(), "Value"));
+      byte[] value = Base64.getDecoder().decode(JsonValues.text(write.entry(), "Value"));
       run.count(KIND, write.key(), write.outcome(), run.put(path, value));
       return;
     }

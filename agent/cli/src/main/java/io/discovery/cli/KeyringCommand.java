@@ -115,7 +115,7 @@ final class KeyringCommand extends ApiVerb {
       answer = client().send("PUT", ROTATION);
       answer.okOr(409);
       if (!deadline.until(
-          () -> Json.text(client().get(ROTATION).json(), "Phase").equals("complete"))) {
+          () -> JsonValues.text(client().get(ROTATION).json(), "Phase").equals("complete"))) {
         throw new ApiException(
             "The rotation is not complete after a minute, and continues. See the log of the"
                 + " leader.");
@@ -138,20 +138,21 @@ final class KeyringCommand extends ApiVerb {
 
   private void list(String query, String which) {
     out().println("==> Gathering installed encryption keys...");
-    for (Value pool : Json.items(client().get(PATH + query).json())) {
-      boolean wan = Json.text(pool, "WAN").equals("true");
+    for (Value pool : JsonValues.items(client().get(PATH + query).json())) {
+      boolean wan = JsonValues.text(pool, "WAN").equals("true");
       out().println();
-      out().println(wan ? "WAN:" : Json.text(pool, "Datacenter") + " (LAN):");
-      if (Json.text(pool, "Managed").equals("true")) {
+      out().println(wan ? "WAN:" : JsonValues.text(pool, "Datacenter") + " (LAN):");
+      if (JsonValues.text(pool, "Managed").equals("true")) {
         out().println("  The servers manage the keys. These are their SHA-256 fingerprints:");
       }
-      new TreeMap<>(Json.members(Json.member(pool, "Messages")))
-          .forEach((node, message) -> out().println("  ===> " + node + ": " + Json.text(message)));
-      String members = Json.text(pool, "NumNodes");
-      new TreeMap<>(Json.members(Json.member(pool, which)))
+      new TreeMap<>(JsonValues.members(JsonValues.member(pool, "Messages")))
+          .forEach(
+              (node, message) -> out().println("  ===> " + node + ": " + JsonValues.text(message)));
+      String members = JsonValues.text(pool, "NumNodes");
+      new TreeMap<>(JsonValues.members(JsonValues.member(pool, which)))
           .forEach(
               (key, holders) ->
-                  out().println("  %s [%s/%s]".formatted(key, Json.text(holders), members)));
+                  out().println("  %s [%s/%s]".formatted(key, JsonValues.text(holders), members)));
     }
   }
 }

@@ -27,15 +27,17 @@ final class KvExportCommand extends ApiVerb {
     List<String> entries =
         answer.status() == 404
             ? List.of()
-            : Json.items(answer.json()).stream().map(KvExportCommand::entry).toList();
+            : JsonValues.items(answer.json()).stream().map(KvExportCommand::entry).toList();
     String text = entries.isEmpty() ? "[]" : "[\n" + String.join(",\n", entries) + "\n]";
     out().println(text);
   }
 
   private static String entry(Value of) {
-    Value key = Json.member(of, "Key");
+    Value key = JsonValues.member(of, "Key");
     return "\t{\n\t\t\"key\": %s,\n\t\t\"flags\": %s,\n\t\t\"value\": \"%s\"\n\t}"
         .formatted(
-            key == null ? "\"\"" : Json.write(key), Json.text(of, "Flags"), Json.text(of, "Value"));
+            key == null ? "\"\"" : JsonValues.write(key),
+            JsonValues.text(of, "Flags"),
+            JsonValues.text(of, "Value"));
   }
 }

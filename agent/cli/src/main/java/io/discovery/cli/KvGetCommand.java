@@ -60,18 +60,18 @@ final class KvGetCommand extends ApiVerb {
     answer.ok();
     Value found = answer.json();
     if (keys) {
-      Json.items(found).forEach(item -> out().println(Json.text(item)));
+      JsonValues.items(found).forEach(item -> out().println(JsonValues.text(item)));
       return;
     }
     boolean first = true;
-    for (Value entry : Json.items(found)) {
+    for (Value entry : JsonValues.items(found)) {
       if (detailed) {
         if (!first) {
           out().println();
         }
         details(entry).print(out());
       } else {
-        out().print(recurse ? Json.text(entry, "Key") + ":" : "");
+        out().print(recurse ? JsonValues.text(entry, "Key") + ":" : "");
         Output.print(value(entry), out());
         out().println();
       }
@@ -80,20 +80,20 @@ final class KvGetCommand extends ApiVerb {
   }
 
   private Columns details(Value entry) {
-    String session = Json.text(entry, "Session");
+    String session = JsonValues.text(entry, "Session");
     Columns table = Columns.plain();
-    table.row("CreateIndex", "   " + Json.text(entry, "CreateIndex"));
-    table.row("Flags", "   " + Json.text(entry, "Flags"));
-    table.row("Key", "   " + Json.text(entry, "Key"));
-    table.row("LockIndex", "   " + Json.text(entry, "LockIndex"));
-    table.row("ModifyIndex", "   " + Json.text(entry, "ModifyIndex"));
+    table.row("CreateIndex", "   " + JsonValues.text(entry, "CreateIndex"));
+    table.row("Flags", "   " + JsonValues.text(entry, "Flags"));
+    table.row("Key", "   " + JsonValues.text(entry, "Key"));
+    table.row("LockIndex", "   " + JsonValues.text(entry, "LockIndex"));
+    table.row("ModifyIndex", "   " + JsonValues.text(entry, "ModifyIndex"));
     table.row("Session", "   " + (session.isEmpty() ? "-" : session));
     table.row("Value", "   " + new String(value(entry), StandardCharsets.UTF_8));
     return table;
   }
 
   private byte[] value(Value entry) {
-    String encoded = Json.text(entry, "Value");
+    String encoded = JsonValues.text(entry, "Value");
     return base64
         ? encoded.getBytes(StandardCharsets.US_ASCII)
         : Base64.getDecoder().decode(encoded);

@@ -41,13 +41,13 @@ final class KvHistoryCommand extends ApiVerb {
             .withReadTimeout(GitCommand.TIMEOUT)
             .get("/v1/git/history/" + ApiClient.encodePath(name) + "?limit=" + limit)
             .json();
-    String source = Json.text(history, "Source");
-    List<Value> versions = Json.items(Json.member(history, "Versions"));
+    String source = JsonValues.text(history, "Source");
+    List<Value> versions = JsonValues.items(JsonValues.member(history, "Versions"));
     if (versions.isEmpty()) {
       throw new ApiException(
           "No commit of the Git source " + source + " has set the key " + name + ".");
     }
-    if (Json.text(history, "Edited").equals("true")) {
+    if (JsonValues.text(history, "Edited").equals("true")) {
       out()
           .println(
               "The key was edited by hand since; "
@@ -60,30 +60,30 @@ final class KvHistoryCommand extends ApiVerb {
           String.join(
               "  ",
               GitCommand.commit(each),
-              Json.text(each, "Time"),
-              Json.text(each, "Author"),
-              Json.text(each, "Subject"));
+              JsonValues.text(each, "Time"),
+              JsonValues.text(each, "Author"),
+              JsonValues.text(each, "Subject"));
       out().print(TerminalText.of(separator + heading + "\n" + value(each).indent(4)));
       separator = "\n";
     }
-    if (Json.text(history, "Complete").equals("false")) {
+    if (JsonValues.text(history, "Complete").equals("false")) {
       out().println("\nOlder commits are not shown.");
     }
     out().flush();
   }
 
   private static String value(Value version) {
-    String size = Json.text(version, "Size");
-    if (Json.text(version, "Deleted").equals("true")) {
+    String size = JsonValues.text(version, "Size");
+    if (JsonValues.text(version, "Deleted").equals("true")) {
       return "(deleted)";
     }
     if (size.equals("0")) {
       return "(empty)";
     }
-    if (Json.member(version, "Value") == null) {
-      return "(%s bytes; see %s in that commit)".formatted(size, Json.text(version, "File"));
+    if (JsonValues.member(version, "Value") == null) {
+      return "(%s bytes; see %s in that commit)".formatted(size, JsonValues.text(version, "File"));
     }
-    byte[] bytes = Base64.getDecoder().decode(Json.text(version, "Value"));
+    byte[] bytes = Base64.getDecoder().decode(JsonValues.text(version, "Value"));
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException e) {

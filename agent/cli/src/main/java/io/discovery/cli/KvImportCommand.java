@@ -54,8 +54,8 @@ final class KvImportCommand extends ApiVerb {
     }
     List<Entry> entries = new ArrayList<>();
     for (Value each : list.items()) {
-      String key = KvCommand.key(Json.text(each, "key"));
-      String flags = Json.text(each, "flags");
+      String key = KvCommand.key(JsonValues.text(each, "key"));
+      String flags = JsonValues.text(each, "flags");
       if (key.isEmpty()) {
         throw new ApiException(
             "Cannot unmarshal data: entry " + (entries.size() + 1) + " has no \"key\"");
@@ -67,7 +67,7 @@ final class KvImportCommand extends ApiVerb {
 
   private static byte[] value(String key, Value of) {
     try {
-      return Base64.getDecoder().decode(Json.text(of, "value"));
+      return Base64.getDecoder().decode(JsonValues.text(of, "value"));
     } catch (IllegalArgumentException e) {
       throw new ApiException("Cannot unmarshal data: the value of \"" + key + "\" is not base64");
     }

@@ -51,7 +51,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
     this.client = client.withReadTimeout(QUERY_WAIT.plus(RESPONSE_TIMEOUT));
     this.flags = flags;
     String request =
-        Json.text(
+        JsonValues.text(
             out -> {
               out.writeStartObject();
               out.writeStringField("Name", name);
@@ -62,7 +62,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
               out.writeEndArray();
               out.writeEndObject();
             });
-    this.session = Json.text(client.put("/v1/session/create", request).json(), "ID");
+    this.session = JsonValues.text(client.put("/v1/session/create", request).json(), "ID");
   }
 
   /**
@@ -146,7 +146,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
                 .send("GET", holdersQuery() + "index=" + index + "&wait=" + millis + "ms")
                 .okOr(404);
         index = now.index();
-        return now.status() == 404 ? List.of() : checkFlags(Json.items(now.json()));
+        return now.status() == 404 ? List.of() : checkFlags(JsonValues.items(now.json()));
       } catch (ApiException e) {
         if (e instanceof PermanentFailure
             || (acquired && retries >= monitorRetries)
@@ -172,9 +172,9 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
 
   private List<Value> checkFlags(List<Value> entries) {
     for (Value each : entries) {
-      if (Json.text(each, "Key").endsWith(KEY)
-          && !Json.text(each, "Flags").equals(Long.toUnsignedString(flags))) {
-        String key = Json.text(each, "Key");
+      if (JsonValues.text(each, "Key").endsWith(KEY)
+          && !JsonValues.text(each, "Flags").equals(Long.toUnsignedString(flags))) {
+        String key = JsonValues.text(each, "Key");
         throw new PermanentFailure(
             "Existing key does not match lock use: %s was made with another -n, or by another program. "
                     .formatted(key)

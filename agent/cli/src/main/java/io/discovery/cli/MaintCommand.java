@@ -74,24 +74,24 @@ final class MaintCommand extends ApiVerb {
 
   /** Prints Consul's list, extended by author and end. */
   private static void list(ApiClient client, PrintWriter out) {
-    List<Value> all = Json.items(client.get("/v1/agent/interventions").json());
+    List<Value> all = JsonValues.items(client.get("/v1/agent/interventions").json());
     for (Value entry : all) {
-      String id = Json.text(entry, "ServiceID");
+      String id = JsonValues.text(entry, "ServiceID");
       if (id.isEmpty()) {
-        Value config = Json.member(client.get("/v1/agent/self").json(), "Config");
+        Value config = JsonValues.member(client.get("/v1/agent/self").json(), "Config");
         out.println("Node:");
-        out.println("  Name:   " + (config == null ? "" : Json.text(config, "NodeName")));
+        out.println("  Name:   " + (config == null ? "" : JsonValues.text(config, "NodeName")));
       } else {
         out.println("Service:");
         out.println("  ID:     " + id);
       }
-      if (Json.text(entry, "Kind").equals("weight")) {
-        String weight = Json.text(entry, "Weight");
+      if (JsonValues.text(entry, "Kind").equals("weight")) {
+        String weight = JsonValues.text(entry, "Weight");
         out.println("  Weight: " + weight + (weight.equals("0") ? " (drained)" : ""));
       }
-      line(out, "Reason", Json.text(entry, "Reason"));
-      line(out, "Author", Json.text(entry, "Author"));
-      line(out, "Until", Json.text(entry, "Until"));
+      line(out, "Reason", JsonValues.text(entry, "Reason"));
+      line(out, "Author", JsonValues.text(entry, "Author"));
+      line(out, "Until", JsonValues.text(entry, "Until"));
       out.println();
     }
   }

@@ -37,10 +37,11 @@ final class MembersCommand extends ApiVerb {
       throw usageError("-status is not a regular expression: " + e.getDescription());
     }
     List<Value> members =
-        Json.items(client().get("/v1/agent/members?segment=_all" + (wan ? "&wan=1" : "")).json())
+        JsonValues.items(
+                client().get("/v1/agent/members?segment=_all" + (wan ? "&wan=1" : "")).json())
             .stream()
             .filter(member -> wanted.matcher(statusOf(member)).matches())
-            .sorted(Comparator.comparing(member -> Json.text(member, "Name")))
+            .sorted(Comparator.comparing(member -> JsonValues.text(member, "Name")))
             .toList();
     if (members.isEmpty()) {
       setExitStatus(2);
@@ -53,10 +54,10 @@ final class MembersCommand extends ApiVerb {
   private static Columns standard(List<Value> members) {
     Columns table = new Columns("Node", "Address", "Status", "Type", "Build", "Protocol", "DC");
     for (Value member : members) {
-      Value tags = Json.member(member, "Tags");
-      String role = tags == null ? "" : Json.text(tags, "role");
+      Value tags = JsonValues.member(member, "Tags");
+      String role = tags == null ? "" : JsonValues.text(tags, "role");
       table.row(
-          Json.text(member, "Name"),
+          JsonValues.text(member, "Name"),
           address(member),
           statusOf(member),
           switch (role) {
@@ -64,9 +65,9 @@ final class MembersCommand extends ApiVerb {
             case "node" -> "client";
             default -> "unknown";
           },
-          tags == null ? "" : Json.text(tags, "build").replaceFirst(":.*", ""),
-          tags == null ? "" : Json.text(tags, "vsn"),
-          tags == null ? "" : Json.text(tags, "dc"));
+          tags == null ? "" : JsonValues.text(tags, "build").replaceFirst(":.*", ""),
+          tags == null ? "" : JsonValues.text(tags, "vsn"),
+          tags == null ? "" : JsonValues.text(tags, "dc"));
     }
     return table;
   }
@@ -75,21 +76,21 @@ final class MembersCommand extends ApiVerb {
     Columns table = new Columns("Node", "Address", "Status", "Tags");
     for (Value member : members) {
       table.row(
-          Json.text(member, "Name"),
+          JsonValues.text(member, "Name"),
           address(member),
           statusOf(member),
-          Json.pairs(Json.member(member, "Tags"), ","));
+          JsonValues.pairs(JsonValues.member(member, "Tags"), ","));
     }
     return table;
   }
 
   private static String address(Value member) {
-    String ip = Json.text(member, "Addr");
-    return (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + Json.text(member, "Port");
+    String ip = JsonValues.text(member, "Addr");
+    return (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + JsonValues.text(member, "Port");
   }
 
   private static String statusOf(Value member) {
-    String number = Json.text(member, "Status");
+    String number = JsonValues.text(member, "Status");
     for (int i = 0; i < STATUS.size(); i++) {
       if (number.equals(Integer.toString(i))) {
         return STATUS.get(i);

@@ -27,7 +27,8 @@ final class NodeImport {
   }
 
   static boolean hasAgent(List<Value> checks) {
-    return checks.stream().anyMatch(each -> Json.text(each, "CheckID").equals(Check.SERF_HEALTH));
+    return checks.stream()
+        .anyMatch(each -> JsonValues.text(each, "CheckID").equals(Check.SERF_HEALTH));
   }
 
   void copy(ConsulState state) {
@@ -52,11 +53,11 @@ final class NodeImport {
             + " answers their services",
         name);
     for (Value check : machine.checks()) {
-      String id = Json.text(check, "CheckID");
+      String id = JsonValues.text(check, "CheckID");
       if (id.equals("_node_maintenance") || id.startsWith("_service_maintenance:")) {
         run.omitted(
             "maintenances: they end with Consul's agent; repeat them with `discovery maint`",
-            (name + " " + Json.text(check, "ServiceID")).strip());
+            (name + " " + JsonValues.text(check, "ServiceID")).strip());
       }
     }
   }
@@ -64,17 +65,17 @@ final class NodeImport {
   private void copy(String name, ConsulState.Machine theirs) {
     Value entry = run.ours.get("/v1/catalog/node/" + ApiClient.encode(name)).json();
     List<Value> checks =
-        Json.items(run.ours.get("/v1/health/node/" + ApiClient.encode(name)).json());
+        JsonValues.items(run.ours.get("/v1/health/node/" + ApiClient.encode(name)).json());
     if (hasAgent(checks)) {
       run.omitted("nodes that have an agent of discovery: define their services there", name);
       return;
     }
     Value node = node(theirs.node());
-    Value found = Json.member(entry, "Node");
+    Value found = JsonValues.member(entry, "Node");
     Map<String, Value> ourChecks = JsonEntries.by("CheckID", checks);
     Value registration =
         JsonEntries.with(
-            JsonEntries.with(node, "Meta", null), "NodeMeta", Json.member(node, "Meta"));
+            JsonEntries.with(node, "Meta", null), "NodeMeta", JsonValues.member(node, "Meta"));
     Part whole =
         new Part("", registration, Outcome.of(node, found == null ? null : node(found)), theirs);
     // A new node comes first, with the checks that apply to its services. A mirrored one comes
@@ -82,12 +83,12 @@ final class NodeImport {
     if (found == null && !write(NODES, name, whole, ourChecks)) {
       return;
     }
-    Map<String, Value> ourServices = Json.members(Json.member(entry, "Services"));
+    Map<String, Value> ourServices = JsonValues.members(JsonValues.member(entry, "Services"));
     Value on = JsonEntries.only(node, "Node", "Address");
     on = JsonEntries.with(on, "SkipNodeUpdate", new Value.Bool(Position.START, true));
     for (Value each : theirs.services()) {
-      String id = Json.text(each, "ID");
-      if (Json.text(each, "Kind").isEmpty()) {
+      String id = JsonValues.text(each, "ID");
+      if (JsonValues.text(each, "Kind").isEmpty()) {
         Value ours = ourServices.get(id);
         Outcome outcome = Outcome.of(service(each), ours == null ? null : service(ours));
         Part part = new Part(id, JsonEntries.with(on, "Service", service(each)), outcome, theirs);
@@ -113,7 +114,7 @@ final class NodeImport {
   private boolean write(String kind, String name, Part part, Map<String, Value> ourChecks) {
     List<Value> checks =
         part.machine().checks().stream()
-            .filter(each -> Json.text(each, "ServiceID").equals(part.serviceId()))
+            .filter(each -> JsonValues.text(each, "ServiceID").equals(part.serviceId()))
             .map(NodeImport::check)
             .toList();
     String marker = Mirrored.markerId(part.serviceId());
@@ -129,7 +130,7 @@ final class NodeImport {
       }
     }
     for (Value each : checks) {
-      Value ours = ourChecks.get(Json.text(each, "CheckID"));
+      Value ours = ourChecks.get(JsonValues.text(each, "CheckID"));
       differs |= ours == null || !JsonEntries.isSame(each, check(ours));
     }
     Outcome outcome = differs && part.outcome() == Outcome.EQUAL ? Outcome.CHANGED : part.outcome();
@@ -157,16 +158,16 @@ final class NodeImport {
 
   /** The check as our catalog stores it. */
   private static Value check(Value of) {
-    String name = Json.text(of, "Name").isEmpty() ? "CheckID" : "Name";
-    Value check = JsonEntries.with(of, "Name", Json.member(of, name));
+    String name = JsonValues.text(of, "Name").isEmpty() ? "CheckID" : "Name";
+    Value check = JsonEntries.with(of, "Name", JsonValues.member(of, name));
     check =
         JsonEntries.with(
-            check, "Output", JsonEntries.text(CheckOutput.head(Json.text(of, "Output"))));
-    if (Json.member(of, "Definition") instanceof Value.Obj given) {
+            check, "Output", JsonEntries.text(CheckOutput.head(JsonValues.text(of, "Output"))));
+    if (JsonValues.member(of, "Definition") instanceof Value.Obj given) {
       Value definition = given;
       for (String key : List.of("Interval", "Timeout", "DeregisterCriticalServiceAfter")) {
         // The API writes a duration as text, a snapshot in nanoseconds.
-        if (Json.member(given, key) instanceof Value.Text text) {
+        if (JsonValues.member(given, key) instanceof Value.Text text) {
           definition = JsonEntries.with(definition, key, nanoseconds(text));
         }
       }

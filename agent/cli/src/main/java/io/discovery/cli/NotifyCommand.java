@@ -44,52 +44,57 @@ final class NotifyCommand extends ApiVerb {
       throw usageError("Contacts need -test.");
     }
     Value status = client().get("/v1/notify/status").json();
-    boolean configured = Json.text(status, "Configured").equals("true");
+    boolean configured = JsonValues.text(status, "Configured").equals("true");
     if (!configured) {
       out()
           .println(
               "Notifications are off on "
-                  + Json.text(status, "Server")
+                  + JsonValues.text(status, "Server")
                   + ": set notify on all servers.");
-    } else if (Json.items(Json.member(status, "Incidents")).isEmpty()) {
+    } else if (JsonValues.items(JsonValues.member(status, "Incidents")).isEmpty()) {
       out().println("No incident is open.");
     }
     print(status, out());
-    failIf(!configured || !Json.items(Json.member(status, "Failures")).isEmpty());
+    failIf(!configured || !JsonValues.items(JsonValues.member(status, "Failures")).isEmpty());
   }
 
   /** Prints the incidents and failed deliveries of a status. */
   static void print(Value status, PrintWriter out) {
-    for (Value each : Json.items(Json.member(status, "Incidents"))) {
+    for (Value each : JsonValues.items(JsonValues.member(status, "Incidents"))) {
       String contacts =
-          Json.items(Json.member(each, "Contacts")).stream()
-              .map(Json::text)
+          JsonValues.items(JsonValues.member(each, "Contacts")).stream()
+              .map(JsonValues::text)
               .collect(Collectors.joining(", "));
-      line(out, "incident", Json.text(each, "Summary") + "; since " + Json.text(each, "Since"));
+      line(
+          out,
+          "incident",
+          JsonValues.text(each, "Summary") + "; since " + JsonValues.text(each, "Since"));
       line(
           out,
           "message",
           contacts.isEmpty()
               ? "none, because it has no contacts"
-              : Json.text(each, "Notified") + " for " + contacts);
-      if (Json.member(each, "Acknowledged") instanceof Value.Obj given) {
+              : JsonValues.text(each, "Notified") + " for " + contacts);
+      if (JsonValues.member(each, "Acknowledged") instanceof Value.Obj given) {
         line(
             out,
             "ack",
             "by %s at %s: %s"
                 .formatted(
-                    Json.text(given, "Author"),
-                    Json.text(given, "Time"),
-                    Json.text(given, "Reason")));
+                    JsonValues.text(given, "Author"),
+                    JsonValues.text(given, "Time"),
+                    JsonValues.text(given, "Reason")));
       }
     }
-    for (Value each : Json.items(Json.member(status, "Failures"))) {
+    for (Value each : JsonValues.items(JsonValues.member(status, "Failures"))) {
       line(
           out,
           "problem",
           "notifications do not reach %s since %s: %s"
               .formatted(
-                  Json.text(each, "Contact"), Json.text(each, "Since"), Json.text(each, "Text")));
+                  JsonValues.text(each, "Contact"),
+                  JsonValues.text(each, "Since"),
+                  JsonValues.text(each, "Text")));
     }
   }
 
@@ -105,18 +110,18 @@ final class NotifyCommand extends ApiVerb {
     Value answer = client().withReadTimeout(TEST_TIMEOUT).put("/v1/notify/test?" + query).json();
 
     boolean all = true;
-    for (Value each : Json.items(Json.member(answer, "Results"))) {
-      Json.items(Json.member(each, "Dialogue"))
-          .forEach(line -> out.println(TerminalText.of(Json.text(line))));
-      String failure = Json.text(each, "Failure");
+    for (Value each : JsonValues.items(JsonValues.member(answer, "Results"))) {
+      JsonValues.items(JsonValues.member(each, "Dialogue"))
+          .forEach(line -> out.println(TerminalText.of(JsonValues.text(line))));
+      String failure = JsonValues.text(each, "Failure");
       all &= failure.isEmpty();
       out.println(
           TerminalText.of(
               "%s: %s from %s%s"
                   .formatted(
-                      Json.text(each, "Contact"),
+                      JsonValues.text(each, "Contact"),
                       failure.isEmpty() ? "delivered" : "NOT delivered",
-                      Json.text(answer, "Server"),
+                      JsonValues.text(answer, "Server"),
                       failure.isEmpty() ? "" : ": " + failure)));
     }
     failIf(!all);

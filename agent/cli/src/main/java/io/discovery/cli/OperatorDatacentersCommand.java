@@ -39,7 +39,7 @@ final class OperatorDatacentersCommand extends ApiVerb {
   }
 
   private void list() {
-    List<Value> all = Json.items(client().get(PATH).json());
+    List<Value> all = JsonValues.items(client().get(PATH).json());
     if (all.isEmpty()) {
       out().println("No other datacenter is known.");
       return;
@@ -47,13 +47,13 @@ final class OperatorDatacentersCommand extends ApiVerb {
     Columns table = new Columns("Datacenter", "State", "Connected", "RTT", "Topics", "Age");
     List<String> problems = new ArrayList<>();
     for (Value each : all) {
-      List<Value> servers = Json.items(Json.member(each, "Servers"));
-      String roundTrip = Json.text(each, "RoundTripMillis");
+      List<Value> servers = JsonValues.items(JsonValues.member(each, "Servers"));
+      String roundTrip = JsonValues.text(each, "RoundTripMillis");
       if (!is(each, "Reachable")) {
-        problems.add(Json.text(each, "Name") + ": " + Json.text(each, "Problem"));
+        problems.add(JsonValues.text(each, "Name") + ": " + JsonValues.text(each, "Problem"));
       }
       table.row(
-          Json.text(each, "Name"),
+          JsonValues.text(each, "Name"),
           !is(each, "Reachable")
               ? "unreachable"
               : is(each, "KnownLeader") ? "reachable" : "no leader",
@@ -63,9 +63,9 @@ final class OperatorDatacentersCommand extends ApiVerb {
           roundTrip.isEmpty()
               ? ""
               : String.format(Locale.ROOT, "%.1fms", Double.parseDouble(roundTrip)),
-          Json.text(each, "Topics"),
+          JsonValues.text(each, "Topics"),
           String.format(
-              Locale.ROOT, "%.0fs", Long.parseLong(Json.text(each, "AgeMillis")) / MILLIS));
+              Locale.ROOT, "%.0fs", Long.parseLong(JsonValues.text(each, "AgeMillis")) / MILLIS));
     }
     table.print(out());
     problems.forEach(this::show);
@@ -73,14 +73,16 @@ final class OperatorDatacentersCommand extends ApiVerb {
   }
 
   private static boolean is(Value object, String flag) {
-    return Json.text(object, flag).equals("true");
+    return JsonValues.text(object, flag).equals("true");
   }
 
   private void remove() {
     Response answer = client().delete(PATH + "/" + ApiClient.encode(remove));
     Value result = answer.json();
     List<String> unconfirmed =
-        Json.items(Json.member(result, "Unconfirmed")).stream().map(Json::text).toList();
+        JsonValues.items(JsonValues.member(result, "Unconfirmed")).stream()
+            .map(JsonValues::text)
+            .toList();
     out()
         .println(
             is(result, "Known")

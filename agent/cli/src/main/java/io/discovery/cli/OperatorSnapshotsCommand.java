@@ -18,27 +18,27 @@ final class OperatorSnapshotsCommand extends ApiVerb {
 
   @Override
   protected void run() {
-    List<Value> servers = Json.items(client().get("/v1/snapshot/list").json());
+    List<Value> servers = JsonValues.items(client().get("/v1/snapshot/list").json());
     Columns table = new Columns("Server", "Last", "Size", "Kept", "Next", "Directory");
     boolean overdue = false;
     for (Value server : servers) {
-      List<Value> kept = Json.items(Json.member(server, "Snapshots"));
+      List<Value> kept = JsonValues.items(JsonValues.member(server, "Snapshots"));
       Value last = last(kept);
-      boolean late = Json.text(server, "Overdue").equals("true");
+      boolean late = JsonValues.text(server, "Overdue").equals("true");
       overdue |= late;
       table.row(
-          Json.text(server, "Server"),
-          last == null ? "none" : Json.text(last, "Time"),
-          last == null ? "" : Json.text(last, "Size"),
+          JsonValues.text(server, "Server"),
+          last == null ? "none" : JsonValues.text(last, "Time"),
+          last == null ? "" : JsonValues.text(last, "Size"),
           Integer.toString(kept.size()),
-          late ? "overdue" : Json.text(server, "Due"),
-          Json.text(server, "Directory"));
+          late ? "overdue" : JsonValues.text(server, "Due"),
+          JsonValues.text(server, "Directory"));
     }
     table.print(out());
     for (Value server : servers) {
-      String problem = Json.text(server, "Trouble");
+      String problem = JsonValues.text(server, "Trouble");
       if (!problem.isEmpty()) {
-        show(Json.text(server, "Server") + ": " + problem);
+        show(JsonValues.text(server, "Server") + ": " + problem);
       }
     }
     failIf(overdue);
@@ -47,7 +47,7 @@ final class OperatorSnapshotsCommand extends ApiVerb {
   /** Returns the newest complete snapshot. */
   private static @Nullable Value last(List<Value> kept) {
     return kept.stream()
-        .filter(each -> Json.text(each, "Verified").equals("true"))
+        .filter(each -> JsonValues.text(each, "Verified").equals("true"))
         .findFirst()
         .orElse(null);
   }

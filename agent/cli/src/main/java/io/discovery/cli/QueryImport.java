@@ -22,15 +22,15 @@ final class QueryImport {
       return;
     }
     Map<String, Value> existing =
-        JsonEntries.by("ID", Json.items(run.ours.get("/v1/query").json()));
+        JsonEntries.by("ID", JsonValues.items(run.ours.get("/v1/query").json()));
     for (Value each : state.queries) {
-      String id = Json.text(each, "ID");
-      String name = Json.text(each, "Name").isEmpty() ? id : Json.text(each, "Name");
+      String id = JsonValues.text(each, "ID");
+      String name = JsonValues.text(each, "Name").isEmpty() ? id : JsonValues.text(each, "Name");
       Value ours = existing.get(id);
       Outcome outcome = Outcome.of(compared(each), ours == null ? null : compared(ours));
-      if (!Json.text(each, "Session").isEmpty()) {
+      if (!JsonValues.text(each, "Session").isEmpty()) {
         run.omitted("prepared queries that end with their session", name);
-      } else if (outcome != Outcome.EQUAL && Json.text(each, "Token").equals(HIDDEN)) {
+      } else if (outcome != Outcome.EQUAL && JsonValues.text(each, "Token").equals(HIDDEN)) {
         String why = "Consul hides its token; give a management token with -consul-token-file";
         run.count(KIND, name, outcome, why);
       } else {
@@ -46,7 +46,7 @@ final class QueryImport {
 
   /** Only a hash of a query's token is stored here, so only its presence can be compared. */
   private static Value compared(Value of) {
-    boolean hasToken = !Json.text(of, "Token").isEmpty();
+    boolean hasToken = !JsonValues.text(of, "Token").isEmpty();
     return content(JsonEntries.with(of, "Token", JsonEntries.text(hasToken ? HIDDEN : "")));
   }
 }

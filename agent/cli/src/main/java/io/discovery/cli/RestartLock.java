@@ -63,9 +63,12 @@ final class RestartLock {
       out.println("The cluster has no leader, so it does not depend on this server.");
       return true;
     }
-    Value servers = Json.member(client.get("/v1/operator/raft/configuration").json(), "Servers");
+    Value servers =
+        JsonValues.member(client.get("/v1/operator/raft/configuration").json(), "Servers");
     long voters =
-        Json.items(servers).stream().filter(e -> Json.text(e, "Voter").equals("true")).count();
+        JsonValues.items(servers).stream()
+            .filter(e -> JsonValues.text(e, "Voter").equals("true"))
+            .count();
     return voters < 2;
   }
 
@@ -76,7 +79,7 @@ final class RestartLock {
   private boolean isLocked() {
     if (session.isEmpty()) {
       byte[] request = SESSION_REQUEST.getBytes(StandardCharsets.UTF_8);
-      session = Json.text(client.put("/v1/session/create", request).json(), "ID");
+      session = JsonValues.text(client.put("/v1/session/create", request).json(), "ID");
       renewedAt = System.nanoTime();
     } else {
       renew();
@@ -103,13 +106,13 @@ final class RestartLock {
     int healthy = 0;
     List<String> unhealthy = new ArrayList<>();
     for (Value each : health()) {
-      if (Json.text(each, "Voter").equals("true")) {
+      if (JsonValues.text(each, "Voter").equals("true")) {
         voters++;
-        String name = Json.text(each, "Name");
+        String name = JsonValues.text(each, "Name");
         if (name.equals(node())) {
           continue;
         }
-        if (Json.text(each, "Healthy").equals("true")) {
+        if (JsonValues.text(each, "Healthy").equals("true")) {
           healthy++;
         } else {
           unhealthy.add(name);
@@ -122,13 +125,14 @@ final class RestartLock {
 
   /** The response lists the servers even if its status reports an unhealthy cluster. */
   private List<Value> health() {
-    return Json.items(
-        Json.member(client.send("GET", "/v1/operator/autopilot/health").json(), "Servers"));
+    return JsonValues.items(
+        JsonValues.member(client.send("GET", "/v1/operator/autopilot/health").json(), "Servers"));
   }
 
   private boolean anotherServerLeads() {
     for (Value each : health()) {
-      if (Json.text(each, "Name").equals(node()) && Json.text(each, "Leader").equals("true")) {
+      if (JsonValues.text(each, "Name").equals(node())
+          && JsonValues.text(each, "Leader").equals("true")) {
         client.put("/v1/operator/raft/transfer-leader");
         return waiting("leadership is being transferred to another server");
       }
@@ -137,8 +141,8 @@ final class RestartLock {
   }
 
   private String node() {
-    Value config = Json.member(client.get("/v1/agent/self").json(), "Config");
-    return config == null ? "" : Json.text(config, "NodeName");
+    Value config = JsonValues.member(client.get("/v1/agent/self").json(), "Config");
+    return config == null ? "" : JsonValues.text(config, "NodeName");
   }
 
   private boolean waiting(String why) {
@@ -157,7 +161,9 @@ final class RestartLock {
     renew();
     return health().stream()
         .anyMatch(
-            e -> Json.text(e, "Name").equals(node()) && Json.text(e, "Healthy").equals("true"));
+            e ->
+                JsonValues.text(e, "Name").equals(node())
+                    && JsonValues.text(e, "Healthy").equals("true"));
   }
 
   /** Releases the lock for the next server. */

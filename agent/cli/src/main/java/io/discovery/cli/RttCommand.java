@@ -37,7 +37,7 @@ final class RttCommand extends ApiVerb {
     }
     String first = nodes.getFirst();
     String second = nodes.size() > 1 ? nodes.getLast() : nodeOf(client());
-    List<Value> known = Json.items(client().get("/v1/coordinate/nodes").json());
+    List<Value> known = JsonValues.items(client().get("/v1/coordinate/nodes").json());
     long nanos = CoordinateSpace.nanosBetween(coordinate(known, first), coordinate(known, second));
     out()
         .println(
@@ -50,17 +50,17 @@ final class RttCommand extends ApiVerb {
   }
 
   private static String nodeOf(ApiClient client) {
-    Value config = Json.member(client.get("/v1/agent/self").json(), "Config");
-    return config == null ? "" : Json.text(config, "NodeName");
+    Value config = JsonValues.member(client.get("/v1/agent/self").json(), "Config");
+    return config == null ? "" : JsonValues.text(config, "NodeName");
   }
 
   private static Coordinate coordinate(List<Value> known, String node) {
     for (Value each : known) {
-      Value coordinate = Json.member(each, "Coord");
-      if (coordinate != null && Json.text(each, "Node").equals(node)) {
+      Value coordinate = JsonValues.member(each, "Coord");
+      if (coordinate != null && JsonValues.text(each, "Node").equals(node)) {
         return new Coordinate(
-            Json.items(Json.member(coordinate, "Vec")).stream()
-                .mapToDouble(dimension -> Double.parseDouble(Json.text(dimension)))
+            JsonValues.items(JsonValues.member(coordinate, "Vec")).stream()
+                .mapToDouble(dimension -> Double.parseDouble(JsonValues.text(dimension)))
                 .toArray(),
             number(coordinate, "Error"),
             number(coordinate, "Adjustment"),
@@ -71,6 +71,6 @@ final class RttCommand extends ApiVerb {
   }
 
   private static double number(Value coordinate, String name) {
-    return Double.parseDouble(Json.text(coordinate, name));
+    return Double.parseDouble(JsonValues.text(coordinate, name));
   }
 }

@@ -47,11 +47,11 @@ final class Semaphore extends Lock {
   /** Returns the holders whose sessions still exist. */
   private Set<String> holders(List<Value> entries) {
     Set<String> sessions =
-        entries.stream().map(each -> Json.text(each, "Session")).collect(Collectors.toSet());
+        entries.stream().map(each -> JsonValues.text(each, "Session")).collect(Collectors.toSet());
     Set<String> holders = new LinkedHashSet<>();
     Value holderList = holderList(entries);
     if (holderList != null) {
-      String storedLimit = Json.text(holderList, "Limit");
+      String storedLimit = JsonValues.text(holderList, "Limit");
       if (!storedLimit.equals(Integer.toString(limit))) {
         throw new ApiException(
             "semaphore limit conflict (lock: "
@@ -60,7 +60,7 @@ final class Semaphore extends Lock {
                 + limit
                 + "); use the same -n for all commands");
       }
-      holders.addAll(Json.members(Json.member(holderList, "Holders")).keySet());
+      holders.addAll(JsonValues.members(JsonValues.member(holderList, "Holders")).keySet());
       holders.retainAll(sessions);
     }
     return holders;
@@ -68,7 +68,7 @@ final class Semaphore extends Lock {
 
   private static @Nullable Value entry(List<Value> entries) {
     return entries.stream()
-        .filter(each -> Json.text(each, "Key").endsWith(KEY))
+        .filter(each -> JsonValues.text(each, "Key").endsWith(KEY))
         .findFirst()
         .orElse(null);
   }
@@ -80,7 +80,8 @@ final class Semaphore extends Lock {
     }
     try {
       return JsonDocument.read(
-          Json.text(entry, "Key"), Base64.getDecoder().decode(Json.text(entry, "Value")));
+          JsonValues.text(entry, "Key"),
+          Base64.getDecoder().decode(JsonValues.text(entry, "Value")));
     } catch (DocumentException e) {
       throw new ApiException("lock decoding failed: " + e.getMessage());
     }
@@ -106,7 +107,7 @@ final class Semaphore extends Lock {
   /** Returns false if another process has changed the list in the meantime. */
   private boolean write(Set<String> holders, List<Value> before) {
     String holderList =
-        Json.text(
+        JsonValues.text(
             out -> {
               out.writeStartObject();
               out.writeNumberField("Limit", limit);
@@ -124,7 +125,7 @@ final class Semaphore extends Lock {
 
   private static String index(List<Value> entries) {
     Value entry = entry(entries);
-    return entry == null ? "0" : Json.text(entry, "ModifyIndex");
+    return entry == null ? "0" : JsonValues.text(entry, "ModifyIndex");
   }
 
   @Override
@@ -132,7 +133,7 @@ final class Semaphore extends Lock {
     boolean done = false;
     while (!done) {
       Response answer = client.send("GET", directory + "/?recurse=");
-      List<Value> now = answer.status() == 200 ? Json.items(answer.json()) : List.of();
+      List<Value> now = answer.status() == 200 ? JsonValues.items(answer.json()) : List.of();
       Set<String> holders = holders(now);
       boolean held = holders.remove(session);
       if (entry(now) == null || (!held && !holders.isEmpty())) {

@@ -65,7 +65,7 @@ final class SnapshotInspectCommand extends Verb {
   }
 
   private static String json(ArchiveMeta meta) {
-    return Json.text(
+    return JsonValues.text(
         out -> {
           out.writeStartObject();
           out.writeObjectFieldStart("Meta");

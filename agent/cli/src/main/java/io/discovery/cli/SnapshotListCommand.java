@@ -22,14 +22,14 @@ final class SnapshotListCommand extends ApiVerb {
 
   @Override
   protected void run() {
-    List<Value> servers = Json.items(client().get("/v1/snapshot/list").json());
+    List<Value> servers = JsonValues.items(client().get("/v1/snapshot/list").json());
     List<Row> rows = new ArrayList<>();
     for (Value server : servers) {
-      String name = Json.text(server, "Server");
-      for (Value each : Json.items(Json.member(server, "Snapshots"))) {
+      String name = JsonValues.text(server, "Server");
+      for (Value each : JsonValues.items(JsonValues.member(server, "Snapshots"))) {
         rows.add(row(name, each));
       }
-      String problem = Json.text(server, "Trouble");
+      String problem = JsonValues.text(server, "Trouble");
       if (!problem.isEmpty()) {
         warn(name + ": " + problem);
       }
@@ -41,16 +41,16 @@ final class SnapshotListCommand extends ApiVerb {
   }
 
   private static Row row(String server, Value of) {
-    String name = Json.text(of, "Name");
+    String name = JsonValues.text(of, "Name");
     boolean verified = isTrue(of, "Verified");
     String cluster = !verified ? "" : isTrue(of, "Current") ? "current" : "earlier";
     return new Row(
         name,
         new String[] {
           name,
-          Json.text(of, "Time"),
-          Json.text(of, "Size"),
-          Json.text(of, "Index"),
+          JsonValues.text(of, "Time"),
+          JsonValues.text(of, "Size"),
+          JsonValues.text(of, "Index"),
           server,
           cluster,
           verified ? "yes" : "no, damaged"
@@ -58,6 +58,6 @@ final class SnapshotListCommand extends ApiVerb {
   }
 
   private static boolean isTrue(Value of, String key) {
-    return Json.text(of, key).equals("true");
+    return JsonValues.text(of, key).equals("true");
   }
 }

@@ -26,7 +26,7 @@ final class VersionCommand extends Verb {
     if (format.isJson()) {
       out()
           .println(
-              Json.text(
+              JsonValues.text(
                   json -> {
                     json.writeStartObject();
                     json.writeStringField("Version", Version.CURRENT);

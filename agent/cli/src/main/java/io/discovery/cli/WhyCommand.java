@@ -62,12 +62,13 @@ final class WhyCommand extends ApiVerb {
                     + "&tag="
                     + ApiClient.encode(tag))
             .json();
-    List<Value> instances = Json.items(Json.member(explanation, "Instances"));
+    List<Value> instances = JsonValues.items(JsonValues.member(explanation, "Instances"));
     boolean excluded = cause(explanation) != null;
     long answered = excluded ? 0 : instances.stream().filter(WhyCommand::isAnswered).count();
-    out().println(summary(Json.text(explanation, "Service"), answered, instances.size()));
+    out().println(summary(JsonValues.text(explanation, "Service"), answered, instances.size()));
     commonCauses(out(), explanation);
-    incidents(out(), Json.text(explanation, "Service"), Json.text(explanation, "Datacenter"));
+    incidents(
+        out(), JsonValues.text(explanation, "Service"), JsonValues.text(explanation, "Datacenter"));
     for (Value instance : instances) {
       out().println();
       print(out(), instance, all || instances.size() == 1);
@@ -100,12 +101,12 @@ final class WhyCommand extends ApiVerb {
   }
 
   private static boolean isAnswered(Value instance) {
-    return Json.text(instance, "Answered").equals("true");
+    return JsonValues.text(instance, "Answered").equals("true");
   }
 
   private static @Nullable Value cause(Value of) {
-    for (Value step : Json.items(Json.member(of, "Steps"))) {
-      if (Json.text(step, "Finding").equals(STOPS)) {
+    for (Value step : JsonValues.items(JsonValues.member(of, "Steps"))) {
+      if (JsonValues.text(step, "Finding").equals(STOPS)) {
         return step;
       }
     }
@@ -114,14 +115,14 @@ final class WhyCommand extends ApiVerb {
 
   /** Prints the steps that concern all instances. */
   private static void commonCauses(PrintWriter out, Value explanation) {
-    for (Value step : Json.items(Json.member(explanation, "Steps"))) {
+    for (Value step : JsonValues.items(JsonValues.member(explanation, "Steps"))) {
       printCause(out, step);
     }
   }
 
   private static void printCause(PrintWriter out, Value step) {
-    out.println("  cause    " + TerminalText.of(Json.text(step, "Text")));
-    String remedy = Json.text(step, "Mend");
+    out.println("  cause    " + TerminalText.of(JsonValues.text(step, "Text")));
+    String remedy = JsonValues.text(step, "Mend");
     if (!remedy.isEmpty()) {
       out.println("  remedy   " + TerminalText.of(remedy));
     }
@@ -130,25 +131,25 @@ final class WhyCommand extends ApiVerb {
   @SuppressWarnings("ReferenceEquality") // the same step, not another one with equal content
   private static void print(PrintWriter out, Value instance, boolean whole) {
     Value cause = cause(instance);
-    String address = Json.text(instance, "Address");
-    String id = Json.text(instance, "ID");
+    String address = JsonValues.text(instance, "Address");
+    String id = JsonValues.text(instance, "ID");
     out.println(
         (id.isEmpty() ? "" : id + " on ")
-            + Json.text(instance, "Node")
+            + JsonValues.text(instance, "Node")
             + (address.isEmpty() ? "" : " (" + address + ")")
             + (cause == null ? ": answered" : ": NOT answered"));
     if (cause != null) {
       printCause(out, cause);
     }
-    for (Value step : Json.items(Json.member(instance, "Steps"))) {
-      String finding = Json.text(step, "Finding");
+    for (Value step : JsonValues.items(JsonValues.member(instance, "Steps"))) {
+      String finding = JsonValues.text(step, "Finding");
       if (whole || cause != null || finding.equals("note")) {
         out.printf(
             Locale.ROOT,
             "    %-4s  %-12s  %s%n",
             finding.equals(STOPS) ? "STOP" : finding.equals("fine") ? "ok" : finding,
-            Json.text(step, "Link"),
-            step == cause ? "the cause above" : TerminalText.of(Json.text(step, "Text")));
+            JsonValues.text(step, "Link"),
+            step == cause ? "the cause above" : TerminalText.of(JsonValues.text(step, "Text")));
       }
     }
   }

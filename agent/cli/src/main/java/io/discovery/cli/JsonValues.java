@@ -15,8 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes JSON of the API. Missing members and null read as empty. */
-final class Json {
-  private Json() {}
+final class JsonValues {
+  private JsonValues() {}
 
   static @Nullable Value member(Value of, String key) {
     if (of instanceof Value.Obj object) {
