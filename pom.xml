@@ -264,6 +264,12 @@
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
+        <artifactId>discovery-command</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
         <artifactId>discovery-cli</artifactId>
         <version>${project.version}</version>
       </dependency>

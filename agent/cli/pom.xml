@@ -29,4 +29,23 @@
     </dependency>
   </dependencies>
 
+  <!-- Test fixtures of other modules. They are not built if tests are skipped. -->
+  <profiles>
+    <profile>
+      <id>fixtures</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.discovery</groupId>
+          <artifactId>discovery-command</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -24,5 +24,9 @@
       <groupId>io.discovery</groupId>
       <artifactId>discovery-backend</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-command</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -24,5 +24,9 @@
       <groupId>io.vertx</groupId>
       <artifactId>vertx-mail-client</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-command</artifactId>
+    </dependency>
   </dependencies>
 </project>

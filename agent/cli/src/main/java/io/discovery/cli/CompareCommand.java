@@ -3,6 +3,7 @@ package io.discovery.cli;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
+import io.discovery.command.JsonValues;
 import io.discovery.command.TerminalText;
 import io.discovery.document.Value;
 import io.discovery.document.secret.Secret;

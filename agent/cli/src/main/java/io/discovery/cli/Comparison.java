@@ -4,6 +4,7 @@ import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Mirrored;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
+import io.discovery.command.JsonValues;
 import io.discovery.document.Value;
 import java.util.ArrayList;
 import java.util.List;

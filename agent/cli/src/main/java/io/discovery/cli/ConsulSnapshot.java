@@ -1,6 +1,7 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiException;
+import io.discovery.command.JsonValues;
 import io.discovery.document.Position;
 import io.discovery.document.Value;
 import io.discovery.gossip.wire.MalformedMessage;

@@ -2,6 +2,7 @@ package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
+import io.discovery.command.JsonValues;
 import io.discovery.document.Value;
 import io.discovery.migration.ConsulClient;
 import io.discovery.migration.ConsulFailure;

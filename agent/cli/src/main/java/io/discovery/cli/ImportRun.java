@@ -1,6 +1,7 @@
 package io.discovery.cli;
 
 import io.discovery.command.ApiClient;
+import io.discovery.command.JsonValues;
 import io.discovery.command.Response;
 import io.discovery.command.TerminalText;
 import io.discovery.document.Value;

@@ -1,5 +1,6 @@
 package io.discovery.cli;
 
+import io.discovery.command.JsonValues;
 import io.discovery.document.Position;
 import io.discovery.document.Value;
 import java.util.LinkedHashMap;

@@ -3,6 +3,7 @@ package io.discovery.cli;
 import io.discovery.catalog.Command;
 import io.discovery.cli.ImportRun.Outcome;
 import io.discovery.command.ApiClient;
+import io.discovery.command.JsonValues;
 import io.discovery.command.Response;
 import io.discovery.document.Value;
 import java.nio.charset.StandardCharsets;

@@ -4,6 +4,7 @@ import io.discovery.catalog.Check;
 import io.discovery.catalog.Mirrored;
 import io.discovery.cli.ImportRun.Outcome;
 import io.discovery.command.ApiClient;
+import io.discovery.command.JsonValues;
 import io.discovery.document.Durations;
 import io.discovery.document.Position;
 import io.discovery.document.Value;

@@ -2,6 +2,7 @@ package io.discovery.cli;
 
 import io.discovery.agent.Version;
 import io.discovery.command.FormatOption;
+import io.discovery.command.JsonValues;
 import io.discovery.command.Verb;
 import java.io.IOException;
 import java.nio.file.Files;

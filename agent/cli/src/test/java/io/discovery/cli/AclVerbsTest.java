@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.discovery.command.FakeAgent;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -28,7 +29,7 @@ class AclVerbsTest extends FakeAgent {
   AclVerbsTest() throws IOException {}
 
   @Override
-  void answer(HttpExchange exchange) throws IOException {
+  protected void answer(HttpExchange exchange) throws IOException {
     tokens.add(exchange.getRequestHeaders().getFirst("X-Consul-Token"));
     byte[] body = response.getBytes(StandardCharsets.UTF_8);
     exchange.getRequestBody().readAllBytes();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import io.discovery.command.AgentUrl;
 import io.discovery.command.ApiException;
+import io.discovery.command.FakeAgent;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -25,7 +26,7 @@ class AgentUrlTest extends FakeAgent {
   AgentUrlTest() throws IOException {}
 
   @Override
-  void answer(HttpExchange exchange) throws IOException {
+  protected void answer(HttpExchange exchange) throws IOException {
     requests.add(
         exchange.getRequestURI() + " " + exchange.getRequestHeaders().getFirst("Authorization"));
     byte[] answer = "[]".getBytes(StandardCharsets.UTF_8);

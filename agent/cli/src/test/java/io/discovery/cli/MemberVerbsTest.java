@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.discovery.command.FakeAgent;
 import io.discovery.gossip.keys.Key;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -28,7 +29,7 @@ class MemberVerbsTest extends FakeAgent {
   MemberVerbsTest() throws IOException {}
 
   @Override
-  void answer(HttpExchange exchange) throws IOException {
+  protected void answer(HttpExchange exchange) throws IOException {
     String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
     byte[] sent = exchange.getRequestBody().readAllBytes();
     asked.add((request + " " + new String(sent, StandardCharsets.UTF_8)).strip());

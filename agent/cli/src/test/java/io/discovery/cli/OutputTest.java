@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.discovery.command.FakeAgent;
 import io.discovery.command.Output;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,7 +26,7 @@ class OutputTest extends FakeAgent {
   OutputTest() throws IOException {}
 
   @Override
-  void answer(HttpExchange exchange) throws IOException {
+  protected void answer(HttpExchange exchange) throws IOException {
     exchange.sendResponseHeaders(200, 0);
     exchange.getResponseBody().write(answer.getBytes(StandardCharsets.UTF_8));
     exchange.close();

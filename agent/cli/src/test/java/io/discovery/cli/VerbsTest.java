@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.discovery.command.FakeAgent;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -33,7 +34,7 @@ class VerbsTest extends FakeAgent {
   VerbsTest() throws IOException {}
 
   @Override
-  void answer(HttpExchange exchange) throws IOException {
+  protected void answer(HttpExchange exchange) throws IOException {
     String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
     sent = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
     Recorded recorded = answers.getOrDefault(request, new Recorded(599, "asked for " + request));

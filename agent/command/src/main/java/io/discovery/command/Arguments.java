@@ -1,11 +1,17 @@
 package io.discovery.command;
 
+import io.discovery.os.FileFailure;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Prepares command-line arguments for picocli. */
+/** Prepares command-line arguments for picocli, and reads those that several verbs have. */
 public final class Arguments {
   private Arguments() {}
 
@@ -44,5 +50,32 @@ public final class Arguments {
 
   private static boolean isBoolean(String word) {
     return word.equalsIgnoreCase("true") || word.equalsIgnoreCase("false");
+  }
+
+  /** Removes a leading slash, which users of paths often type; keys have none. */
+  public static String key(String given) {
+    return given.startsWith("/") ? given.substring(1) : given;
+  }
+
+  /** Returns the data that an argument means: the text itself, a file or standard input. */
+  public static byte[] data(String word) throws IOException {
+    if (word.equals("-")) {
+      return System.in.readAllBytes();
+    }
+    return word.startsWith("@") ? file(word.substring(1)) : word.getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static byte[] file(String name) {
+    try {
+      return Files.readAllBytes(Path.of(name));
+    } catch (IOException e) {
+      throw new ApiException("Error! Failed to read file: " + FileFailure.why(e));
+    }
+  }
+
+  /** The default of {@code -author}: the user that has run sudo, rather than root. */
+  public static String user() {
+    Map<String, String> environment = System.getenv();
+    return environment.getOrDefault("SUDO_USER", System.getProperty("user.name", ""));
   }
 }

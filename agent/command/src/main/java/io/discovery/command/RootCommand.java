@@ -1,11 +1,14 @@
 package io.discovery.command;
 
+import io.discovery.document.Durations;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.Collection;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.TypeConversionException;
 
 /** The command {@code discovery}: parses the arguments as Consul does, and runs a verb. */
 @Command(
@@ -40,6 +43,7 @@ public final class RootCommand extends Verb {
         verb.configure(each);
       }
     }
+    line.registerConverter(Duration.class, RootCommand::duration);
     line.setOut(out);
     line.setErr(err);
     line.setExecutionExceptionHandler(
@@ -52,6 +56,13 @@ public final class RootCommand extends Verb {
         });
     int status = line.execute(Arguments.normalized(line, args));
     return out.checkError() ? outputLost(Output.loss(out), err) : status;
+  }
+
+  /** Parses a duration in the format of the configuration files. */
+  private static Duration duration(String text) {
+    return Durations.parse(text)
+        .orElseThrow(
+            () -> new TypeConversionException("'" + text + "' is not a duration; write 90s or 2m"));
   }
 
   /** Reports lost output, so that a truncated backup is not taken for a complete one. */

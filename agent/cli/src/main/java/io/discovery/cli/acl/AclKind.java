@@ -1,0 +1,117 @@
+package io.discovery.cli.acl;
+
+import io.discovery.catalog.AclPolicy;
+import io.discovery.catalog.AclToken;
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.JsonValues;
+import io.discovery.command.Response;
+import io.discovery.document.Value;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The three kinds of ACL objects, and the requests that they have in common. */
+enum AclKind {
+  POLICY("Policy", "policies", "ID"),
+  ROLE("Role", "roles", "ID"),
+  TOKEN("Token", "tokens", "AccessorID");
+
+  private static final int UUID_LENGTH = 36;
+
+  private final String label;
+  private final String plural;
+  private final String idKey;
+
+  AclKind(String label, String plural, String idKey) {
+    this.label = label;
+    this.plural = plural;
+    this.idKey = idKey;
+  }
+
+  private String singular() {
+    return label.toLowerCase(Locale.ROOT);
+  }
+
+  String path() {
+    return "/v1/acl/" + singular();
+  }
+
+  String path(String id) {
+    return path() + "/" + ApiClient.encode(id);
+  }
+
+  Value list(ApiClient client) {
+    return client.get("/v1/acl/" + plural).json();
+  }
+
+  /**
+   * The full id for a unique prefix of it. Messages omit the prefix, which may be a secret by
+   * mistake.
+   */
+  String id(ApiClient client, String prefix) {
+    if (prefix.isEmpty()) {
+      throw new ApiException(
+          "Name the %s with -id%s.".formatted(singular(), this == TOKEN ? "" : " or -name"));
+    }
+    if (this == TOKEN && prefix.equals("anonymous")) {
+      return AclToken.ANONYMOUS_ID;
+    }
+    if (this == POLICY && prefix.equals("global-management")) {
+      return AclPolicy.MANAGEMENT_ID;
+    }
+    if (prefix.length() == UUID_LENGTH) {
+      return prefix;
+    }
+    List<String> ids =
+        JsonValues.items(list(client)).stream()
+            .map(each -> JsonValues.text(each, idKey))
+            .filter(each -> each.startsWith(prefix))
+            .toList();
+    if (ids.size() != 1) {
+      throw new ApiException(
+          "%d %s have an %s with this prefix; copy one from `discovery acl %s list`."
+              .formatted(ids.size(), plural, idKey, singular()));
+    }
+    return ids.getFirst();
+  }
+
+  /** The id that the options {@code -id} and {@code -name} select; {@code -id} has precedence. */
+  String id(ApiClient client, String prefix, @Nullable String name) {
+    return !prefix.isEmpty() || name == null
+        ? id(client, prefix)
+        : JsonValues.text(
+            get(client, path("name") + "/" + ApiClient.encode(name), "name \"" + name + "\""),
+            idKey);
+  }
+
+  Value read(ApiClient client, String id) {
+    return get(client, path(id), "this " + idKey);
+  }
+
+  private Value get(ApiClient client, String path, String selector) {
+    Response answer = client.send("GET", path);
+    if (answer.status() == 404) {
+      throw new ApiException(
+          "%s not found with %s; see `discovery acl %s list`."
+              .formatted(label, selector, singular()));
+    }
+    answer.ok();
+    return answer.json();
+  }
+
+  void delete(ApiClient client, String id, PrintWriter out) {
+    Response answer = client.delete(path(id));
+    out.println(label + " \"" + id + "\" deleted successfully");
+  }
+
+  /** The links to objects of this kind, for the body of a token or role. */
+  List<Value> links(ApiClient client, List<String> names, List<String> idPrefixes) {
+    return Stream.concat(
+            names.stream().map(name -> new AclBody().text("Name", name).value()),
+            idPrefixes.stream().map(prefix -> new AclBody().text("ID", id(client, prefix)).value()))
+        .toList();
+  }
+}

@@ -1,0 +1,38 @@
+package io.discovery.cli.acl;
+
+import io.discovery.command.ApiClient;
+import io.discovery.command.JsonValues;
+import io.discovery.document.Value;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Options that select a policy or a role. */
+final class AclSelection {
+  @Option(names = "-id", description = "Its ID, or a unique prefix of it.")
+  private String id = "";
+
+  @Option(names = "-name", description = "Its name. In an update with -id: the new name.")
+  private @Nullable String name;
+
+  String id(AclKind kind, ApiClient client) {
+    return kind.id(client, id, name);
+  }
+
+  Value read(AclKind kind, ApiClient client) {
+    return kind.read(client, id(kind, client));
+  }
+
+  /**
+   * Reads the selected object, changes it, writes it back and returns the result.
+   *
+   * @param merge whether to keep its properties; the name is always kept unless another is given
+   */
+  Value update(AclKind kind, ApiClient client, boolean merge, Consumer<AclBody> change) {
+    Value old = read(kind, client);
+    AclBody body =
+        merge ? AclBody.copyOf(old) : new AclBody().text("Name", JsonValues.text(old, "Name"));
+    change.accept(body.text("Name", name));
+    return body.put(client, kind.path(JsonValues.text(old, "ID")));
+  }
+}

@@ -1,0 +1,62 @@
+package io.discovery.cli.kv;
+
+import io.discovery.command.ApiClient;
+import io.discovery.command.JsonValues;
+import io.discovery.command.Response;
+import io.discovery.document.Value;
+import java.util.List;
+
+/** A lock with one holder: the session that has acquired the key, see {@code ?acquire=}. */
+final class ExclusiveLock extends Lock {
+  private static final long FLAGS = 0x2ddccbc058a50c18L;
+
+  private final String path;
+
+  /**
+   * @param prefix without a slash at the end
+   */
+  ExclusiveLock(ApiClient client, String prefix, String name) {
+    super(client, name, "release", FLAGS);
+    path = "/v1/kv/" + ApiClient.encodePath(prefix + KEY);
+  }
+
+  @Override
+  String holdersQuery() {
+    return path + "?consistent=&";
+  }
+
+  private static String holder(List<Value> entries) {
+    return entries.isEmpty() ? "" : JsonValues.text(entries.getFirst(), "Session");
+  }
+
+  @Override
+  boolean isFree(List<Value> entries) {
+    return holder(entries).isEmpty();
+  }
+
+  @Override
+  boolean acquire(List<Value> entries) {
+    return change("&acquire=" + session);
+  }
+
+  private boolean change(String how) {
+    return client.put(path + "?" + flags() + how).isTrue();
+  }
+
+  @Override
+  boolean isHeld(List<Value> entries) {
+    return holder(entries).equals(session);
+  }
+
+  @Override
+  void release() {
+    boolean _ = change("&release=" + session);
+    Response left = client.send("GET", path);
+    if (left.status() == 200) {
+      Value entry = JsonValues.items(left.json()).getFirst();
+      if (JsonValues.text(entry, "Session").isEmpty()) {
+        client.send("DELETE", path + "?cas=" + JsonValues.text(entry, "ModifyIndex"));
+      }
+    }
+  }
+}

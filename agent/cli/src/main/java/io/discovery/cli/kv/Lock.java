@@ -1,0 +1,201 @@
+package io.discovery.cli.kv;
+
+import io.discovery.catalog.ShellWords;
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.JsonValues;
+import io.discovery.command.Response;
+import io.discovery.document.Value;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A lock below a prefix of the key/value store, in the format of Consul's command, so that both
+ * exclude each other. The holder is a session that expires unless it is renewed. A process that
+ * could not renew its session for {@link #TIMEOUT} treats the lock as lost, and has the rest of
+ * {@link #TTL} to stop its command before another session can acquire the lock.
+ *
+ * <p>Used by one thread, except {@link #end}.
+ */
+abstract sealed class Lock permits ExclusiveLock, Semaphore {
+  /** Suffix of the key that represents the lock. */
+  static final String KEY = "/.lock";
+
+  private static final Duration TTL = Duration.ofSeconds(20);
+
+  /** Long enough for an election of a leader and for a restart of an agent. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(11);
+
+  /** Longest blocking query; the session is renewed before each query. */
+  private static final Duration QUERY_WAIT = Duration.ofSeconds(3);
+
+  /** Time for the response, in addition to {@link #QUERY_WAIT}. */
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
+
+  private static final long RETRY_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+
+  final ApiClient client;
+  final String session;
+  private final long flags;
+  private volatile boolean acquired;
+  private long index;
+  private int monitorRetries = Integer.MAX_VALUE;
+  private long renewedAt = System.nanoTime();
+
+  /**
+   * @param behavior of the session when it ends, see the API
+   * @param flags that mark the keys of this type of lock
+   */
+  Lock(ApiClient client, String name, String behavior, long flags) {
+    this.client = client.withReadTimeout(QUERY_WAIT.plus(RESPONSE_TIMEOUT));
+    this.flags = flags;
+    String request =
+        JsonValues.text(
+            out -> {
+              out.writeStartObject();
+              out.writeStringField("Name", name);
+              out.writeStringField("TTL", TTL.toSeconds() + "s");
+              out.writeStringField("LockDelay", "0s");
+              out.writeStringField("Behavior", behavior);
+              out.writeArrayFieldStart("Checks");
+              out.writeEndArray();
+              out.writeEndObject();
+            });
+    this.session = JsonValues.text(client.put("/v1/session/create", request).json(), "ID");
+  }
+
+  /**
+   * Path of a query for the entries that show the holders; further parameters are appended to it.
+   */
+  abstract String holdersQuery();
+
+  /** Returns whether the lock can be acquired. */
+  abstract boolean isFree(List<Value> entries);
+
+  /**
+   * Tries to acquire the lock. Returns false if another session was faster, or if the lock delay of
+   * the last holder has not passed.
+   */
+  abstract boolean acquire(List<Value> entries);
+
+  /** Returns whether this session holds the lock. */
+  abstract boolean isHeld(List<Value> entries);
+
+  /** Releases the lock, and deletes its keys if no other session uses them. */
+  abstract void release();
+
+  /**
+   * Waits for the lock.
+   *
+   * @param longest null to wait without limit
+   * @return whether this session holds the lock
+   */
+  final boolean await(@Nullable Duration longest) {
+    long begun = System.nanoTime();
+    while (true) {
+      Duration left = longest == null ? QUERY_WAIT : longest.minusNanos(System.nanoTime() - begun);
+      List<Value> entries = query(left.compareTo(QUERY_WAIT) < 0 ? left : QUERY_WAIT);
+      if (isFree(entries)) {
+        acquired = acquire(entries);
+        if (acquired) {
+          return true;
+        }
+        index = 0;
+        LockSupport.parkNanos(RETRY_INTERVAL_NANOS);
+      }
+      if (longest != null && System.nanoTime() - begun >= longest.toNanos()) {
+        return false;
+      }
+    }
+  }
+
+  /** Limits how often a failed query is repeated while the lock is held; time limits it, too. */
+  final void limitMonitorRetries(int retries) {
+    monitorRetries = retries;
+  }
+
+  /** Blocks until the lock is lost, or until that cannot be ruled out; returns the reason. */
+  final String awaitLoss() {
+    try {
+      while (isHeld(query(QUERY_WAIT))) {
+        // The query blocks until something changes.
+      }
+      return "another session holds it";
+    } catch (ApiException e) {
+      return String.valueOf(e.getMessage());
+    }
+  }
+
+  /** Releases the lock if it was acquired, and destroys the session. */
+  final void end() {
+    if (acquired) {
+      release();
+    }
+    client.put("/v1/session/destroy/" + session);
+  }
+
+  private List<Value> query(Duration longest) {
+    for (int retries = 0; ; retries++) {
+      try {
+        renew();
+        long millis = Math.max(1, longest.toMillis());
+        Response now =
+            client
+                .withReadTimeout(longest.plus(RESPONSE_TIMEOUT))
+                .send("GET", holdersQuery() + "index=" + index + "&wait=" + millis + "ms")
+                .okOr(404);
+        index = now.index();
+        return now.status() == 404 ? List.of() : checkFlags(JsonValues.items(now.json()));
+      } catch (ApiException e) {
+        if (e instanceof PermanentFailure
+            || (acquired && retries >= monitorRetries)
+            || System.nanoTime() - renewedAt > TIMEOUT.toNanos()) {
+          throw e;
+        }
+        index = 0;
+        LockSupport.parkNanos(RETRY_INTERVAL_NANOS);
+      }
+    }
+  }
+
+  private void renew() {
+    long sentAt = System.nanoTime();
+    Response answer =
+        client.withReadTimeout(RESPONSE_TIMEOUT).send("PUT", "/v1/session/renew/" + session);
+    if (answer.status() == 404) {
+      throw new PermanentFailure("the session has ended");
+    }
+    answer.ok();
+    renewedAt = sentAt;
+  }
+
+  private List<Value> checkFlags(List<Value> entries) {
+    for (Value each : entries) {
+      if (JsonValues.text(each, "Key").endsWith(KEY)
+          && !JsonValues.text(each, "Flags").equals(Long.toUnsignedString(flags))) {
+        String key = JsonValues.text(each, "Key");
+        throw new PermanentFailure(
+            "Existing key does not match lock use: %s was made with another -n, or by another program. "
+                    .formatted(key)
+                + "If it is no longer used, delete it: "
+                + ShellWords.of("discovery", "kv", "delete", key));
+      }
+    }
+    return entries;
+  }
+
+  final String flags() {
+    return "flags=" + Long.toUnsignedString(flags);
+  }
+
+  /** A failure that a retry cannot fix. */
+  private static final class PermanentFailure extends ApiException {
+    private static final long serialVersionUID = 1L;
+
+    PermanentFailure(String why) {
+      super(why);
+    }
+  }
+}

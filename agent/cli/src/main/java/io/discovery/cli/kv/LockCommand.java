@@ -1,0 +1,133 @@
+package io.discovery.cli.kv;
+
+import io.discovery.command.ApiException;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.Arguments;
+import io.discovery.command.Handler;
+import io.discovery.runtime.Threads;
+import java.io.File;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code lock}: runs a command while it holds a lock of the cluster. */
+@Command(
+    name = "lock",
+    description = {
+      "Runs a command while holding a lock of the cluster.",
+      "The command runs on one machine at a time, or with -n on several.",
+      "If the lock is lost, the command gets SIGTERM, and SIGKILL 5 s later."
+    })
+public final class LockCommand extends ApiVerb {
+  private static final int CHILD_FAILED = 2;
+
+  @Mixin private Handler handler;
+
+  @Parameters(
+      index = "0",
+      paramLabel = "PREFIX",
+      description = "Name of the lock: a prefix in the key/value store.")
+  private String prefix;
+
+  @Parameters(
+      index = "1..*",
+      arity = "1..*",
+      paramLabel = "COMMAND",
+      description = "Command to run while the lock is held.")
+  private List<String> command = new ArrayList<>();
+
+  @Option(
+      names = "-n",
+      paramLabel = "<number>",
+      description = "Number of holders at a time, default 1. All holders must use the same number.")
+  private int limit = 1;
+
+  @Option(
+      names = {"-timeout", "-try"},
+      paramLabel = "<duration>",
+      description = "How long to wait for the lock; default without limit.")
+  private @Nullable Duration timeout;
+
+  @Option(
+      names = "-monitor-retry",
+      paramLabel = "<n>",
+      description =
+          "Failed queries in a row that are repeated before the lock counts as lost. Default: as"
+              + " many as fit into 11 seconds.")
+  private int monitorRetries = Integer.MAX_VALUE;
+
+  @Option(names = "-name", description = "Name of the lock's session.")
+  private String name = "";
+
+  @Option(
+      names = "-child-exit-code",
+      description = "Exits with 2 if the command fails, instead of 0.")
+  private boolean childExitCode;
+
+  @Option(names = "-pass-stdin", description = "Passes standard input on to the command.")
+  private boolean passStdin;
+
+  @Option(names = "-verbose", description = "Prints each step.")
+  private boolean verbose;
+
+  @Override
+  protected void run() throws InterruptedException {
+    if (limit < 1) {
+      throw usageError("-n=" + limit + ": must be at least 1");
+    }
+    String path = Arguments.key(prefix).replaceAll("/+$", "");
+    String sessionName =
+        name.isEmpty()
+            ? "discovery lock for '%s' at '%s'".formatted(String.join(" ", command), path)
+            : name;
+    Lock lock =
+        limit == 1
+            ? new ExclusiveLock(client(), path, sessionName)
+            : new Semaphore(client(), path, sessionName, limit);
+    lock.limitMonitorRetries(monitorRetries);
+    LockedProcess run = new LockedProcess(lock, err());
+    // On SIGTERM the lock is released, so that others need not wait for the session to expire.
+    Threads.atExit(run::end);
+    try {
+      printStep("Attempting lock acquisition");
+      if (!lock.await(timeout)) {
+        throw new ApiException(
+            "The lock at " + path + " did not become free in time; raise -timeout to wait longer");
+      }
+      printStep("Starting handler");
+      int status = run.run(prepared());
+      if (run.isLost()) {
+        setExitStatus(FAILED);
+        return;
+      }
+      printStep("Child terminated, releasing lock");
+      if (status != 0) {
+        err().println("Error running handler: exit status " + status);
+        setExitStatus(childExitCode ? CHILD_FAILED : 0);
+      }
+
+    } finally {
+      run.end();
+    }
+  }
+
+  private void printStep(String step) {
+    if (verbose) {
+      out().println(step);
+    }
+  }
+
+  private ProcessBuilder prepared() {
+    ProcessBuilder builder = handler.of(command);
+    builder.environment().put("CONSUL_LOCK_HELD", "true");
+    if (!passStdin) {
+      builder.redirectInput(new File("/dev/null"));
+    }
+    return builder;
+  }
+}

@@ -1,0 +1,5 @@
+/** The verbs {@code kv} and {@code lock}. */
+@NullMarked
+package io.discovery.cli.kv;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,72 @@
+package io.discovery.cli.members;
+
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.JsonValues;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code event}: sends a user event to all agents. */
+@Command(
+    name = "event",
+    description = {
+      "Sends an event to all agents of the datacenter.",
+      "An event has a name and an optional short payload. Clients receive it from /v1/event/list of"
+          + " any agent, for instance with \"discovery watch\"."
+    })
+public final class EventCommand extends ApiVerb {
+
+  @Option(names = "-name", paramLabel = "<name>", description = "Name of the event.")
+  private String name = "";
+
+  @Option(
+      names = "-node",
+      paramLabel = "<regexp>",
+      description = "Only agents whose node name matches.")
+  private String node = "";
+
+  @Option(
+      names = "-service",
+      paramLabel = "<regexp>",
+      description = "Only agents with a service whose name matches.")
+  private String service = "";
+
+  @Option(
+      names = "-tag",
+      paramLabel = "<regexp>",
+      description = "With -service: only if that service has a matching tag.")
+  private String tag = "";
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "[PAYLOAD]",
+      hideParamSyntax = true,
+      description = "Text to send with the event.")
+  private List<String> payload = new ArrayList<>();
+
+  @Override
+  protected void run() {
+    if (name.isEmpty()) {
+      throw usageError("Event name must be specified: -name");
+    }
+    if (payload.size() > 1) {
+      throw usageError("Only one payload is allowed; quote it if it contains spaces.");
+    }
+    String path =
+        "/v1/event/fire/"
+            + ApiClient.encode(name)
+            + "?node="
+            + ApiClient.encode(node)
+            + "&service="
+            + ApiClient.encode(service)
+            + "&tag="
+            + ApiClient.encode(tag);
+    byte[] body = String.join("", payload).getBytes(StandardCharsets.UTF_8);
+    String id = JsonValues.text(client().put(path, body).json(), "ID");
+    out().println("Event ID: " + id);
+  }
+}

@@ -1,0 +1,159 @@
+package io.discovery.cli.members;
+
+import io.discovery.command.ApiException;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.Deadline;
+import io.discovery.command.JsonValues;
+import io.discovery.command.Response;
+import io.discovery.document.Value;
+import io.discovery.gossip.keys.Key;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code keyring}: the gossip keys of all members, which can be changed while they run. */
+@Command(
+    name = "keyring",
+    description = {
+      "Lists or changes the keys of the gossip encryption on all members.",
+      "If the servers manage the key, -rotate replaces it.",
+      "To replace a key of your own: -install the new key, -use it, -remove the old one."
+    })
+public final class KeyringCommand extends ApiVerb {
+  private static final String PATH = "/v1/operator/keyring";
+  private static final String ROTATION = PATH + "/rotation";
+
+  /** Time for several rotations, because revocations may cause some first. */
+  private static final Duration ROTATION_TIMEOUT = Duration.ofMinutes(1);
+
+  @ArgGroup(multiplicity = "1")
+  private Action action = new Action();
+
+  /** The options of which exactly one must be given. */
+  private static final class Action {
+    @Option(
+        names = "-list",
+        arity = "0..1",
+        description = "Lists all keys, each with the number of members that have it.")
+    private boolean list;
+
+    @Option(
+        names = "-list-primary",
+        arity = "0..1",
+        description = "Lists the primary keys, with which members encrypt.")
+    private boolean listPrimary;
+
+    @Option(
+        names = "-rotate",
+        arity = "0..1",
+        description = "Replaces the key that the servers manage, in about ten seconds.")
+    private boolean rotate;
+
+    @Option(
+        names = "-install",
+        paramLabel = "<key>",
+        description = "Installs a key on all members, for decryption only.")
+    private @Nullable String install;
+
+    @Option(
+        names = "-use",
+        paramLabel = "<key>",
+        description = "Makes all members encrypt with an installed key.")
+    private @Nullable String use;
+
+    @Option(
+        names = "-remove",
+        paramLabel = "<key>",
+        description = "Removes a key that no member encrypts with.")
+    private @Nullable String remove;
+  }
+
+  @Option(
+      names = "-force",
+      description = "With -use: proceeds even if some members lack the key; they are disconnected.")
+  private boolean force;
+
+  @Option(
+      names = "-relay-factor",
+      paramLabel = "<n>",
+      description = "Number of members that relay a copy of each response, 0 to 5.")
+  private int relayFactor;
+
+  @Option(
+      names = "-local-only",
+      description = "With -list: only the keys of this datacenter, which is always the case.")
+  private boolean localOnly;
+
+  @Override
+  protected void run() {
+    String query = "?relay-factor=" + relayFactor + (localOnly ? "&local-only=true" : "");
+    if (action.rotate) {
+      rotate();
+    } else if (action.install != null) {
+      change("Installing new gossip encryption key", "POST", query, action.install);
+    } else if (action.use != null) {
+      String more = query + (force ? "&force=1" : "");
+      change("Changing primary gossip encryption key", "PUT", more, action.use);
+    } else if (action.remove != null) {
+      change("Removing gossip encryption key", "DELETE", query, action.remove);
+    } else if (action.list || action.listPrimary) {
+      list(query, action.listPrimary ? "PrimaryKeys" : "Keys");
+    } else {
+      throw usageError("Name an action: -list, -list-primary, -rotate, -install, -use or -remove.");
+    }
+  }
+
+  private void rotate() {
+    out().println("==> Rotating gossip encryption key...");
+    out().flush();
+    Deadline deadline = new Deadline(ROTATION_TIMEOUT);
+    Response answer;
+    do {
+      answer = client().send("PUT", ROTATION);
+      answer.okOr(409);
+      if (!deadline.until(
+          () -> JsonValues.text(client().get(ROTATION).json(), "Phase").equals("complete"))) {
+        throw new ApiException(
+            "The rotation is not complete after a minute, and continues. See the log of the"
+                + " leader.");
+      }
+    } while (answer.status() == 409);
+    out().println("The new key is in use, and the old one is no longer accepted.");
+  }
+
+  private void change(String doing, String method, String query, String text) {
+    Key key;
+    try {
+      key = new Key(text);
+    } catch (IllegalArgumentException e) {
+      throw new ApiException("This key is not valid: " + e.getMessage());
+    }
+    out().println("==> " + doing + "...");
+    byte[] body = "{\"Key\": \"%s\"}".formatted(key.base64()).getBytes(StandardCharsets.UTF_8);
+    Response answer = client().send(method, PATH + query, body).ok();
+  }
+
+  private void list(String query, String which) {
+    out().println("==> Gathering installed encryption keys...");
+    for (Value pool : JsonValues.items(client().get(PATH + query).json())) {
+      boolean wan = JsonValues.text(pool, "WAN").equals("true");
+      out().println();
+      out().println(wan ? "WAN:" : JsonValues.text(pool, "Datacenter") + " (LAN):");
+      if (JsonValues.text(pool, "Managed").equals("true")) {
+        out().println("  The servers manage the keys. These are their SHA-256 fingerprints:");
+      }
+      new TreeMap<>(JsonValues.members(JsonValues.member(pool, "Messages")))
+          .forEach(
+              (node, message) -> out().println("  ===> " + node + ": " + JsonValues.text(message)));
+      String members = JsonValues.text(pool, "NumNodes");
+      new TreeMap<>(JsonValues.members(JsonValues.member(pool, which)))
+          .forEach(
+              (key, holders) ->
+                  out().println("  %s [%s/%s]".formatted(key, JsonValues.text(holders), members)));
+    }
+  }
+}

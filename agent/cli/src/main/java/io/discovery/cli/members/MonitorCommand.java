@@ -1,0 +1,43 @@
+package io.discovery.cli.members;
+
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.ApiVerb;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code monitor}: follows the agent's log. */
+@Command(
+    name = "monitor",
+    description = {
+      "Prints new lines of the agent's log until it is interrupted.",
+      "-log-level may be lower than that of the agent itself."
+    })
+public final class MonitorCommand extends ApiVerb {
+
+  @Option(
+      names = "-log-level",
+      paramLabel = "<level>",
+      description = "Lowest level to print: trace, debug, info (default), warn or error.")
+  private String level = "info";
+
+  @Option(names = "-log-json", description = "Prints each line as a JSON object.")
+  private boolean json;
+
+  @Override
+  protected void run() {
+    client()
+        .follow(
+            "/v1/agent/monitor?loglevel=" + ApiClient.encode(level) + (json ? "&logjson=true" : ""),
+            line -> {
+              show(line);
+              return !out().checkError();
+            });
+
+    // The reader may have closed the pipe; a write error is reported after the verb.
+    if (!out().checkError()) {
+      throw new ApiException(
+          "The agent closed the connection. It may have stopped; see \"discovery info\".");
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package io.discovery.cli.operator;
+
+import io.discovery.command.ApiException;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.JsonValues;
+import io.discovery.command.Response;
+import io.discovery.command.VerbGroup;
+import io.discovery.document.Durations;
+import io.discovery.document.Value;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code operator autopilot}: settings by which the leader manages servers. */
+@Command(
+    name = "autopilot",
+    description = "Shows and changes the settings by which the leader manages servers.",
+    subcommands = {
+      OperatorAutopilotCommand.GetConfig.class,
+      OperatorAutopilotCommand.SetConfig.class
+    })
+final class OperatorAutopilotCommand extends VerbGroup {
+  static final String CONFIGURATION = "/v1/operator/autopilot/configuration";
+
+  @Command(
+      name = "get-config",
+      description = "Shows the settings by which the leader manages servers.")
+  static final class GetConfig extends ApiVerb {
+
+    @Override
+    protected void run() {
+      Value config = client().get(CONFIGURATION).json();
+      for (String name :
+          List.of(
+              "CleanupDeadServers",
+              "LastContactThreshold",
+              "MaxTrailingLogs",
+              "MinQuorum",
+              "ServerStabilizationTime")) {
+        out().println(name + " = " + JsonValues.text(config, name));
+      }
+    }
+  }
+
+  @Command(
+      name = "set-config",
+      description =
+          "Changes the settings by which the leader manages servers. Options that are not given"
+              + " keep their values.")
+  static final class SetConfig extends ApiVerb {
+
+    @Option(
+        names = "-cleanup-dead-servers",
+        paramLabel = "<bool>",
+        description = "Whether to remove a failed server once another server has replaced it.")
+    private @Nullable Boolean cleanupDeadServers;
+
+    @Option(
+        names = "-last-contact-threshold",
+        paramLabel = "<duration>",
+        description =
+            "How long a server may be without contact to the leader before it is unhealthy, such as"
+                + " 200ms.")
+    private @Nullable String lastContactThreshold;
+
+    @Option(
+        names = "-max-trailing-logs",
+        paramLabel = "<number>",
+        description =
+            "How many log entries a server may be behind the leader before it is unhealthy.")
+    private @Nullable Integer maxTrailingLogs;
+
+    @Option(
+        names = "-min-quorum",
+        paramLabel = "<number>",
+        description = "Minimum number of voters that must remain when a server is removed.")
+    private @Nullable Integer minQuorum;
+
+    @Option(
+        names = "-server-stabilization-time",
+        paramLabel = "<duration>",
+        description = "How long a new server must be healthy before it becomes a voter.")
+    private @Nullable String serverStabilizationTime;
+
+    @Override
+    protected void run() {
+      List<String> changes = new ArrayList<>();
+      add(changes, "CleanupDeadServers", cleanupDeadServers);
+      add(changes, "LastContactThreshold", lastContactThreshold);
+      add(changes, "MaxTrailingLogs", maxTrailingLogs);
+      add(changes, "MinQuorum", minQuorum);
+      add(changes, "ServerStabilizationTime", serverStabilizationTime);
+      if (changes.isEmpty()) {
+        throw usageError("Name a setting to change, such as -last-contact-threshold=1s.");
+      }
+      String read = JsonValues.text(client().get(CONFIGURATION).json(), "ModifyIndex");
+      String body = "{" + String.join(",", changes) + "}";
+      Response answer =
+          client().put(CONFIGURATION + "?cas=" + read, body.getBytes(StandardCharsets.UTF_8));
+      if (!answer.isTrue()) {
+        throw new ApiException(
+            "Not updated: the configuration was changed at the same time. Run the command again.");
+      }
+      out().println("Configuration updated!");
+    }
+
+    private void add(List<String> changes, String name, @Nullable Object value) {
+      if (value instanceof String duration) {
+        if (Durations.parse(duration).isEmpty()) {
+          throw usageError("\"" + duration + "\" is not a duration; write 200ms, 10s or 2m.");
+        }
+        changes.add("\"%s\":\"%s\"".formatted(name, duration));
+      } else if (value != null) {
+        changes.add("\"%s\":%s".formatted(name, value));
+      }
+    }
+  }
+}

@@ -1,0 +1,18 @@
+package io.discovery.cli.operator;
+
+import io.discovery.command.VerbGroup;
+import io.discovery.snapshots.verbs.OperatorSnapshotsCommand;
+import picocli.CommandLine.Command;
+
+/** {@code operator}: manages the servers. */
+@Command(
+    name = "operator",
+    description = "Manages the servers of the cluster.",
+    subcommands = {
+      OperatorAutopilotCommand.class,
+      OperatorDatacentersCommand.class,
+      OperatorRaftCommand.class,
+      OperatorRecoverCommand.class,
+      OperatorSnapshotsCommand.class
+    })
+public final class OperatorCommand extends VerbGroup {}

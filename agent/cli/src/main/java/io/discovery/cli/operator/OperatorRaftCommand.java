@@ -1,0 +1,88 @@
+package io.discovery.cli.operator;
+
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.Columns;
+import io.discovery.command.JsonValues;
+import io.discovery.command.Response;
+import io.discovery.command.VerbGroup;
+import io.discovery.document.Value;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code operator raft}: the servers that replicate the log. */
+@Command(
+    name = "raft",
+    description = "Shows and changes the servers that replicate the cluster's data.",
+    subcommands = {
+      OperatorRaftCommand.ListPeers.class,
+      OperatorRaftCommand.RemovePeer.class,
+      OperatorRaftCommand.TransferLeader.class
+    })
+final class OperatorRaftCommand extends VerbGroup {
+
+  @Command(name = "list-peers", description = "Lists the servers and shows the leader.")
+  static final class ListPeers extends ApiVerb {
+
+    @Override
+    protected void run() {
+      Value servers =
+          JsonValues.member(client().get("/v1/operator/raft/configuration").json(), "Servers");
+      Columns table = new Columns("Node", "ID", "Address", "State", "Voter", "RaftProtocol");
+      if (servers != null) {
+        for (Value server : JsonValues.items(servers)) {
+          table.row(
+              JsonValues.text(server, "Node"),
+              JsonValues.text(server, "ID"),
+              JsonValues.text(server, "Address"),
+              JsonValues.text(server, "Leader").equals("true") ? "leader" : "follower",
+              JsonValues.text(server, "Voter"),
+              JsonValues.text(server, "ProtocolVersion"));
+        }
+      }
+      table.print(out());
+    }
+  }
+
+  @Command(name = "remove-peer", description = "Removes a server from the cluster.")
+  static final class RemovePeer extends ApiVerb {
+
+    @Option(names = "-address", paramLabel = "<ip:port>", description = "The server's address.")
+    private String address = "";
+
+    @Option(names = "-id", paramLabel = "<uuid>", description = "The server's id.")
+    private String id = "";
+
+    @Override
+    protected void run() {
+      if (address.isEmpty() == id.isEmpty()) {
+        throw usageError("Name the server with either -id or -address; list-peers shows both.");
+      }
+      String query =
+          id.isEmpty() ? "address=" + ApiClient.encode(address) : "id=" + ApiClient.encode(id);
+      Response answer = client().delete("/v1/operator/raft/peer?" + query);
+      out()
+          .println(
+              id.isEmpty()
+                  ? "Removed peer with address \"" + address + "\""
+                  : "Removed peer with id \"" + id + "\"");
+    }
+  }
+
+  @Command(name = "transfer-leader", description = "Transfers leadership to another server.")
+  static final class TransferLeader extends ApiVerb {
+
+    @Option(
+        names = "-id",
+        paramLabel = "<uuid>",
+        description = "Id of the new leader; default any other server.")
+    private String id = "";
+
+    @Override
+    protected void run() {
+      String query = id.isEmpty() ? "" : "?id=" + ApiClient.encode(id);
+      client().put("/v1/operator/raft/transfer-leader" + query);
+      out().println("Success");
+    }
+  }
+}

@@ -1,0 +1,182 @@
+package io.discovery.cli.operator;
+
+import io.discovery.catalog.Snapshot;
+import io.discovery.command.ApiException;
+import io.discovery.command.Verb;
+import io.discovery.raft.Member;
+import io.discovery.raft.recovery.ClusterRecovery;
+import io.discovery.raft.recovery.SurvivingServer;
+import io.discovery.server.recovery.RecoveredCluster;
+import io.discovery.server.recovery.SurvivingDataDirectory;
+import io.discovery.server.replica.SurvivingState;
+import java.io.Console;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code operator recover}: rebuilds a cluster that has lost most of its servers for good. */
+@Command(
+    name = "recover",
+    description = {
+      "Rebuilds the cluster with one server after most servers are permanently lost.",
+      "Stop the agent on this machine, then name its data directory, followed by copies of the data"
+          + " directories of other servers, if there are any. The command shows the state of each,"
+          + " selects the most complete one, and asks before it changes anything.",
+      "The first directory becomes that of the new cluster. Its old log is kept beside it; the"
+          + " other directories are only read.",
+      "The other servers join again by themselves if their data directories are empty."
+    })
+final class OperatorRecoverCommand extends Verb {
+
+  @Option(
+      names = "-yes",
+      description = "Does not ask for confirmation. Required if there is no terminal.")
+  private boolean yes;
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "DATA-DIR",
+      description = "Data directory of this server, then copies from other servers.")
+  private List<Path> directories = new ArrayList<>();
+
+  @Override
+  protected void run() {
+    if (directories.isEmpty()) {
+      throw usageError("Name the data directory of this server, such as /var/lib/discovery.");
+    }
+    try {
+      recover(out());
+    } catch (IOException | IllegalArgumentException e) {
+      throw new ApiException("Nothing was changed: " + e.getMessage());
+    }
+  }
+
+  private void recover(PrintWriter out) throws IOException {
+    List<SurvivingDataDirectory> found = new ArrayList<>();
+    for (int i = 0; i < directories.size(); i++) {
+      try {
+        found.add(SurvivingDataDirectory.read(directories.get(i)));
+        show(found.getLast(), out);
+      } catch (IOException e) {
+        if (directories.size() == 1) {
+          throw e;
+        }
+        out.println(e.getMessage());
+      }
+      out.println();
+    }
+    if (found.isEmpty()) {
+      throw new IOException("none of the directories has a usable log");
+    }
+    ClusterRecovery recovery =
+        ClusterRecovery.of(found.stream().map(SurvivingDataDirectory::survivor).toList());
+    SurvivingDataDirectory best =
+        found.stream()
+            .filter(each -> each.survivor().equals(recovery.best()))
+            .findFirst()
+            .orElseThrow();
+    SurvivingState state = new SurvivingState(best.survivingLog());
+    explain(recovery, found, state.snapshot(), out);
+    if (!confirmed(out)) {
+      return;
+    }
+    RecoveredCluster rebuilt = RecoveredCluster.in(directories.getFirst(), recovery, best, state);
+    out.println();
+    out.println("Cluster " + rebuilt.identity().cluster() + " is ready. Start the agent now.");
+    rebuilt.kept().ifPresent(kept -> out.println("The old log is kept in " + kept + "."));
+  }
+
+  private static void show(SurvivingDataDirectory survivor, PrintWriter out) {
+    SurvivingServer server = survivor.survivor();
+    Member self = server.members().find(server.server());
+    String address = self == null || self.address().isEmpty() ? "" : " at " + self.address();
+    out.println(survivor.directory());
+    out.println("  server   " + server.server() + address);
+    out.println("  cluster  " + server.cluster());
+    out.println(
+        "  log      ends with entry %d of term %d"
+            .formatted(server.lastIndex(), server.lastTerm()));
+    List<String> findings = survivor.survivingLog().findings();
+    if (findings.isEmpty()) {
+      out.println("  state    complete: no damage found");
+    }
+    findings.forEach(each -> out.println("  state    " + each));
+  }
+
+  private void explain(
+      ClusterRecovery recovery,
+      List<SurvivingDataDirectory> found,
+      Snapshot state,
+      PrintWriter out) {
+    out.println("The most complete state is in " + recovery.best().place() + ":");
+    out.println(
+        "  %d nodes, %d services, %d keys, %d sessions; last write at %s"
+            .formatted(
+                state.registry().nodes().size(),
+                state.registry().services().size(),
+                state.kv().entries().size(),
+                state.sessions().all().size(),
+                Instant.ofEpochMilli(state.clusterTime()).truncatedTo(ChronoUnit.SECONDS)));
+    out.println();
+    int voters = recovery.best().members().voters().size();
+    int complete = voters - recovery.missing().size();
+    if (recovery.lossless()) {
+      out.println(
+          "Nothing that was acknowledged is lost: %d of %d servers are complete, which is a majority."
+              .formatted(complete, voters));
+      out.println("This is only true if the copies were made after the servers stopped.");
+    } else {
+      out.println(
+          "The last acknowledged writes may be lost: only %d of %d servers %s complete, and the others may have had newer entries. Usually only writes just before the failure are affected."
+              .formatted(complete, voters, complete == 1 ? "is" : "are"));
+      out.println(
+          "If you can still read the data directory of one of these servers, copy it here and name"
+              + " it, too:");
+      recovery.missing().stream()
+          .filter(each -> !each.id().equals(recovery.best().server()))
+          .forEach(each -> out.println("  %s (server %s)".formatted(each.address(), each.id())));
+    }
+    for (SurvivingDataDirectory each : found) {
+      long more = each.survivor().lastIndex() - recovery.best().lastIndex();
+      if (more > 0) {
+        out.println(
+            "%s has %d more entries of an earlier term. They were never acknowledged and are dropped."
+                .formatted(each.directory(), more));
+      }
+    }
+    out.println();
+    out.println(
+        "A new cluster with one server will be created from it in %s. The other servers of the old cluster do not belong to it."
+            .formatted(directories.getFirst()));
+    out.println(
+        "To add one of them: stop its agent, move the directory raft out of its data directory, and"
+            + " start the agent.");
+  }
+
+  @SuppressWarnings("SystemConsoleNull") // JDK 25 returns null without a terminal again
+  private boolean confirmed(PrintWriter out) {
+    if (yes) {
+      return true;
+    }
+    Console console = System.console();
+    if (console == null || !console.isTerminal()) {
+      out.println("Nothing was changed. To do it, run this again with -yes.");
+      return false;
+    }
+    out.flush();
+    String answer = console.readLine("%nRebuild the cluster? (yes or no) ");
+    boolean confirmed = answer != null && answer.strip().toLowerCase(Locale.ROOT).equals("yes");
+    if (!confirmed) {
+      out.println("Nothing was changed.");
+    }
+    return confirmed;
+  }
+}

@@ -1,0 +1,116 @@
+package io.discovery.cli.operator;
+
+import io.discovery.catalog.AclToken;
+import io.discovery.catalog.ShellWords;
+import io.discovery.command.ApiException;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.Deadline;
+import io.discovery.document.Durations;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code restart}: restarts the agent; with {@code -safe} one server after the other. */
+@Command(
+    name = "restart",
+    description = {
+      "Restarts the agent. With -safe, servers restart one at a time.",
+      "Uses systemd if it manages the agent; otherwise asks the agent to restart itself. Does"
+          + " nothing if the agent could not start with its current configuration.",
+      "With -safe, a server restarts only while the other servers are healthy and have a quorum"
+          + " without it. A leader first transfers leadership. So this command can be run on all"
+          + " servers at once."
+    })
+public final class RestartCommand extends ApiVerb {
+
+  @Option(
+      names = "-safe",
+      description = "Waits until the other servers have a quorum without this one.")
+  private boolean safe;
+
+  @Option(
+      names = "-wait",
+      paramLabel = "<duration>",
+      defaultValue = "2m",
+      description = {
+        "How long to wait for the other servers, and then for the restart; default 2m.",
+        "With -safe and systemd, the restart continues in the background after this time."
+      })
+  private Duration wait;
+
+  @Option(
+      names = "-unit",
+      paramLabel = "<name>",
+      description = "systemd unit of the agent, default discovery.")
+  private String unit = "discovery";
+
+  /** Puppet runs this command as root and has no token. */
+  @Override
+  protected String defaultToken() {
+    return AclToken.LOCAL_SECRET;
+  }
+
+  @Override
+  protected void run() throws IOException {
+    Deadline deadline = new Deadline(wait);
+    AgentProcess agent = new AgentProcess(client(), unit, Systemd.OF_THIS_HOST);
+    agent.requireAccess();
+    if (!agent.answers()) {
+      agent.start(safe);
+      out().println("The agent did not answer. It was started through systemd.");
+      return;
+    }
+    agent.requireValidConfiguration();
+    String addressBefore = client().address();
+    RestartLock lock = new RestartLock(client(), deadline, out());
+    // Client agents need no lock: the cluster does not depend on them, and there may be thousands.
+    boolean exclusive = safe && agent.isServer();
+    if (exclusive && !lock.await()) {
+      lock.end();
+      continueInBackground(agent, lock, out());
+      return;
+    }
+    String runBefore = agent.run();
+    agent.restart();
+    // The wait for the other servers may have used nearly all of the time.
+    boolean back =
+        new Deadline(wait)
+            .until(() -> agent.hasRestarted(runBefore) && (!exclusive || lock.isOver()));
+    if (!back) {
+      throw new ApiException(
+          "Restarted, but after %s the agent %s. Check its log. Other servers wait until it is healthy."
+              .formatted(
+                  Durations.format(wait),
+                  agent.answers() ? "has not caught up" : "does not answer"));
+    }
+    lock.end();
+    String refused = agent.refusedConfiguration();
+    if (!refused.isEmpty()) {
+      throw new ApiException(
+          "Restarted with the last good configuration, because the current one was refused: "
+              + refused);
+    }
+    out()
+        .println(
+            client().address().equals(addressBefore)
+                ? "Restarted."
+                : "Restarted. The agent now answers at " + client().address() + ".");
+  }
+
+  private void continueInBackground(AgentProcess agent, RestartLock lock, PrintWriter out)
+      throws IOException {
+    if (!agent.restartInBackground()) {
+      throw new ApiException(
+          "Not restarted within %s: %s. The agent still runs; run this command again."
+              .formatted(Durations.format(wait), lock.waitsFor()));
+    }
+    out.println(
+        "Not restarted yet after %s: %s. The restart continues in the background; follow it with %s"
+            .formatted(
+                Durations.format(wait),
+                lock.waitsFor(),
+                ShellWords.of("journalctl", "-u", AgentProcess.backgroundUnit(unit))));
+  }
+}

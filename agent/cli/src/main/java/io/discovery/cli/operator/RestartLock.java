@@ -1,0 +1,177 @@
+package io.discovery.cli.operator;
+
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.Deadline;
+import io.discovery.command.JsonValues;
+import io.discovery.document.Value;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Lets one server restart at a time. The server holds a lock of the cluster through a session that
+ * expires if the command is killed. It may restart when the other servers are healthy and have a
+ * quorum without it, and when one of them leads. A single server, or a cluster without a leader,
+ * need not wait.
+ */
+final class RestartLock {
+  private static final String LOCK_PATH = "/v1/kv/discovery/restart";
+
+  /** A server that never comes back blocks the others for at most twice the TTL. */
+  private static final String SESSION_REQUEST =
+      """
+      {"Name": "discovery restart", "Checks": [], "TTL": "60s", "LockDelay": "0s", "Behavior": "delete"}
+      """;
+
+  private static final long RENEWAL_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+  /** Longer than an election takes, if there are enough servers for one. */
+  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
+
+  private final ApiClient client;
+  private final Deadline deadline;
+  private final PrintWriter out;
+  private String session = "";
+  private long renewedAt;
+  private String waitsFor = "";
+
+  RestartLock(ApiClient client, Deadline deadline, PrintWriter out) {
+    this.client = client;
+    this.deadline = deadline;
+    this.out = out;
+  }
+
+  /** Waits until this server may restart; returns false when the time is over. */
+  boolean await() {
+    if (needsNoLock()) {
+      return true;
+    }
+    return deadline.until(() -> isLocked() && othersHaveQuorum() && anotherServerLeads());
+  }
+
+  /** Returns the last reason for waiting, for the user. */
+  String waitsFor() {
+    return waitsFor;
+  }
+
+  /** Returns whether the cluster does not depend on this server. */
+  private boolean needsNoLock() {
+    if (!new Deadline(ELECTION_TIMEOUT).until(() -> !leader().isEmpty())) {
+      out.println("The cluster has no leader, so it does not depend on this server.");
+      return true;
+    }
+    Value servers =
+        JsonValues.member(client.get("/v1/operator/raft/configuration").json(), "Servers");
+    long voters =
+        JsonValues.items(servers).stream()
+            .filter(e -> JsonValues.text(e, "Voter").equals("true"))
+            .count();
+    return voters < 2;
+  }
+
+  private String leader() {
+    return client.send("GET", "/v1/status/leader").text().replace("\"", "").strip();
+  }
+
+  private boolean isLocked() {
+    if (session.isEmpty()) {
+      byte[] request = SESSION_REQUEST.getBytes(StandardCharsets.UTF_8);
+      session = JsonValues.text(client.put("/v1/session/create", request).json(), "ID");
+      renewedAt = System.nanoTime();
+    } else {
+      renew();
+    }
+    byte[] holder = node().getBytes(StandardCharsets.UTF_8);
+    if (client.put(LOCK_PATH + "?acquire=" + session, holder).isTrue()) {
+      return true;
+    }
+    return waiting(client.send("GET", LOCK_PATH + "?raw").text() + " restarts first");
+  }
+
+  private void renew() {
+    if (System.nanoTime() - renewedAt > RENEWAL_INTERVAL_NANOS) {
+      renewedAt = System.nanoTime();
+      if (client.send("PUT", "/v1/session/renew/" + session).status() == 404) {
+        session = "";
+        throw new ApiException("the session has ended");
+      }
+    }
+  }
+
+  private boolean othersHaveQuorum() {
+    int voters = 0;
+    int healthy = 0;
+    List<String> unhealthy = new ArrayList<>();
+    for (Value each : health()) {
+      if (JsonValues.text(each, "Voter").equals("true")) {
+        voters++;
+        String name = JsonValues.text(each, "Name");
+        if (name.equals(node())) {
+          continue;
+        }
+        if (JsonValues.text(each, "Healthy").equals("true")) {
+          healthy++;
+        } else {
+          unhealthy.add(name);
+        }
+      }
+    }
+    return (voters > 0 && healthy > voters / 2)
+        || waiting("the cluster needs this server until these servers are healthy: " + unhealthy);
+  }
+
+  /** The response lists the servers even if its status reports an unhealthy cluster. */
+  private List<Value> health() {
+    return JsonValues.items(
+        JsonValues.member(client.send("GET", "/v1/operator/autopilot/health").json(), "Servers"));
+  }
+
+  private boolean anotherServerLeads() {
+    for (Value each : health()) {
+      if (JsonValues.text(each, "Name").equals(node())
+          && JsonValues.text(each, "Leader").equals("true")) {
+        client.put("/v1/operator/raft/transfer-leader");
+        return waiting("leadership is being transferred to another server");
+      }
+    }
+    return true;
+  }
+
+  private String node() {
+    Value config = JsonValues.member(client.get("/v1/agent/self").json(), "Config");
+    return config == null ? "" : JsonValues.text(config, "NodeName");
+  }
+
+  private boolean waiting(String why) {
+    if (!why.equals(waitsFor)) {
+      out.println("Waiting: " + why);
+      waitsFor = why;
+    }
+    return false;
+  }
+
+  /** Returns whether this server is healthy again. */
+  boolean isOver() {
+    if (session.isEmpty()) {
+      return true;
+    }
+    renew();
+    return health().stream()
+        .anyMatch(
+            e ->
+                JsonValues.text(e, "Name").equals(node())
+                    && JsonValues.text(e, "Healthy").equals("true"));
+  }
+
+  /** Releases the lock for the next server. */
+  void end() {
+    if (!session.isEmpty()) {
+      client.put("/v1/session/destroy/" + session);
+      session = "";
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package io.discovery.cli.operator;
+
+import io.discovery.command.ApiException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Runs {@code systemctl}.
+ *
+ * @param directory exists if systemd runs this host
+ * @param systemctl path of the command
+ */
+record Systemd(Path directory, String systemctl) {
+  static final Systemd OF_THIS_HOST = new Systemd(Path.of("/run/systemd/system"), "systemctl");
+
+  boolean isAvailable() {
+    return Files.isDirectory(directory);
+  }
+
+  /** Returns a property of a unit; empty if it has no value or the unit does not exist. */
+  String property(String name, String unit) throws IOException {
+    Process process =
+        new ProcessBuilder(List.of(systemctl, "show", "--property=" + name, "--value", unit))
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    var _ = await(process);
+    return text.strip();
+  }
+
+  /** Runs a systemctl command on a unit. */
+  void run(String verb, String unit) throws IOException {
+    runAsRoot(systemctl, verb, unit);
+  }
+
+  /** Runs a command that needs root. */
+  static void runAsRoot(String... line) throws IOException {
+    Process process = new ProcessBuilder(line).inheritIO().start();
+    int status = await(process);
+    if (status != 0) {
+      throw new ApiException(
+          "%s failed with status %d; run this as root".formatted(String.join(" ", line), status));
+    }
+  }
+
+  private static int await(Process process) {
+    try {
+      return process.waitFor();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ApiException("interrupted");
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package io.discovery.cli.services;
+
+import io.discovery.command.JsonValues;
+import io.discovery.command.Verb;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code convert}: a configuration or definition file as JSON. Needs no agent. */
+@Command(
+    name = "convert",
+    description = {
+      "Prints a configuration or definition file in HCL or YAML as JSON, without its comments.",
+      "Keys and values are not checked; `discovery validate` does that."
+    })
+public final class ConvertCommand extends Verb {
+
+  @Parameters(paramLabel = "FILE")
+  private Path file;
+
+  @Override
+  protected void run() {
+    out().println(JsonValues.indented(DocumentFile.read(file)));
+  }
+}

@@ -1,0 +1,65 @@
+package io.discovery.cli.services;
+
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.ApiVerb;
+import io.discovery.localstate.intervention.Intervention;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code drain}: takes traffic from one instance without raising an alarm. */
+@Command(
+    name = "drain",
+    description = {
+      "Removes a service instance from DNS and load balancers, or lowers its SRV weight.",
+      "Its checks continue, and its definition file is not changed. \"discovery maint\" lists"
+          + " drained services.",
+      "Exits with 1 if the servers do not show the change."
+    })
+public final class DrainCommand extends ApiVerb {
+
+  @Mixin private InterventionOptions intervention;
+
+  @Option(
+      names = "-service",
+      required = true,
+      paramLabel = "<id>",
+      description = "Id of the service on this node; required.")
+  private String service;
+
+  @Option(
+      names = "-weight",
+      paramLabel = "<number>",
+      description =
+          "SRV weight while it is drained; the default, 0, removes it."
+              + " HAProxy needs multiples of 256.")
+  private int weight;
+
+  @Option(names = "-disable", description = "Restores the weight of the definition.")
+  private boolean disable;
+
+  @Override
+  protected void run() {
+    String path = "/v1/agent/service/weight/" + ApiClient.encode(service);
+    String wanted =
+        disable ? "?enable=false" : "?enable=true&weight=" + weight + intervention.query();
+    client().put(path + wanted);
+    InterventionEffect effect =
+        new InterventionEffect(client(), new Intervention.Key(Intervention.Kind.WEIGHT, service));
+    String pending = effect.awaitCatalog();
+    if (!pending.isEmpty()) {
+      throw new ApiException(pending);
+    }
+    String now = disable ? "the one in its definition" : Integer.toString(weight);
+    out().println("The weight of \"" + service + "\" is now " + now);
+    if (disable) {
+      effect.remaining().forEach(this::warn);
+    } else if (weight > 0) {
+      String why = effect.whyIneffective(weight);
+      if (!why.isEmpty()) {
+        err().println(why);
+      }
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package io.discovery.cli.services;
+
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.Columns;
+import io.discovery.command.JsonValues;
+import io.discovery.document.Value;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code history}: the last results of a check. */
+@Command(
+    name = "history",
+    description = {
+      "Lists the last results of a check, the newest first.",
+      "CHECK is the check id that /v1/agent/checks shows."
+    })
+public final class HistoryCommand extends ApiVerb {
+
+  @Option(
+      names = "-node",
+      paramLabel = "<name>",
+      description = "Node that runs the check; default the node of the agent.")
+  private String node = "";
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "CHECK",
+      hideParamSyntax = true,
+      description = "Id of the check.")
+  private List<String> checks = new ArrayList<>();
+
+  /** Operators often add options after the only argument. */
+  @Override
+  protected void configure(CommandLine parser) {
+    parser.setStopAtPositional(false);
+  }
+
+  @Override
+  protected void run() {
+    if (checks.size() != 1) {
+      throw usageError("One check id must be specified.");
+    }
+    String path =
+        "/v1/agent/check/"
+            + ApiClient.encodePath(checks.getFirst())
+            + "/history"
+            + (node.isEmpty() ? "" : "?node=" + ApiClient.encode(node));
+    Columns table = new Columns("Time", "Status", "Output");
+    for (Value each : JsonValues.items(client().get(path).json())) {
+      String output = JsonValues.text(each, "Output");
+      String line = output.lines().findFirst().orElse("");
+      String flapping = JsonValues.text(each, "Flapping").equals("true") ? ", flapping" : "";
+      table.row(JsonValues.text(each, "Time"), JsonValues.text(each, "Status") + flapping, line);
+    }
+    table.print(out());
+  }
+}

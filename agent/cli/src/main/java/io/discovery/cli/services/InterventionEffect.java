@@ -1,0 +1,161 @@
+package io.discovery.cli.services;
+
+import io.discovery.catalog.Check;
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.Deadline;
+import io.discovery.command.JsonValues;
+import io.discovery.command.Response;
+import io.discovery.document.Value;
+import io.discovery.localstate.intervention.Intervention;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What clients see of a maintenance or drain that an agent has just begun or ended. The agent
+ * accepts the change even while no server takes writes, and another intervention may still keep the
+ * instance out. Nothing is said about what the caller may not read.
+ */
+final class InterventionEffect {
+  /** How long the catalog may take to show the change; an election takes less. */
+  private static final Duration WAIT = Duration.ofSeconds(5);
+
+  /** HAProxy divides an SRV weight by this number, and rounds up. */
+  private static final int HAPROXY_STEP = 256;
+
+  private static final int SERVER_ERROR = 500;
+  private static final String LOCAL_CHECKS = "/v1/agent/checks";
+
+  private final ApiClient client;
+  private final Intervention.Key key;
+  private final String node;
+  private @Nullable Value localChecks;
+
+  InterventionEffect(ApiClient client, Intervention.Key key) {
+    this.client = client.withReadTimeout(WAIT);
+    this.key = key;
+    Value self = readable("/v1/agent/self");
+    Value config = self == null ? null : JsonValues.member(self, "Config");
+    node = config == null ? "" : JsonValues.text(config, "NodeName");
+    localChecks = readable(LOCAL_CHECKS);
+  }
+
+  private @Nullable Value readable(String path) {
+    try {
+      return client.get(path).json();
+    } catch (ApiException e) {
+      return null;
+    }
+  }
+
+  private @Nullable Value local(Intervention.Key of) {
+    return localChecks == null ? null : JsonValues.member(localChecks, of.checkId());
+  }
+
+  /** Waits until the catalog shows the change. Returns why it does not, or an empty text. */
+  String awaitCatalog() {
+    if (node.isEmpty() || localChecks == null || new Deadline(WAIT).until(this::isInCatalog)) {
+      return "";
+    }
+    return "The agent has stored the change, but the servers do not show it, so clients do not"
+        + " see it yet. The agent sends it as soon as it can. Check the servers with: discovery"
+        + " operator raft list-peers";
+  }
+
+  private boolean isInCatalog() {
+    Response answer = client.send("GET", "/v1/health/node/" + ApiClient.encode(node));
+    if (answer.status() != 200) {
+      return answer.status() < SERVER_ERROR;
+    }
+    List<Value> checks = JsonValues.items(answer.json());
+    // Meanwhile it may have expired, or another operator may have changed it.
+    localChecks = client.get(LOCAL_CHECKS).json();
+    Value wanted = local(key);
+    for (Value each : checks) {
+      if (JsonValues.text(each, "CheckID").equals(key.checkId())) {
+        return wanted != null
+            && JsonValues.text(wanted, "Output").equals(JsonValues.text(each, "Output"));
+      }
+    }
+    // The node of an agent has a check, unless it is hidden from the caller.
+    return wanted == null || checks.stream().noneMatch(InterventionEffect::isOfGossip);
+  }
+
+  private static boolean isOfGossip(Value check) {
+    return JsonValues.text(check, "CheckID").equals(Check.SERF_HEALTH);
+  }
+
+  /** Sentences about the other interventions that still apply to the service. */
+  List<String> remaining() {
+    List<String> found = new ArrayList<>();
+    if (key.serviceId().isEmpty()) {
+      return found;
+    }
+    List<Intervention.Key> others =
+        List.of(
+            new Intervention.Key(Intervention.Kind.MAINTENANCE, ""),
+            new Intervention.Key(Intervention.Kind.MAINTENANCE, key.serviceId()),
+            new Intervention.Key(Intervention.Kind.WEIGHT, key.serviceId()));
+    for (Intervention.Key other : others) {
+      Value check = local(other);
+      if (check != null) {
+        found.add(
+            "Still in force for the %s: %s. It ends with %s -disable."
+                .formatted(
+                    other.serviceId().isEmpty() ? "node" : "service",
+                    JsonValues.text(check, "Output"),
+                    other.kind() == Intervention.Kind.WEIGHT ? "drain" : "maint"));
+      }
+    }
+    return found;
+  }
+
+  /** Why this weight does not lower the instance's share of the traffic, or an empty text. */
+  String whyIneffective(int weight) {
+    int highest = highestOtherWeight();
+    if (highest == 0) {
+      return "";
+    }
+    if (weight >= highest) {
+      return ("This does not lower its share: no other instance has a weight above %d. Give the"
+              + " service higher \"weights\" in its definitions, such as 25600.")
+          .formatted(highest);
+    }
+    if (Math.ceilDiv(weight, HAPROXY_STEP) == Math.ceilDiv(highest, HAPROXY_STEP)) {
+      return ("HAProxy divides SRV weights by %d and rounds up, so it does not tell %d from the %d"
+              + " of other instances. For HAProxy, use multiples of %1$d, such as 25600 in the"
+              + " \"weights\" of the definitions and 2560 here.")
+          .formatted(HAPROXY_STEP, weight, highest);
+    }
+    return "";
+  }
+
+  /** Of the healthy instances of the service; 0 if no other one is known. */
+  private int highestOtherWeight() {
+    Value check = local(key);
+    if (check == null || node.isEmpty()) {
+      return 0;
+    }
+    String name = ApiClient.encode(JsonValues.text(check, "ServiceName"));
+    int highest = 0;
+    for (Value each : JsonValues.items(readable("/v1/health/service/" + name + "?passing"))) {
+      boolean own =
+          text(each, "Node", "Node").equalsIgnoreCase(node)
+              && text(each, "Service", "ID").equals(key.serviceId());
+      if (!own) {
+        highest = Math.max(highest, Integer.parseInt(text(each, "Service", "Weights", "Passing")));
+      }
+    }
+    return highest;
+  }
+
+  private static String text(Value of, String... path) {
+    Value found = of;
+    for (String name : path) {
+      found = found == null ? null : JsonValues.member(found, name);
+    }
+    return JsonValues.text(found);
+  }
+}

@@ -1,0 +1,105 @@
+package io.discovery.cli.services;
+
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.JsonValues;
+import io.discovery.document.Value;
+import io.discovery.localstate.intervention.Intervention;
+import java.io.PrintWriter;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code maint}: maintenance mode of the node or of a service. */
+@Command(
+    name = "maint",
+    description = {
+      "Shows and changes the maintenance mode of this node and its services.",
+      "Services in maintenance are not in DNS. The mode is kept across restarts.",
+      "Without -enable or -disable: lists maintenance modes and drained services of this node."
+    })
+public final class MaintCommand extends ApiVerb {
+
+  @Mixin private InterventionOptions intervention;
+
+  @Option(names = "-enable", description = "Enables maintenance mode.")
+  private boolean enable;
+
+  @Option(names = "-disable", description = "Disables maintenance mode.")
+  private boolean disable;
+
+  @Option(
+      names = "-service",
+      paramLabel = "<id>",
+      description = "Id of the service; default the whole node.")
+  private String service = "";
+
+  @Override
+  protected void run() {
+    if (enable && disable) {
+      throw usageError("Only one of -enable or -disable may be provided.");
+    }
+    if (!enable && intervention.given()) {
+      throw usageError("-reason, -for and -author may only be provided with -enable.");
+    }
+    if (!enable && !disable && !service.isEmpty()) {
+      throw usageError("-service requires either -enable or -disable.");
+    }
+    if (!enable && !disable) {
+      list(client(), out());
+      return;
+    }
+    String path =
+        service.isEmpty()
+            ? "/v1/agent/maintenance"
+            : "/v1/agent/service/maintenance/" + ApiClient.encode(service);
+    client().put(path + "?enable=" + enable + (enable ? intervention.query() : ""));
+    String now = "maintenance is now " + (enable ? "enabled" : "disabled");
+    out().println(service.isEmpty() ? "Node " + now : "Service " + now + " for \"" + service + '"');
+    warn(
+        new InterventionEffect(
+            client(), new Intervention.Key(Intervention.Kind.MAINTENANCE, service)));
+  }
+
+  /** As in Consul, the command succeeds without servers: scripts run it at boot and shutdown. */
+  private void warn(InterventionEffect effect) {
+    String pending = effect.awaitCatalog();
+    if (!pending.isEmpty()) {
+      err().println(pending);
+    }
+    if (disable) {
+      effect.remaining().forEach(this::warn);
+    }
+  }
+
+  /** Prints Consul's list, extended by author and end. */
+  private static void list(ApiClient client, PrintWriter out) {
+    List<Value> all = JsonValues.items(client.get("/v1/agent/interventions").json());
+    for (Value entry : all) {
+      String id = JsonValues.text(entry, "ServiceID");
+      if (id.isEmpty()) {
+        Value config = JsonValues.member(client.get("/v1/agent/self").json(), "Config");
+        out.println("Node:");
+        out.println("  Name:   " + (config == null ? "" : JsonValues.text(config, "NodeName")));
+      } else {
+        out.println("Service:");
+        out.println("  ID:     " + id);
+      }
+      if (JsonValues.text(entry, "Kind").equals("weight")) {
+        String weight = JsonValues.text(entry, "Weight");
+        out.println("  Weight: " + weight + (weight.equals("0") ? " (drained)" : ""));
+      }
+      line(out, "Reason", JsonValues.text(entry, "Reason"));
+      line(out, "Author", JsonValues.text(entry, "Author"));
+      line(out, "Until", JsonValues.text(entry, "Until"));
+      out.println();
+    }
+  }
+
+  private static void line(PrintWriter out, String name, String value) {
+    if (!value.isEmpty()) {
+      out.println("  " + (name + ":       ").substring(0, 8) + value);
+    }
+  }
+}

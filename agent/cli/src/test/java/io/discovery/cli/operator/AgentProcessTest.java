@@ -1,0 +1,100 @@
+package io.discovery.cli.operator;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Restarts of an agent that does not answer at the given address, with a fake systemctl. */
+class AgentProcessTest {
+  @TempDir private Path directory;
+
+  private AgentProcess unreachable(String state, String status) throws IOException {
+    ApiClient client = new ApiClient("127.0.0.1:1", "", "", /* stale= */ false, null);
+    return new AgentProcess(client, "discovery", systemd(state, status));
+  }
+
+  /** Returns a systemd whose unit runs this process. */
+  private Systemd systemd(String state, String status) throws IOException {
+    Path systemctl = directory.resolve("systemctl");
+    Files.writeString(
+        systemctl,
+        """
+        #!/bin/sh
+        case "$*" in
+        *ActiveState*) echo '%s' ;;
+        *StatusText*) echo '%s' ;;
+        *MainPID*) echo %d ;;
+        restart*) touch '%s' ;;
+        esac
+        """
+            .formatted(state, status, ProcessHandle.current().pid(), restarted()));
+    assertTrue(systemctl.toFile().setExecutable(true));
+    return new Systemd(directory, systemctl.toString());
+  }
+
+  private Path restarted() {
+    return directory.resolve("restarted");
+  }
+
+  @Test
+  void aRunningServerThatDoesNotAnswerIsNotRestartedSafely() throws IOException {
+    AgentProcess agent = unreachable("active", "server, led by 10.0.0.2:8300; 1 service, 0 checks");
+    ApiException refused = assertThrows(ApiException.class, () -> agent.start(/* safe= */ true));
+    assertTrue(String.valueOf(refused.getMessage()).contains("127.0.0.1:1"), refused::toString);
+    assertFalse(Files.exists(restarted()));
+    agent.start(/* safe= */ false);
+    assertTrue(Files.exists(restarted()));
+  }
+
+  /** This happens after a change of the agent's ports. */
+  @Test
+  void anAgentIsFoundAtAnotherPortOfItsProcess() throws IOException {
+    HttpServer otherPort =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    otherPort.createContext(
+        "/v1/agent/self",
+        exchange -> {
+          exchange.sendResponseHeaders(200, 0);
+          try (OutputStream body = exchange.getResponseBody()) {
+            body.write("{\"Stats\": {\"runtime\": {\"started\": \"today\"}}}".getBytes(UTF_8));
+          }
+        });
+    otherPort.start();
+    try {
+      ApiClient client = new ApiClient("127.0.0.1:1", "", "", /* stale= */ false, null);
+      AgentProcess agent = new AgentProcess(client, "discovery", systemd("active", "server"));
+      assertTrue(agent.answers());
+      assertEquals("http://127.0.0.1:" + otherPort.getAddress().getPort(), client.address());
+      assertEquals("today", agent.run());
+    } finally {
+      otherPort.stop(0);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "failed, 'server, no leader; 0 services, 0 checks'",
+    "activating, ''",
+    "active, 'client, led by 10.0.0.2:8300; 1 service, 0 checks'",
+  })
+  void stoppedServersAndClientAgentsAreRestarted(String state, String status) throws IOException {
+    unreachable(state, status).start(/* safe= */ true);
+    assertTrue(Files.exists(restarted()));
+  }
+}

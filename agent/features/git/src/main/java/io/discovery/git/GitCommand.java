@@ -1,0 +1,281 @@
+package io.discovery.git;
+
+import io.discovery.catalog.ShellWords;
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.Columns;
+import io.discovery.command.JsonValues;
+import io.discovery.command.Response;
+import io.discovery.command.TerminalText;
+import io.discovery.command.Verb;
+import io.discovery.document.Value;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code git}: the Git sources of the key/value store. */
+@Command(
+    name = "git",
+    description = "Shows and controls the Git repositories from which keys are written.",
+    subcommands = {
+      GitCommand.Accept.class,
+      GitCommand.Diff.class,
+      GitCommand.Forget.class,
+      GitCommand.Reset.class,
+      GitCommand.Status.class,
+      GitCommand.Sync.class
+    })
+public final class GitCommand extends Verb {
+  /** Longer than a server waits for the leader's fetch. */
+  static final Duration TIMEOUT = Duration.ofMinutes(6);
+
+  private static final int SHORT_ID = 12;
+
+  @Override
+  protected void run() {
+    throw usageError("Name a subcommand: accept, diff, forget, reset, status or sync.");
+  }
+
+  /** The beginning of the id in the member {@code Commit}. */
+  static String commit(Value of) {
+    String id = JsonValues.text(of, "Commit");
+    return id.substring(0, Math.min(id.length(), SHORT_ID));
+  }
+
+  /** What all subcommands have. */
+  abstract static class Subcommand extends ApiVerb {
+
+    @Override
+    protected ApiClient client() {
+      return super.client().withReadTimeout(TIMEOUT);
+    }
+
+    List<Value> sources() {
+      return JsonValues.items(client().get("/v1/git/status").json());
+    }
+
+    /** The given names; if there are none, those of all sources. */
+    List<String> namesOrAll(List<String> given) {
+      List<String> names =
+          given.isEmpty()
+              ? sources().stream().map(each -> JsonValues.text(each, "Name")).toList()
+              : given;
+      if (names.isEmpty()) {
+        throw new ApiException(
+            "No Git source is visible: add git_sync to the configuration of the servers.");
+      }
+      return names;
+    }
+
+    /** Lets the leader fetch, and prints the result. Returns whether it succeeded. */
+    boolean fetch(String path) {
+      Response answer = client().send("PUT", path);
+      if (answer.status() != 200) {
+        warn(answer.status() == 409 ? answer.text() : String.valueOf(answer.refusal()));
+        return false;
+      }
+      Value source = answer.json();
+      show(
+          "%s is at commit %s (%s), %s keys"
+              .formatted(
+                  JsonValues.text(source, "Name"),
+                  commit(source),
+                  JsonValues.text(source, "Subject"),
+                  JsonValues.text(source, "Keys")));
+      return true;
+    }
+  }
+
+  @Command(
+      name = "status",
+      description = {
+        "Shows each source with its commit, its problem and its edited keys.",
+        "The exit status is 1 if a source has a problem or edited keys."
+      })
+  static final class Status extends Subcommand {
+    @Override
+    protected void run() {
+      Columns table = new Columns("Name", "Prefix", "Commit", "Time", "Keys", "Edited", "State");
+      List<String> findings = new ArrayList<>();
+      for (Value each : sources()) {
+        Value problem =
+            JsonValues.member(each, "Problem") instanceof Value.Obj found ? found : null;
+        table.row(
+            JsonValues.text(each, "Name"),
+            JsonValues.text(each, "Prefix"),
+            commit(each),
+            JsonValues.text(each, "Time"),
+            JsonValues.text(each, "Keys"),
+            JsonValues.text(each, "EditedKeys"),
+            state(each, problem));
+        addFindings(each, problem, findings);
+      }
+      table.print(out());
+      findings.forEach(each -> out().println("\n" + TerminalText.of(each)));
+      failIf(!findings.isEmpty());
+    }
+
+    private static String state(Value source, @Nullable Value problem) {
+      if (problem == null) {
+        return commit(source).isEmpty() ? "not fetched yet" : "up to date";
+      }
+      String kind = JsonValues.text(problem, "Kind");
+      return kind.equals("waiting") ? "waits for accept" : "blocked: " + kind;
+    }
+
+    private static void addFindings(Value source, @Nullable Value problem, List<String> findings) {
+      String name = JsonValues.text(source, "Name");
+      if (problem != null) {
+        String commit = commit(problem).isEmpty() ? "" : ", commit " + commit(problem);
+        String since =
+            JsonValues.text(problem, "Since").isEmpty()
+                ? ""
+                : ", since " + JsonValues.text(problem, "Since");
+        findings.add(name + commit + since + ": " + JsonValues.text(problem, "Text"));
+      }
+      List<String> edited =
+          JsonValues.items(JsonValues.member(source, "Edited")).stream()
+              .map(JsonValues::text)
+              .toList();
+      if (!edited.isEmpty()) {
+        findings.add(
+            "%s has keys that were edited by hand; commit the change, or run %s:\n  %s"
+                .formatted(
+                    name,
+                    ShellWords.of("discovery", "git", "reset", name),
+                    String.join("\n  ", edited)));
+      }
+    }
+  }
+
+  @Command(
+      name = "sync",
+      description = "Fetches now, and waits until the newest commit is in effect.")
+  static final class Sync extends Subcommand {
+    @Parameters(paramLabel = "NAME", description = "The sources. Default: all.")
+    private List<String> names = new ArrayList<>();
+
+    @Override
+    protected void run() {
+      boolean all = true;
+      for (String name : namesOrAll(names)) {
+        all &= fetch("/v1/git/sync/" + ApiClient.encodePath(name));
+      }
+      failIf(!all);
+    }
+  }
+
+  @Command(
+      name = "accept",
+      description =
+          "Applies a commit that waits because it deletes many keys, overwrites keys of others, or"
+              + " follows a force push.")
+  static final class Accept extends Subcommand {
+    @Parameters(index = "0", paramLabel = "COMMIT", description = "At least 7 digits of its id.")
+    private String commit = "";
+
+    @Parameters(
+        index = "1..*",
+        paramLabel = "NAME",
+        description = "The sources. Default: all in which that commit waits.")
+    private List<String> names = new ArrayList<>();
+
+    @Override
+    protected void run() {
+      List<String> chosen = names.isEmpty() ? waiting() : names;
+      if (chosen.isEmpty()) {
+        throw new ApiException(
+            "No source waits with commit "
+                + commit
+                + ": discovery git status shows the commits that wait.");
+      }
+      boolean all = true;
+      for (String name : chosen) {
+        all &=
+            fetch(
+                "/v1/git/accept/"
+                    + ApiClient.encodePath(name)
+                    + "?commit="
+                    + ApiClient.encode(commit));
+      }
+      failIf(!all);
+    }
+
+    private List<String> waiting() {
+      return sources().stream()
+          .filter(
+              each ->
+                  JsonValues.member(each, "Problem") instanceof Value.Obj problem
+                      && JsonValues.text(problem, "Commit")
+                          .startsWith(commit.toLowerCase(Locale.ROOT)))
+          .map(each -> JsonValues.text(each, "Name"))
+          .toList();
+    }
+  }
+
+  @Command(
+      name = "diff",
+      description = "Fetches now, and lists the keys that the newest commit would change.")
+  static final class Diff extends Subcommand {
+    @Parameters(paramLabel = "NAME", description = "The sources. Default: all.")
+    private List<String> names = new ArrayList<>();
+
+    @Override
+    protected void run() {
+      for (String name : namesOrAll(names)) {
+        Value plan = client().get("/v1/git/diff/" + ApiClient.encodePath(name)).json();
+        List<Value> changes = JsonValues.items(JsonValues.member(plan, "Changes"));
+        int total = Integer.parseInt(JsonValues.text(plan, "Total"));
+        show(
+            "%s: commit %s by %s (%s) changes %d keys"
+                .formatted(
+                    name,
+                    commit(plan),
+                    JsonValues.text(plan, "Author"),
+                    JsonValues.text(plan, "Subject"),
+                    total));
+        Columns table = Columns.plain();
+        changes.forEach(
+            each -> table.row(JsonValues.text(each, "Action"), JsonValues.text(each, "Key")));
+        table.print(out());
+        if (total > changes.size()) {
+          out().println("and " + (total - changes.size()) + " more");
+        }
+      }
+    }
+  }
+
+  @Command(
+      name = "reset",
+      description = "Gives the keys that were edited by hand their values from Git again.")
+  static final class Reset extends Subcommand {
+    @Parameters(paramLabel = "NAME", description = "The source.")
+    private String name = "";
+
+    @Override
+    protected void run() {
+      var _ = client().put("/v1/git/reset/" + ApiClient.encodePath(name));
+      out().println("The keys of " + name + " have their values from Git.");
+    }
+  }
+
+  @Command(
+      name = "forget",
+      description =
+          "Removes a source that is no longer configured. Its keys stay, as ordinary keys.")
+  static final class Forget extends Subcommand {
+    @Parameters(paramLabel = "NAME", description = "The source.")
+    private String name = "";
+
+    @Override
+    protected void run() {
+      Response answer = client().delete("/v1/git/source/" + ApiClient.encodePath(name));
+      out().println("The source " + name + " is removed; its keys stay.");
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.discovery.notify;
+
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.Arguments;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ack}. */
+@Command(
+    name = "ack",
+    description = "Acknowledges a failure: no further notification follows until it has recovered.")
+public final class AckCommand extends ApiVerb {
+
+  @Option(
+      names = "-reason",
+      required = true,
+      paramLabel = "<text>",
+      description = "What is being done; discovery why shows it.")
+  private String reason = "";
+
+  @Option(
+      names = "-author",
+      paramLabel = "<name>",
+      description = "Default: the user who runs the command.")
+  private String author = Arguments.user();
+
+  @Parameters(paramLabel = "NAME", description = "The service or machine.")
+  private String name = "";
+
+  /** Operators often add options after the only argument. */
+  @Override
+  protected void configure(CommandLine parser) {
+    parser.setStopAtPositional(false);
+  }
+
+  @Override
+  protected void run() {
+    var _ =
+        client()
+            .put(
+                "/v1/notify/ack/"
+                    + ApiClient.encode(name)
+                    + "?reason="
+                    + ApiClient.encode(reason)
+                    + "&author="
+                    + ApiClient.encode(author));
+    out().println(name + " is acknowledged until it recovers.");
+  }
+}

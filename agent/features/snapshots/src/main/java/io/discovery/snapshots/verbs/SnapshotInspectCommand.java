@@ -1,0 +1,87 @@
+package io.discovery.snapshots.verbs;
+
+import io.discovery.command.ApiException;
+import io.discovery.command.FormatOption;
+import io.discovery.command.JsonValues;
+import io.discovery.command.Verb;
+import io.discovery.os.FileFailure;
+import io.discovery.snapshots.archive.Archive;
+import io.discovery.snapshots.archive.ArchiveCorruption;
+import io.discovery.snapshots.archive.ArchiveMeta;
+import io.discovery.snapshots.archive.ArchiveOrigin;
+import io.discovery.snapshots.archive.ArchiveReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code snapshot inspect}. */
+@Command(
+    name = "inspect",
+    description = {
+      "Verifies a snapshot file and prints its metadata.",
+      "Needs no agent. Also reads snapshots of Consul."
+    })
+final class SnapshotInspectCommand extends Verb {
+  @Mixin private FormatOption format;
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "FILE",
+      hideParamSyntax = true,
+      description = "Snapshot file to verify.")
+  private List<String> arguments = new ArrayList<>();
+
+  @Override
+  protected void run() {
+    Path file = SnapshotCommand.file(arguments);
+    Archive archive;
+    try (InputStream in = Files.newInputStream(file)) {
+      archive = ArchiveReader.read(in, ArchiveReader.State.IGNORED);
+    } catch (ArchiveCorruption e) {
+      throw new ApiException("Error verifying snapshot: " + e.getMessage());
+    } catch (IOException e) {
+      throw cannotOpen(e);
+    }
+    ArchiveMeta meta = archive.meta();
+    if (format.isJson()) {
+      out().println(json(meta));
+    } else {
+      // The format is that of Consul, with its empty line at the end.
+      out().println("ID           " + meta.id());
+      out().println("Size         " + meta.size());
+      out().println("Index        " + Long.toUnsignedString(meta.index()));
+      out().println("Term         " + Long.toUnsignedString(meta.term()));
+      out().println("Version      " + meta.version());
+      out().println();
+    }
+    if (archive.origin() != ArchiveOrigin.DISCOVERY) {
+      err().println("This snapshot cannot be restored here: " + archive.origin().refusal());
+    }
+  }
+
+  private static String json(ArchiveMeta meta) {
+    return JsonValues.text(
+        out -> {
+          out.writeStartObject();
+          out.writeObjectFieldStart("Meta");
+          out.writeStringField("ID", meta.id());
+          out.writeNumberField("Size", meta.size());
+          out.writeNumberField("Index", meta.index());
+          out.writeNumberField("Term", meta.term());
+          out.writeNumberField("Version", meta.version());
+          out.writeEndObject();
+          out.writeEndObject();
+        });
+  }
+
+  /** The file does not exist or cannot be read. */
+  static ApiException cannotOpen(IOException e) {
+    return new ApiException("Error opening snapshot file: " + FileFailure.why(e));
+  }
+}

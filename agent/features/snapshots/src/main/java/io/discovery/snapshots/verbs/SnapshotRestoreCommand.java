@@ -1,0 +1,78 @@
+package io.discovery.snapshots.verbs;
+
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.Response;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code snapshot restore}. */
+@Command(
+    name = "restore",
+    description = {
+      "Replaces the cluster's data by that of a snapshot. Everything written after the snapshot was"
+          + " saved is lost.",
+      "The snapshot is a local file, or a name that \"discovery snapshot list\" shows.",
+      "A damaged snapshot is refused and changes nothing."
+    })
+final class SnapshotRestoreCommand extends ApiVerb {
+  /** Every server writes all of the data to its log before the response. */
+  private static final Duration READ_TIMEOUT = Duration.ofMinutes(10);
+
+  private static final int OK = 200;
+  private static final int NOT_FOUND = 404;
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "FILE|NAME",
+      hideParamSyntax = true,
+      description = "Snapshot to restore.")
+  private List<String> arguments = new ArrayList<>();
+
+  @Override
+  protected void run() {
+    Path file = SnapshotCommand.file(arguments);
+    if (file.getNameCount() == 1 && !file.isAbsolute() && Files.notExists(file)) {
+      restore(client(), file.toString());
+    } else {
+      try (InputStream in = Files.newInputStream(file)) {
+        restore(client(), in, Files.size(file));
+      } catch (IOException e) {
+        throw SnapshotInspectCommand.cannotOpen(e);
+      }
+    }
+    out().println("Restored snapshot");
+  }
+
+  /** Restores an automatic snapshot of a server. */
+  private static void restore(ApiClient client, String name) {
+    Response answer =
+        client
+            .withReadTimeout(READ_TIMEOUT)
+            .send("PUT", "/v1/snapshot/restore/" + ApiClient.encode(name));
+    if (answer.status() == NOT_FOUND) {
+      throw new ApiException(
+          "Error restoring snapshot: there is no file %s here, and %s"
+              .formatted(name, answer.text().strip()));
+    }
+    if (answer.status() != OK) {
+      throw new ApiException("Error restoring snapshot: " + answer.refusal());
+    }
+  }
+
+  private static void restore(ApiClient client, InputStream in, long length) {
+    try {
+      client.withReadTimeout(READ_TIMEOUT).upload("/v1/snapshot", in, length);
+    } catch (ApiException e) {
+      throw new ApiException("Error restoring snapshot: " + e.getMessage());
+    }
+  }
+}

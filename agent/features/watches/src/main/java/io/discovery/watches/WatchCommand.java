@@ -1,0 +1,154 @@
+package io.discovery.watches;
+
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.Handler;
+import io.discovery.command.Response;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code watch}: runs a command whenever a part of the cluster's data changes. */
+@Command(
+    name = "watch",
+    description = {
+      "Runs a command whenever data of the cluster changes.",
+      "The command gets the new data as JSON on standard input and the index in CONSUL_INDEX.",
+      "Without a command, prints the current data and exits."
+    })
+public final class WatchCommand extends ApiVerb {
+  @Mixin private Handler handler;
+
+  @Option(
+      names = "-type",
+      paramLabel = "<type>",
+      description = "What to watch: key, keyprefix, services, nodes, service, checks or event.")
+  private String type = "";
+
+  @Option(names = "-key", paramLabel = "<key>", description = "For type key: the key.")
+  private @Nullable String key;
+
+  @Option(
+      names = "-prefix",
+      paramLabel = "<prefix>",
+      description = "For type keyprefix: the prefix.")
+  private @Nullable String prefix;
+
+  @Option(
+      names = "-service",
+      paramLabel = "<name>",
+      description =
+          "For type service: the name of the service; for type checks: only checks of this"
+              + " service.")
+  private @Nullable String service;
+
+  @Option(
+      names = "-tag",
+      paramLabel = "<tag>",
+      description = "For type service: only instances with this tag; may be repeated.")
+  private List<String> tags = new ArrayList<>();
+
+  @Option(
+      names = "-passingonly",
+      paramLabel = "<bool>",
+      description = "For type service: only healthy instances.")
+  private @Nullable String passingOnly;
+
+  @Option(
+      names = "-state",
+      paramLabel = "<state>",
+      description = "For type checks: only checks in this state.")
+  private @Nullable String state;
+
+  @Option(
+      names = "-name",
+      paramLabel = "<name>",
+      description = "For type event: only events with this name.")
+  private @Nullable String name;
+
+  @Parameters(arity = "0..*", paramLabel = "COMMAND")
+  private List<String> command = new ArrayList<>();
+
+  @Override
+  protected void run() throws InterruptedException {
+    WatchQuery query = query();
+    if (command.isEmpty()) {
+      print(query, client().send("GET", query.with("pretty=")));
+      return;
+    }
+    // The watched data may not change for hours.
+    ApiClient client = client().withReadTimeout(Duration.ZERO);
+    ChangeDetector changes = new ChangeDetector(query.type(), "");
+    while (true) {
+      Response now = client.send("GET", query.since(changes.index(), "10m")).okOr(404);
+      String change = changes.seen(now.index(), query.shown(now.status(), now.body()));
+      if (change != null) {
+        run(change, now.index());
+        changes.handled();
+      }
+    }
+  }
+
+  private WatchQuery query() {
+    Map<String, List<String>> given = new TreeMap<>();
+    putParameter(given, "key", key);
+    putParameter(given, "prefix", prefix);
+    putParameter(given, "service", service);
+    putParameter(given, "passingonly", "true".equals(passingOnly) ? passingOnly : null);
+    putParameter(given, "state", state);
+    putParameter(given, "name", name);
+    given.put("tag", tags);
+    try {
+      return WatchQuery.of(type, given);
+    } catch (WatchQuery.InvalidWatch e) {
+      throw usageError(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static void putParameter(
+      Map<String, List<String>> given, String name, @Nullable String value) {
+    given.put(name, value == null ? List.of() : List.of(value));
+  }
+
+  private void print(WatchQuery query, Response answer) {
+    String shown = query.shown(answer.okOr(404).status(), answer.body());
+    // The API returns a key as a list with one entry; as in Consul, only the entry is printed.
+    String text = query.type() == WatchQuery.Type.KEY ? shown.replace("\n    ", "\n") : shown;
+    out().println(text);
+  }
+
+  private void run(String change, long index) throws InterruptedException {
+    ProcessBuilder builder = handler.of(command);
+    builder.redirectInput(ProcessBuilder.Redirect.PIPE);
+    builder.environment().put("CONSUL_INDEX", Long.toUnsignedString(index));
+    try {
+      Process process = builder.start();
+      writeInput(change, process);
+      int status = process.waitFor();
+      if (status != 0) {
+        throw new ApiException("Error executing handler: exit status " + status);
+      }
+    } catch (IOException e) {
+      throw new ApiException("Error executing handler: " + e.getMessage());
+    }
+  }
+
+  private static void writeInput(String change, Process process) {
+    try (OutputStream in = process.getOutputStream()) {
+      in.write((change + "\n").getBytes(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      // The command need not read its input.
+    }
+  }
+}
