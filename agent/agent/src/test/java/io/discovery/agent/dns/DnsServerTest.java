@@ -67,7 +67,7 @@ class DnsServerTest {
     }
   }
 
-  private final DnsCatalog catalog = DnsCatalog.complete(() -> snapshot.registry());
+  private final DnsCatalog catalog = new CompleteCatalog(() -> snapshot.registry());
 
   private DnsServer server(int port, String... addresses) {
     List<InetAddress> all = new ArrayList<>();

@@ -127,7 +127,7 @@ class FetchedNamesTest {
     Registry remoteRegistry = webAt(address);
     String[] part = address.split("\\.", -1);
     String name = part[3] + "." + part[2] + "." + part[1] + "." + part[0] + ".in-addr.arpa";
-    try (DnsServer remote = started(DnsCatalog.complete(() -> remoteRegistry));
+    try (DnsServer remote = started(new CompleteCatalog(() -> remoteRegistry));
         DnsServer local =
             started(new Fetching(webAt("10.0.0.1")), remote.udpAddresses().getFirst())) {
       byte[] answer = Wire.overUdp(local.udpAddresses().getFirst(), Wire.reverseQuery(7, name));

@@ -68,7 +68,7 @@ class ForwarderTest {
             vertx,
             List.of(LOOPBACK),
             Ports.free(),
-            DnsCatalog.complete(() -> registry),
+            new CompleteCatalog(() -> registry),
             new DnsSettings("home", domain, "", "consul", false, ServiceTtls.of(1), 1, 1),
             List.of(others));
     server.start();

@@ -40,7 +40,7 @@ final class StandaloneDnsServer {
             Vertx.vertx(),
             addresses,
             Integer.parseInt(args[0]),
-            DnsCatalog.complete(() -> registry),
+            new CompleteCatalog(() -> registry),
             DnsSettings.of("home"),
             List.of());
     server.start();

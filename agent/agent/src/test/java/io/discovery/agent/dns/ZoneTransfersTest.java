@@ -49,7 +49,7 @@ class ZoneTransfersTest {
   private final Vertx vertx = Vertx.vertx();
   private final DatagramSocket secondary = new DatagramSocket(0, LOOPBACK);
   private volatile Snapshot snapshot = Snapshot.EMPTY;
-  private final DnsCatalog catalog = DnsCatalog.complete(() -> snapshot.registry());
+  private final DnsCatalog catalog = new CompleteCatalog(() -> snapshot.registry());
   private final DnsServer server =
       new DnsServer(vertx, List.of(LOOPBACK), 0, catalog, DnsSettings.of("home"), List.of());
 
