@@ -101,10 +101,10 @@ final class CompareCommand extends ApiVerb {
       if (!lines.isEmpty()) {
         differing++;
         show(each.title());
-        lines.forEach(line -> out().println("  " + TerminalText.of(line)));
+        lines.forEach(line -> println("  " + TerminalText.of(line)));
       }
     }
-    comparison.truncated().forEach(each -> out().println(each + " is too long to be compared."));
+    comparison.truncated().forEach(each -> println(each + " is too long to be compared."));
     for (String name : comparison.refusedNames()) {
       show("Consul's API cannot be asked for the service " + name + "; it is not compared.");
     }

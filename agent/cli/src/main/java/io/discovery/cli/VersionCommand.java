@@ -25,22 +25,21 @@ final class VersionCommand extends Verb {
   @Override
   protected void run() {
     if (format.isJson()) {
-      out()
-          .println(
-              JsonValues.text(
-                  json -> {
-                    json.writeStartObject();
-                    json.writeStringField("Version", Version.CURRENT);
-                    json.writeStringField("Revision", "");
-                    json.writeStringField("Prerelease", "");
-                    json.writeEndObject();
-                  }));
+      println(
+          JsonValues.text(
+              json -> {
+                json.writeStartObject();
+                json.writeStringField("Version", Version.CURRENT);
+                json.writeStringField("Revision", "");
+                json.writeStringField("Prerelease", "");
+                json.writeEndObject();
+              }));
       return;
     }
-    out().println("discovery v" + Version.CURRENT);
+    println("discovery v" + Version.CURRENT);
     if (verbose) {
-      out().println("Runtime    " + Runtime.version());
-      out().println("AOT cache  " + (aotCacheInUse() ? "in use" : "not in use"));
+      println("Runtime    " + Runtime.version());
+      println("AOT cache  " + (aotCacheInUse() ? "in use" : "not in use"));
     }
   }
 

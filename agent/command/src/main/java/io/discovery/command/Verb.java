@@ -57,6 +57,10 @@ public abstract class Verb implements Callable<Integer> {
     return spec.commandLine().getErr();
   }
 
+  protected final void println(String line) {
+    out().println(line);
+  }
+
   /** Prints a line that may contain text of other programs, see {@link TerminalText}. */
   protected final void show(String line) {
     out().println(TerminalText.of(line));

@@ -79,7 +79,7 @@ public final class AclCommand {
           .put(
               "/v1/agent/token/" + kind,
               JsonValues.write(new AclBody().text("Token", text(token).strip()).value()));
-      out().println("ACL token \"" + type + "\" set successfully");
+      println("ACL token \"" + type + "\" set successfully");
     }
   }
 

@@ -103,7 +103,7 @@ enum AclKind {
   }
 
   void delete(ApiClient client, String id, PrintWriter out) {
-    Response answer = client.delete(path(id));
+    client.delete(path(id));
     out.println(label + " \"" + id + "\" deleted successfully");
   }
 

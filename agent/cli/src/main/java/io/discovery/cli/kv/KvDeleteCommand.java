@@ -39,10 +39,7 @@ final class KvDeleteCommand extends ApiVerb {
     if (!answer.isTrue()) {
       throw new ApiException("Error! Did not delete key " + name + ": CAS failed");
     }
-    out()
-        .println(
-            recurse
-                ? "Success! Deleted keys with prefix: " + name
-                : "Success! Deleted key: " + name);
+    println(
+        recurse ? "Success! Deleted keys with prefix: " + name : "Success! Deleted key: " + name);
   }
 }

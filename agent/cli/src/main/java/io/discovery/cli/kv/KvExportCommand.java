@@ -31,7 +31,7 @@ final class KvExportCommand extends ApiVerb {
             ? List.of()
             : JsonValues.items(answer.json()).stream().map(KvExportCommand::entry).toList();
     String text = entries.isEmpty() ? "[]" : "[\n" + String.join(",\n", entries) + "\n]";
-    out().println(text);
+    println(text);
   }
 
   private static String entry(Value of) {

@@ -62,7 +62,7 @@ final class KvGetCommand extends ApiVerb {
     answer.ok();
     Value found = answer.json();
     if (keys) {
-      JsonValues.items(found).forEach(item -> out().println(JsonValues.text(item)));
+      JsonValues.items(found).forEach(item -> println(JsonValues.text(item)));
       return;
     }
     boolean first = true;

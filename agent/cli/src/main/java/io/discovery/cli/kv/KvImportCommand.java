@@ -40,7 +40,7 @@ final class KvImportCommand extends ApiVerb {
       String path =
           "/v1/kv/" + ApiClient.encodePath(each.key()) + "?flags=" + ApiClient.encode(each.flags());
       client().put(path, each.value());
-      out().println("Imported: " + each.key());
+      println("Imported: " + each.key());
     }
   }
 

@@ -84,7 +84,7 @@ final class KvPutCommand extends ApiVerb {
     }
     String done =
         acquire ? "Lock acquired on: " : release ? "Lock released on: " : "Data written to: ";
-    out().println("Success! " + done + name);
+    println("Success! " + done + name);
   }
 
   private String refused(String name, String answer) {

@@ -118,7 +118,7 @@ public final class LockCommand extends ApiVerb {
 
   private void printStep(String step) {
     if (verbose) {
-      out().println(step);
+      println(step);
     }
   }
 

@@ -57,16 +57,9 @@ public final class EventCommand extends ApiVerb {
       throw usageError("Only one payload is allowed; quote it if it contains spaces.");
     }
     String path =
-        "/v1/event/fire/"
-            + ApiClient.encode(name)
-            + "?node="
-            + ApiClient.encode(node)
-            + "&service="
-            + ApiClient.encode(service)
-            + "&tag="
-            + ApiClient.encode(tag);
+        ApiClient.path("/v1/event/fire/{}?node={}&service={}&tag={}", name, node, service, tag);
     byte[] body = String.join("", payload).getBytes(StandardCharsets.UTF_8);
     String id = JsonValues.text(client().put(path, body).json(), "ID");
-    out().println("Event ID: " + id);
+    println("Event ID: " + id);
   }
 }

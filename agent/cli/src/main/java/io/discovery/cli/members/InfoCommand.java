@@ -16,10 +16,9 @@ public final class InfoCommand extends ApiVerb {
     new TreeMap<>(JsonValues.members(stats))
         .forEach(
             (area, values) -> {
-              out().println(area + ":");
+              println(area + ":");
               new TreeMap<>(JsonValues.members(values))
-                  .forEach(
-                      (name, value) -> out().println("\t" + name + " = " + JsonValues.text(value)));
+                  .forEach((name, value) -> println("\t" + name + " = " + JsonValues.text(value)));
             });
   }
 }

@@ -50,6 +50,6 @@ public final class JoinCommand extends ApiVerb {
     if (joined == 0) {
       throw new ApiException("Failed to join any nodes.");
     }
-    out().println("Successfully joined cluster by contacting " + joined + " nodes.");
+    println("Successfully joined cluster by contacting " + joined + " nodes.");
   }
 }

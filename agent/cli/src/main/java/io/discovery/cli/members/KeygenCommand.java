@@ -15,6 +15,6 @@ public final class KeygenCommand extends Verb {
   protected void run() {
     byte[] key = new byte[BYTES];
     new SecureRandom().nextBytes(key);
-    out().println(Base64.getEncoder().encodeToString(key));
+    println(Base64.getEncoder().encodeToString(key));
   }
 }

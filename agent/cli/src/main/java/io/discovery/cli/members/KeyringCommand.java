@@ -108,7 +108,7 @@ public final class KeyringCommand extends ApiVerb {
   }
 
   private void rotate() {
-    out().println("==> Rotating gossip encryption key...");
+    println("==> Rotating gossip encryption key...");
     out().flush();
     Deadline deadline = new Deadline(ROTATION_TIMEOUT);
     Response answer;
@@ -122,7 +122,7 @@ public final class KeyringCommand extends ApiVerb {
                 + " leader.");
       }
     } while (answer.status() == 409);
-    out().println("The new key is in use, and the old one is no longer accepted.");
+    println("The new key is in use, and the old one is no longer accepted.");
   }
 
   private void change(String doing, String method, String query, String text) {
@@ -132,28 +132,27 @@ public final class KeyringCommand extends ApiVerb {
     } catch (IllegalArgumentException e) {
       throw new ApiException("This key is not valid: " + e.getMessage());
     }
-    out().println("==> " + doing + "...");
+    println("==> " + doing + "...");
     byte[] body = "{\"Key\": \"%s\"}".formatted(key.base64()).getBytes(StandardCharsets.UTF_8);
-    Response answer = client().send(method, PATH + query, body).ok();
+    client().send(method, PATH + query, body).ok();
   }
 
   private void list(String query, String which) {
-    out().println("==> Gathering installed encryption keys...");
+    println("==> Gathering installed encryption keys...");
     for (Value pool : JsonValues.items(client().get(PATH + query).json())) {
       boolean wan = JsonValues.text(pool, "WAN").equals("true");
       out().println();
-      out().println(wan ? "WAN:" : JsonValues.text(pool, "Datacenter") + " (LAN):");
+      println(wan ? "WAN:" : JsonValues.text(pool, "Datacenter") + " (LAN):");
       if (JsonValues.text(pool, "Managed").equals("true")) {
-        out().println("  The servers manage the keys. These are their SHA-256 fingerprints:");
+        println("  The servers manage the keys. These are their SHA-256 fingerprints:");
       }
       new TreeMap<>(JsonValues.members(JsonValues.member(pool, "Messages")))
-          .forEach(
-              (node, message) -> out().println("  ===> " + node + ": " + JsonValues.text(message)));
+          .forEach((node, message) -> println("  ===> " + node + ": " + JsonValues.text(message)));
       String members = JsonValues.text(pool, "NumNodes");
       new TreeMap<>(JsonValues.members(JsonValues.member(pool, which)))
           .forEach(
               (key, holders) ->
-                  out().println("  %s [%s/%s]".formatted(key, JsonValues.text(holders), members)));
+                  println("  %s [%s/%s]".formatted(key, JsonValues.text(holders), members)));
     }
   }
 }

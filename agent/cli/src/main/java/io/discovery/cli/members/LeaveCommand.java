@@ -14,6 +14,6 @@ public final class LeaveCommand extends ApiVerb {
   @Override
   protected void run() {
     client().put("/v1/agent/leave" + (force ? "?force" : ""));
-    out().println("Graceful leave complete");
+    println("Graceful leave complete");
   }
 }

@@ -17,7 +17,7 @@ public final class ReloadCommand extends ApiVerb {
   @Override
   protected void run() {
     String quarantined = client().put("/v1/agent/reload").text();
-    out().println("Configuration reload triggered");
+    println("Configuration reload triggered");
     if (!quarantined.isEmpty()) {
       err().println(quarantined);
     }

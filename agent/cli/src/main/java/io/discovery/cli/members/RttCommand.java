@@ -40,14 +40,13 @@ public final class RttCommand extends ApiVerb {
     String second = nodes.size() > 1 ? nodes.getLast() : nodeOf(client());
     List<Value> known = JsonValues.items(client().get("/v1/coordinate/nodes").json());
     long nanos = CoordinateSpace.nanosBetween(coordinate(known, first), coordinate(known, second));
-    out()
-        .println(
-            String.format(
-                Locale.ROOT,
-                "Estimated %s <-> %s rtt: %.3f ms (using LAN coordinates)",
-                first,
-                second,
-                nanos / NANOS_PER_MILLI));
+    println(
+        String.format(
+            Locale.ROOT,
+            "Estimated %s <-> %s rtt: %.3f ms (using LAN coordinates)",
+            first,
+            second,
+            nanos / NANOS_PER_MILLI));
   }
 
   private static String nodeOf(ApiClient client) {

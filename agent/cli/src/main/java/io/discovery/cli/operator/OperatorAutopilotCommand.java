@@ -40,7 +40,7 @@ final class OperatorAutopilotCommand extends VerbGroup {
               "MaxTrailingLogs",
               "MinQuorum",
               "ServerStabilizationTime")) {
-        out().println(name + " = " + JsonValues.text(config, name));
+        println(name + " = " + JsonValues.text(config, name));
       }
     }
   }
@@ -104,7 +104,7 @@ final class OperatorAutopilotCommand extends VerbGroup {
         throw new ApiException(
             "Not updated: the configuration was changed at the same time. Run the command again.");
       }
-      out().println("Configuration updated!");
+      println("Configuration updated!");
     }
 
     private void add(List<String> changes, String name, @Nullable Object value) {

@@ -42,7 +42,7 @@ final class OperatorDatacentersCommand extends ApiVerb {
   private void list() {
     List<Value> all = JsonValues.items(client().get(PATH).json());
     if (all.isEmpty()) {
-      out().println("No other datacenter is known.");
+      println("No other datacenter is known.");
       return;
     }
     Columns table = new Columns("Datacenter", "State", "Connected", "RTT", "Topics", "Age");
@@ -84,11 +84,10 @@ final class OperatorDatacentersCommand extends ApiVerb {
         JsonValues.items(JsonValues.member(result, "Unconfirmed")).stream()
             .map(JsonValues::text)
             .toList();
-    out()
-        .println(
-            is(result, "Known")
-                ? "Removed datacenter " + remove + "."
-                : "This server knew no datacenter " + remove + ".");
+    println(
+        is(result, "Known")
+            ? "Removed datacenter " + remove + "."
+            : "This server knew no datacenter " + remove + ".");
     if (!unconfirmed.isEmpty()) {
       throw new ApiException(
           "These servers did not answer: "

@@ -4,7 +4,6 @@ import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
 import io.discovery.command.JsonValues;
-import io.discovery.command.Response;
 import io.discovery.command.VerbGroup;
 import io.discovery.document.Value;
 import picocli.CommandLine.Command;
@@ -60,12 +59,11 @@ final class OperatorRaftCommand extends VerbGroup {
       }
       String query =
           id.isEmpty() ? "address=" + ApiClient.encode(address) : "id=" + ApiClient.encode(id);
-      Response answer = client().delete("/v1/operator/raft/peer?" + query);
-      out()
-          .println(
-              id.isEmpty()
-                  ? "Removed peer with address \"" + address + "\""
-                  : "Removed peer with id \"" + id + "\"");
+      client().delete("/v1/operator/raft/peer?" + query);
+      println(
+          id.isEmpty()
+              ? "Removed peer with address \"" + address + "\""
+              : "Removed peer with id \"" + id + "\"");
     }
   }
 
@@ -82,7 +80,7 @@ final class OperatorRaftCommand extends VerbGroup {
     protected void run() {
       String query = id.isEmpty() ? "" : "?id=" + ApiClient.encode(id);
       client().put("/v1/operator/raft/transfer-leader" + query);
-      out().println("Success");
+      println("Success");
     }
   }
 }

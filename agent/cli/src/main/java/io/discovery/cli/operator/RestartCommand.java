@@ -59,7 +59,7 @@ public final class RestartCommand extends ApiVerb {
     agent.requireAccess();
     if (!agent.answers()) {
       agent.start(safe);
-      out().println("The agent did not answer. It was started through systemd.");
+      println("The agent did not answer. It was started through systemd.");
       return;
     }
     agent.requireValidConfiguration();
@@ -92,11 +92,10 @@ public final class RestartCommand extends ApiVerb {
           "Restarted with the last good configuration, because the current one was refused: "
               + refused);
     }
-    out()
-        .println(
-            client().address().equals(addressBefore)
-                ? "Restarted."
-                : "Restarted. The agent now answers at " + client().address() + ".");
+    println(
+        client().address().equals(addressBefore)
+            ? "Restarted."
+            : "Restarted. The agent now answers at " + client().address() + ".");
   }
 
   private void continueInBackground(AgentProcess agent, RestartLock lock, PrintWriter out)

@@ -35,7 +35,7 @@ public final class CatalogCommand extends VerbGroup {
     @Override
     protected void run() {
       JsonValues.items(client().get("/v1/catalog/datacenters").json())
-          .forEach(name -> out().println(JsonValues.text(name)));
+          .forEach(name -> println(JsonValues.text(name)));
     }
   }
 
@@ -156,7 +156,7 @@ public final class CatalogCommand extends VerbGroup {
         services.forEach((name, itsTags) -> table.row(name, String.join(",", itsTags)));
         table.print(out());
       } else {
-        services.keySet().forEach(out()::println);
+        services.keySet().forEach(this::println);
       }
     }
 

@@ -20,6 +20,6 @@ public final class ConvertCommand extends Verb {
 
   @Override
   protected void run() {
-    out().println(JsonValues.indented(DocumentFile.read(file)));
+    println(JsonValues.indented(DocumentFile.read(file)));
   }
 }

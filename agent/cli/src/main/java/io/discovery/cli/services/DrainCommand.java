@@ -52,7 +52,7 @@ public final class DrainCommand extends ApiVerb {
       throw new ApiException(pending);
     }
     String now = disable ? "the one in its definition" : Integer.toString(weight);
-    out().println("The weight of \"" + service + "\" is now " + now);
+    println("The weight of \"" + service + "\" is now " + now);
     if (disable) {
       effect.remaining().forEach(this::warn);
     } else if (weight > 0) {

@@ -56,7 +56,7 @@ public final class MaintCommand extends ApiVerb {
             : "/v1/agent/service/maintenance/" + ApiClient.encode(service);
     client().put(path + "?enable=" + enable + (enable ? intervention.query() : ""));
     String now = "maintenance is now " + (enable ? "enabled" : "disabled");
-    out().println(service.isEmpty() ? "Node " + now : "Service " + now + " for \"" + service + '"');
+    println(service.isEmpty() ? "Node " + now : "Service " + now + " for \"" + service + '"');
     warn(
         new InterventionEffect(
             client(), new Intervention.Key(Intervention.Kind.MAINTENANCE, service)));

@@ -85,7 +85,7 @@ public final class ServicesCommand extends VerbGroup {
       boolean known = agent.send("GET", "/v1/agent/service/" + id).status() != 404;
       agent.put("/v1/agent/service/deregister/" + id);
       String result = known ? "Deregistered service: " : "Not registered with this agent: ";
-      out().println(result + service);
+      println(result + service);
     }
   }
 
@@ -143,7 +143,7 @@ public final class ServicesCommand extends VerbGroup {
 
     private void register(String service, String body) {
       client().put("/v1/agent/service/register", body);
-      out().println("Registered service: " + service);
+      println("Registered service: " + service);
     }
 
     private void writeTaggedAddresses(JsonGenerator out) throws IOException {

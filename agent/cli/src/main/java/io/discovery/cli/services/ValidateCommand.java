@@ -109,7 +109,7 @@ public final class ValidateCommand extends Verb {
     }
     failIf(!valid);
     if (valid && !quiet) {
-      out().println("Valid: " + count(services, "service") + ", " + count(checks, "check"));
+      println("Valid: " + count(services, "service") + ", " + count(checks, "check"));
     }
   }
 

@@ -55,19 +55,11 @@ public final class WhyCommand extends ApiVerb {
   @Override
   protected void run() {
     Value explanation =
-        client()
-            .get(
-                "/v1/agent/why/"
-                    + ApiClient.encode(service)
-                    + "?node="
-                    + ApiClient.encode(node)
-                    + "&tag="
-                    + ApiClient.encode(tag))
-            .json();
+        client().get(ApiClient.path("/v1/agent/why/{}?node={}&tag={}", service, node, tag)).json();
     List<Value> instances = JsonValues.items(JsonValues.member(explanation, "Instances"));
     boolean excluded = cause(explanation) != null;
     long answered = excluded ? 0 : instances.stream().filter(WhyCommand::isAnswered).count();
-    out().println(summary(JsonValues.text(explanation, "Service"), answered, instances.size()));
+    println(summary(JsonValues.text(explanation, "Service"), answered, instances.size()));
     commonCauses(out(), explanation);
     incidents(
         out(), JsonValues.text(explanation, "Service"), JsonValues.text(explanation, "Datacenter"));

@@ -116,7 +116,7 @@ public final class GitCommand extends Verb {
         addFindings(each, problem, findings);
       }
       table.print(out());
-      findings.forEach(each -> out().println("\n" + TerminalText.of(each)));
+      findings.forEach(each -> println("\n" + TerminalText.of(each)));
       failIf(!findings.isEmpty());
     }
 
@@ -244,7 +244,7 @@ public final class GitCommand extends Verb {
             each -> table.row(JsonValues.text(each, "Action"), JsonValues.text(each, "Key")));
         table.print(out());
         if (total > changes.size()) {
-          out().println("and " + (total - changes.size()) + " more");
+          println("and " + (total - changes.size()) + " more");
         }
       }
     }
@@ -259,8 +259,8 @@ public final class GitCommand extends Verb {
 
     @Override
     protected void run() {
-      var _ = client().put("/v1/git/reset/" + ApiClient.encodePath(name));
-      out().println("The keys of " + name + " have their values from Git.");
+      client().put("/v1/git/reset/" + ApiClient.encodePath(name));
+      println("The keys of " + name + " have their values from Git.");
     }
   }
 
@@ -274,8 +274,8 @@ public final class GitCommand extends Verb {
 
     @Override
     protected void run() {
-      Response answer = client().delete("/v1/git/source/" + ApiClient.encodePath(name));
-      out().println("The source " + name + " is removed; its keys stay.");
+      client().delete("/v1/git/source/" + ApiClient.encodePath(name));
+      println("The source " + name + " is removed; its keys stay.");
     }
   }
 }

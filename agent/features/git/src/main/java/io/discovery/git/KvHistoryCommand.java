@@ -50,11 +50,10 @@ public final class KvHistoryCommand extends ApiVerb {
           "No commit of the Git source " + source + " has set the key " + name + ".");
     }
     if (JsonValues.text(history, "Edited").equals("true")) {
-      out()
-          .println(
-              "The key was edited by hand since; "
-                  + ShellWords.of("discovery", "git", "reset", source)
-                  + " undoes that.\n");
+      println(
+          "The key was edited by hand since; "
+              + ShellWords.of("discovery", "git", "reset", source)
+              + " undoes that.\n");
     }
     String separator = "";
     for (Value each : versions) {
@@ -69,7 +68,7 @@ public final class KvHistoryCommand extends ApiVerb {
       separator = "\n";
     }
     if (JsonValues.text(history, "Complete").equals("false")) {
-      out().println("\nOlder commits are not shown.");
+      println("\nOlder commits are not shown.");
     }
     out().flush();
   }

@@ -38,15 +38,7 @@ public final class AckCommand extends ApiVerb {
 
   @Override
   protected void run() {
-    var _ =
-        client()
-            .put(
-                "/v1/notify/ack/"
-                    + ApiClient.encode(name)
-                    + "?reason="
-                    + ApiClient.encode(reason)
-                    + "&author="
-                    + ApiClient.encode(author));
-    out().println(name + " is acknowledged until it recovers.");
+    client().put(ApiClient.path("/v1/notify/ack/{}?reason={}&author={}", name, reason, author));
+    println(name + " is acknowledged until it recovers.");
   }
 }

@@ -47,13 +47,12 @@ public final class NotifyCommand extends ApiVerb {
     Value status = client().get("/v1/notify/status").json();
     boolean configured = JsonValues.text(status, "Configured").equals("true");
     if (!configured) {
-      out()
-          .println(
-              "Notifications are off on "
-                  + JsonValues.text(status, "Server")
-                  + ": set notify on all servers.");
+      println(
+          "Notifications are off on "
+              + JsonValues.text(status, "Server")
+              + ": set notify on all servers.");
     } else if (JsonValues.items(JsonValues.member(status, "Incidents")).isEmpty()) {
-      out().println("No incident is open.");
+      println("No incident is open.");
     }
     print(status, out());
     failIf(!configured || !JsonValues.items(JsonValues.member(status, "Failures")).isEmpty());

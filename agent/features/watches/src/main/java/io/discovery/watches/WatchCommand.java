@@ -125,7 +125,7 @@ public final class WatchCommand extends ApiVerb {
     String shown = query.shown(answer.okOr(404).status(), answer.body());
     // The API returns a key as a list with one entry; as in Consul, only the entry is printed.
     String text = query.type() == WatchQuery.Type.KEY ? shown.replace("\n    ", "\n") : shown;
-    out().println(text);
+    println(text);
   }
 
   private void run(String change, long index) throws InterruptedException {

@@ -50,14 +50,14 @@ final class SnapshotInspectCommand extends Verb {
     }
     ArchiveMeta meta = archive.meta();
     if (format.isJson()) {
-      out().println(json(meta));
+      println(json(meta));
     } else {
       // The format is that of Consul, with its empty line at the end.
-      out().println("ID           " + meta.id());
-      out().println("Size         " + meta.size());
-      out().println("Index        " + Long.toUnsignedString(meta.index()));
-      out().println("Term         " + Long.toUnsignedString(meta.term()));
-      out().println("Version      " + meta.version());
+      println("ID           " + meta.id());
+      println("Size         " + meta.size());
+      println("Index        " + Long.toUnsignedString(meta.index()));
+      println("Term         " + Long.toUnsignedString(meta.term()));
+      println("Version      " + meta.version());
       out().println();
     }
     if (archive.origin() != ArchiveOrigin.DISCOVERY) {

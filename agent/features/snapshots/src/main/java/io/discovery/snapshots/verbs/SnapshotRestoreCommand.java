@@ -49,7 +49,7 @@ final class SnapshotRestoreCommand extends ApiVerb {
         throw SnapshotInspectCommand.cannotOpen(e);
       }
     }
-    out().println("Restored snapshot");
+    println("Restored snapshot");
   }
 
   /** Restores an automatic snapshot of a server. */
