@@ -28,5 +28,13 @@
       <groupId>io.discovery</groupId>
       <artifactId>discovery-command</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-snapshots</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dnsjava</groupId>
+      <artifactId>dnsjava</artifactId>
+    </dependency>
   </dependencies>
 </project>

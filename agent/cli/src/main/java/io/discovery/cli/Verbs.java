@@ -30,6 +30,8 @@ import io.discovery.cli.services.WhyCommand;
 import io.discovery.command.Arguments;
 import io.discovery.command.RootCommand;
 import io.discovery.git.GitCommand;
+import io.discovery.migration.verbs.CompareCommand;
+import io.discovery.migration.verbs.ImportCommand;
 import io.discovery.notify.AckCommand;
 import io.discovery.notify.NotifyCommand;
 import io.discovery.snapshots.verbs.SnapshotCommand;

@@ -1,4 +1,4 @@
-package io.discovery.cli;
+package io.discovery.migration.verbs;
 
 import io.discovery.document.Value;
 import java.util.ArrayList;

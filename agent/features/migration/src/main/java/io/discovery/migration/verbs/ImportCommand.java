@@ -1,4 +1,4 @@
-package io.discovery.cli;
+package io.discovery.migration.verbs;
 
 import io.discovery.command.Verb;
 import picocli.CommandLine.Command;
@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
     name = "import",
     description = "Copies the data of a Consul cluster.",
     subcommands = ImportConsulCommand.class)
-final class ImportCommand extends Verb {
+public final class ImportCommand extends Verb {
 
   @Override
   protected void run() {

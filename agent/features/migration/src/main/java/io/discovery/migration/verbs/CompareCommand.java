@@ -1,4 +1,4 @@
-package io.discovery.cli;
+package io.discovery.migration.verbs;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
       "Exits with 1 if an answer differs. The service consul, which lists the servers, is not"
           + " compared."
     })
-final class CompareCommand extends ApiVerb {
+public final class CompareCommand extends ApiVerb {
   /** A difference must last this long; the mirror takes about a second to follow a change. */
   private static final Duration SETTLE = Duration.ofSeconds(3);
 

@@ -1,9 +1,9 @@
-package io.discovery.cli;
+package io.discovery.migration.verbs;
 
-import io.discovery.cli.ImportRun.Outcome;
 import io.discovery.command.ApiClient;
 import io.discovery.command.JsonValues;
 import io.discovery.document.Value;
+import io.discovery.migration.verbs.ImportRun.Outcome;
 import java.util.Map;
 
 /** Imports prepared queries with their ids, which clients and DNS names may contain. */

@@ -1,4 +1,4 @@
-package io.discovery.cli;
+package io.discovery.migration.verbs;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;

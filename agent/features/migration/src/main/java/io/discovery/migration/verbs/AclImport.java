@@ -1,10 +1,10 @@
-package io.discovery.cli;
+package io.discovery.migration.verbs;
 
-import io.discovery.cli.ImportRun.Outcome;
 import io.discovery.command.ApiClient;
 import io.discovery.command.JsonValues;
 import io.discovery.command.Response;
 import io.discovery.document.Value;
+import io.discovery.migration.verbs.ImportRun.Outcome;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
-package io.discovery.cli;
+package io.discovery.migration.verbs;
 
 import io.discovery.catalog.Command;
-import io.discovery.cli.ImportRun.Outcome;
 import io.discovery.command.ApiClient;
 import io.discovery.command.JsonValues;
 import io.discovery.command.Response;
 import io.discovery.document.Value;
+import io.discovery.migration.verbs.ImportRun.Outcome;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;

@@ -1,14 +1,14 @@
-package io.discovery.cli;
+package io.discovery.migration.verbs;
 
 import io.discovery.catalog.Check;
 import io.discovery.catalog.Mirrored;
-import io.discovery.cli.ImportRun.Outcome;
 import io.discovery.command.ApiClient;
 import io.discovery.command.JsonValues;
 import io.discovery.document.Durations;
 import io.discovery.document.Position;
 import io.discovery.document.Value;
 import io.discovery.localstate.CheckOutput;
+import io.discovery.migration.verbs.ImportRun.Outcome;
 import java.util.List;
 import java.util.Map;
 
