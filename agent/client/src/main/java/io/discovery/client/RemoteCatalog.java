@@ -14,13 +14,15 @@ import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.ForwardingCodec;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.forwarding.ServerState;
+import io.discovery.backend.topics.TopicFollower;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.CommandCodec;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
-import io.discovery.catalog.TopicView;
+import io.discovery.federation.CachedTopic;
 import io.discovery.federation.Reachability;
+import io.discovery.federation.Scope;
 import io.discovery.os.Failures;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.rpc.Call;
@@ -34,6 +36,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -73,10 +76,12 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   private final ServerDirectory directory;
   private final RemoteIdentities identities;
   private final ServerClient servers;
+  private final PollSender polls;
   private final TopicFollower follower;
+  private final OwnWrites writes;
   private final LeaderRetry retry = new LeaderRetry(Scheduler.SYSTEM);
   private final Context loop;
-  private final Topic own;
+  private final Topic.OfNode own;
   private final long maxStaleNanos;
   private final CompletableFuture<@Nullable Void> ready;
   private volatile Contact contact =
@@ -117,14 +122,29 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     maxStaleNanos = maxStale.toNanos();
     servers =
         new ServerClient(connections, directory, access.tokens(), RandomGenerator.getDefault());
-    follower = new TopicFollower(servers, loop, own);
+    Executor thread = task -> loop.runOnContext(_ -> task.run());
+    polls = new PollSender(servers);
+    follower = new TopicFollower(Scope.LOCAL, thread, polls, () -> contact.reachable());
+    follower.cache().pin(own);
+    writes = new OwnWrites(follower, thread, own);
+
     identities =
-        new RemoteIdentities(servers, node, access, this::lastContactMillis, follower::refresh);
+        new RemoteIdentities(servers, node, access, this::lastContactMillis, this::refresh);
     access.tokens().onChange(() -> identities.resume(true));
     ready = new CompletableFuture<>();
     directory.onChange(() -> loop.runOnContext(_ -> poll()));
     loop.runOnContext(_ -> poll());
     fetchOwnNode();
+  }
+
+  /** Requests all contents again, because this agent's permissions have changed. */
+  private void refresh() {
+    loop.runOnContext(
+        _ -> {
+          follower.cache().invalidate();
+          follower.forgetSizes();
+          follower.restart();
+        });
   }
 
   /** Requests this agent's node until a server has answered. */
@@ -197,7 +217,9 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   }
 
   private void reached(String which, ServerState serverState) {
-    if (!contact.reachable()) {
+    boolean first = !contact.reachable();
+    boolean changed = !which.equals(server);
+    if (first) {
       LOG.log(System.Logger.Level.INFO, "server reached server=" + which);
       directory.reached(which);
     }
@@ -210,10 +232,16 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
       // Another server may know the leader; if none does, this server is soon used again.
       servers.avoid(which);
     }
-    identities.resume(!which.equals(server));
-    follower.resume(!which.equals(server));
+    identities.resume(changed);
+    if (changed) {
+      polls.serverChanged();
+      follower.forgetSizes();
+    }
+    if (changed || first) {
+      follower.restart();
+    }
     server = which;
-    follower.removeUnused(true);
+    follower.evict();
     servers.closeUnused();
   }
 
@@ -234,14 +262,19 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
               + why
               + "; start a discovery agent with \"server\": true at one of these addresses");
     }
-    follower.removeUnused(false);
+    follower.evict();
   }
 
   /** Returns the data about this agent's node. */
   @Override
   public PublishedState published() {
-    Snapshot known = follower.known(own);
+    Snapshot known = known(own);
     return published(known == null ? Snapshot.EMPTY : known);
+  }
+
+  private @Nullable Snapshot known(Topic topic) {
+    CachedTopic.Content content = follower.content(topic);
+    return content == null ? null : content.view();
   }
 
   private PublishedState published(Snapshot snapshot) {
@@ -251,20 +284,18 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
 
   @Override
   public boolean canHold(List<Topic> topics) {
-    return topics.size() == 1
-        && TopicView.covers(topics.getFirst())
-        && !follower.isTooLong(topics.getFirst());
+    return topics.size() == 1 && follower.canHold(topics.getFirst());
   }
 
   @Override
   public @Nullable PublishedState published(List<Topic> topics) {
-    Snapshot known = canHold(topics) ? follower.known(topics.getFirst()) : null;
+    Snapshot known = canHold(topics) ? known(topics.getFirst()) : null;
     return known == null ? null : published(known);
   }
 
   @Override
   public CompletionStage<?> fetch(List<Topic> topics) {
-    return follower.fetch(topics.getFirst());
+    return follower.fetch((Topic.Subscribable) topics.getFirst());
   }
 
   /**
@@ -272,7 +303,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
    * data is too old.
    */
   public @Nullable Registry registry(Topic topic) {
-    Snapshot known = follower.known(topic);
+    Snapshot known = known(topic);
     Contact last = contact;
     return known == null || (!last.reachable() && System.nanoTime() - last.at() > maxStaleNanos)
         ? null
@@ -323,8 +354,8 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
         : send(command, token)
             .thenCompose(
                 applied -> {
-                  long index = follower.toLocalIndex(applied.index());
-                  return follower
+                  long index = follower.cache().toLocalIndex(applied.index());
+                  return writes
                       .awaitIndex(index)
                       .thenApply(_ -> new Applied(index, applied.result()));
                 });
@@ -354,6 +385,9 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
 
   @Override
   public Watch watch(Topic topic, long index, Runnable wake) {
+    if (topic instanceof Topic.Subscribable followed) {
+      var _ = follower.fetch(followed);
+    }
     return follower.watch(topic, index, wake);
   }
 
@@ -366,6 +400,6 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   public void close() {
     closed = true;
     retry.end();
-    follower.stop();
+    loop.runOnContext(_ -> follower.close("this agent is stopping"));
   }
 }

@@ -60,7 +60,7 @@ public record Call(Method method, String token, int timeoutMillis, byte[] body) 
     FORWARD_HTTP(6, "ask"),
     /** Requests the next part of a response that is too long for one message. */
     NEXT_PART(7, "rest"),
-    /** Requests the content of a topic as soon as it has changed. */
+    /** {@link #POLL_LOCAL} as the versions 0.1.0 and 0.2.0 encode it. */
     FOLLOW(8, "follow"),
     /** Requests the state of a server and the addresses of all servers. */
     SERVER_STATE(9, "standing"),
@@ -75,7 +75,9 @@ public record Call(Method method, String token, int timeoutMillis, byte[] body) 
     /** Asks a server of another datacenter for the servers that it knows. */
     ANNOUNCE(14, "announce"),
     /** Tells another server of the cluster to join or to forget a datacenter. */
-    CHANGE_DATACENTERS(15, "change_datacenters");
+    CHANGE_DATACENTERS(15, "change_datacenters"),
+    /** Requests the content of a topic of this datacenter as soon as it has changed. */
+    POLL_LOCAL(16, "follow");
 
     final int code;
 

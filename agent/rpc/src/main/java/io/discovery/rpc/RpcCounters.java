@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts the calls of each method. Any thread. */
+/** Counts calls by the label of their method. Any thread. */
 final class RpcCounters {
   private final Metric metric;
-  private final Map<Call.Method, LongAdder> calls = new ConcurrentHashMap<>();
+  private final Map<String, LongAdder> calls = new ConcurrentHashMap<>();
 
   /**
    * @param metric the metric, whose only label is the method
@@ -19,10 +19,10 @@ final class RpcCounters {
   }
 
   void add(Call.Method method) {
-    calls.computeIfAbsent(method, _ -> new LongAdder()).increment();
+    calls.computeIfAbsent(method.label, _ -> new LongAdder()).increment();
   }
 
   void collectMetrics(MetricValues values) {
-    calls.forEach((method, count) -> values.add(metric, count.sum(), method.label));
+    calls.forEach((label, count) -> values.add(metric, count.sum(), label));
   }
 }

@@ -83,6 +83,7 @@ final class LeaderOperations {
             INTRODUCE,
             GOSSIP_KEYS,
             POLL,
+            POLL_LOCAL,
             ANNOUNCE,
             CHANGE_DATACENTERS ->
             throw new IllegalArgumentException("this method is not for the leader only");

@@ -34,6 +34,7 @@ final class ServerRpcHandler implements RpcHandler {
           Call.Method.NEXT_PART,
           Call.Method.FOLLOW,
           Call.Method.POLL,
+          Call.Method.POLL_LOCAL,
           Call.Method.SERVER_STATE,
           Call.Method.AUTHORIZE,
           Call.Method.INTRODUCE,
@@ -140,7 +141,8 @@ final class ServerRpcHandler implements RpcHandler {
     return switch (call.method()) {
       case BOOTSTRAP_STATUS -> exchangeBootstrapStatus(call.body());
       case SUBMIT -> from.client() ? forClient(from, call) : submitted(from, call.body());
-      case FORWARD_HTTP, NEXT_PART, FOLLOW, SERVER_STATE, AUTHORIZE -> clients.called(from, call);
+      case FORWARD_HTTP, NEXT_PART, POLL_LOCAL, FOLLOW, SERVER_STATE, AUTHORIZE ->
+          clients.called(from, call);
       case INTRODUCE, GOSSIP_KEYS -> gossipKeys(from, call);
       case POLL, ANNOUNCE, CHANGE_DATACENTERS -> cluster.datacenters().called(from, call);
       case JOIN -> cluster.leader().call(call);

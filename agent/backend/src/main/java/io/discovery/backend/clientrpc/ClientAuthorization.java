@@ -111,7 +111,12 @@ public final class ClientAuthorization {
   /** What the agent may read of a topic. The instances of a query depend on the query's token. */
   Permissions permissions(PeerIdentity peer, Call call, Topic topic) {
     if (!(topic instanceof Topic.OfQuery(String name))) {
-      return permissions(peer, call);
+      Permissions granted = permissions(peer, call);
+      // An agent compares its whole node with its local state, whatever services it may read.
+      return topic instanceof Topic.OfNode node
+              && granted.allows(Requirement.write(Resource.NODE, node.name()))
+          ? BuiltIn.ALL
+          : granted;
     }
     Versioned<PreparedQuery> query = catalog.published().snapshot().queries().ofLabels(name);
     return query == null ? BuiltIn.NONE : identities.ofQuery(query.value());

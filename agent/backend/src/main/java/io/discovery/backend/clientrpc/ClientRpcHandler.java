@@ -38,7 +38,7 @@ public final class ClientRpcHandler {
   private final RequestForwarder api;
   private final BiFunction<PeerIdentity, ForwardedRequest, CompletableFuture<ForwardedResponse>>
       agents;
-  private final TopicSubscribers subscribers;
+  private final LocalPolls polls;
   private final PendingResponses pendingResponses = new PendingResponses();
   private final AtomicInteger inProgress = new AtomicInteger();
 
@@ -62,7 +62,7 @@ public final class ClientRpcHandler {
     this.disconnected = disconnected;
     this.api = api;
     this.agents = agents;
-    subscribers = new TopicSubscribers(catalog, () -> state.get().cluster());
+    polls = new LocalPolls(catalog);
   }
 
   /** Returns what decides on the calls of client agents. */
@@ -93,24 +93,9 @@ public final class ClientRpcHandler {
         case AUTHORIZE ->
             // Until then this server does not know the mode of its cluster.
             catalog.published().snapshot().featureLevel() == 0
-                ? CompletableFuture.completedStage(
-                    Reply.of(Reply.Status.NOT_LEADER, "No cluster leader"))
+                ? noLeader()
                 : limited(authorization.answer(from, call), Function.identity(), _ -> {});
-        case FOLLOW ->
-            // An agent would take an empty or outdated catalog for the real one.
-            !catalog.hasCaughtUp()
-                    || catalog.published().snapshot().index() == 0
-                    || state.get().cluster() == null
-                ? CompletableFuture.completedStage(
-                    Reply.of(Reply.Status.NOT_LEADER, "No cluster leader"))
-                : limited(
-                    subscribers.follow(
-                        ForwardingCodec.decodeTopicRequest(call.body()),
-                        call.timeoutMillis(),
-                        topic -> authorization.permissions(from, call, topic),
-                        nextPart -> pendingResponses.keep(from.server(), nextPart)),
-                    Function.identity(),
-                    _ -> {});
+        case POLL_LOCAL, FOLLOW -> poll(from, call);
         case BOOTSTRAP_STATUS,
             JOIN,
             SUBMIT,
@@ -126,6 +111,22 @@ public final class ClientRpcHandler {
     } catch (IllegalArgumentException e) {
       return refused(String.valueOf(e.getMessage()));
     }
+  }
+
+  private CompletionStage<Reply> poll(PeerIdentity from, Call call) {
+    UUID cluster = state.get().cluster();
+    // An agent would take an empty or outdated catalog for the real one.
+    if (!catalog.hasCaughtUp() || catalog.published().snapshot().index() == 0 || cluster == null) {
+      return noLeader();
+    }
+    return limited(
+        polls.answer(
+            call,
+            cluster,
+            topic -> authorization.permissions(from, call, topic),
+            nextPart -> pendingResponses.keep(from.server(), nextPart)),
+        Function.identity(),
+        _ -> {});
   }
 
   private CompletableFuture<ForwardedResponse> forward(
@@ -198,6 +199,10 @@ public final class ClientRpcHandler {
 
   private static CompletionStage<Reply> done(byte[] body) {
     return CompletableFuture.completedStage(new Reply(Reply.Status.DONE, body));
+  }
+
+  private static CompletionStage<Reply> noLeader() {
+    return CompletableFuture.completedStage(Reply.of(Reply.Status.NOT_LEADER, "No cluster leader"));
   }
 
   private static CompletionStage<Reply> refused(String why) {

@@ -2,12 +2,8 @@
  * The part of a server that answers client agents, which have no log ({@code io.discovery.client}).
  * Begin with {@link io.discovery.backend.clientrpc.ClientRpcHandler}.
  *
- * <p><b>Topics.</b> A client agent does not read the whole catalog; it follows topics. It sends the
- * version of the content that it has, and the server answers once there is another one. This is an
- * ordinary call that may take minutes, so the server needs no queue for a client: a slow client
- * calls later and gets the newest content. The content is extracted from the published snapshot and
- * encoded once for all clients that follow the topic, on a thread of its own. Neither the consensus
- * thread nor an event loop does this work.
+ * <p><b>Topics.</b> A client agent does not read the whole catalog; it follows topics ({@code
+ * io.discovery.backend.topics}). {@code LocalPolls} answers its polls, on a thread of its own.
  *
  * <p><b>Other requests.</b> All other HTTP requests to a client agent are answered by this server's
  * own API, as if the clients had sent them to this server.

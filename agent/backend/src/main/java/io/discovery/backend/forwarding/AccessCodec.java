@@ -7,6 +7,7 @@ import io.discovery.acl.Identity;
 import io.discovery.acl.Permissions;
 import io.discovery.acl.RuleSet;
 import io.discovery.catalog.AclRule;
+import io.discovery.rpc.Wire;
 import io.discovery.rpc.wire.AgentAccessMessage;
 import io.discovery.rpc.wire.AuthorizeRequest;
 import io.discovery.rpc.wire.CallerMessage;
@@ -70,7 +71,7 @@ public final class AccessCodec {
 
   /** Decodes a call. */
   public static Question decodeQuestion(byte[] body) {
-    AuthorizeRequest m = ForwardingCodec.read("request", () -> AuthorizeRequest.parseFrom(body));
+    AuthorizeRequest m = Wire.parse("request", AuthorizeRequest::parseFrom, body);
     return switch (m.getSubjectCase()) {
       case TOKEN -> new Question.Resolve(new Credential.Token(m.getToken()));
       case CERTIFICATE ->
@@ -82,13 +83,12 @@ public final class AccessCodec {
 
   /** Decodes the reply to {@link Question.Resolve}. */
   public static Identity decodeIdentity(byte[] body) {
-    return identity(ForwardingCodec.read("identity", () -> IdentityMessage.parseFrom(body)));
+    return identity(Wire.parse("identity", IdentityMessage::parseFrom, body));
   }
 
   /** Decodes the reply to {@link Question.Follow}. */
   public static AgentAccess decodeAccess(byte[] body) {
-    AgentAccessMessage m =
-        ForwardingCodec.read("permissions", () -> AgentAccessMessage.parseFrom(body));
+    AgentAccessMessage m = Wire.parse("permissions", AgentAccessMessage::parseFrom, body);
     return new AgentAccess(
         m.getIndex(),
         new AccessSettings(m.getEnforcing(), m.getCertnames(), m.getAcls(), m.getDefaultAllow()),

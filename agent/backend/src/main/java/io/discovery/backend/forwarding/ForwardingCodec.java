@@ -1,24 +1,23 @@
 package io.discovery.backend.forwarding;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import io.discovery.acl.Caller;
 import io.discovery.backend.CommandFailure;
-import io.discovery.catalog.Topic;
 import io.discovery.federation.Reachability;
+import io.discovery.os.Failures;
 import io.discovery.rpc.Ids;
 import io.discovery.rpc.Reply;
-import io.discovery.rpc.wire.Follow;
-import io.discovery.rpc.wire.Followed;
+import io.discovery.rpc.Wire;
+import io.discovery.rpc.wire.BodyPart;
 import io.discovery.rpc.wire.HttpHeader;
 import io.discovery.rpc.wire.HttpRequest;
 import io.discovery.rpc.wire.HttpResponse;
 import io.discovery.rpc.wire.NextPartRequest;
 import io.discovery.rpc.wire.ReachMessage;
+import io.discovery.rpc.wire.ServerStatus;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CompletionException;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -29,18 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ForwardingCodec {
   private ForwardingCodec() {}
-
-  interface Reading<T> {
-    T read() throws InvalidProtocolBufferException;
-  }
-
-  static <T> T read(String what, Reading<T> reading) {
-    try {
-      return reading.read();
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalArgumentException("invalid " + what + ": " + e.getMessage(), e);
-    }
-  }
 
   /** Encodes the body of FORWARD_HTTP. */
   public static byte[] encode(ForwardedRequest request) {
@@ -58,7 +45,7 @@ public final class ForwardingCodec {
 
   /** Decodes the body of FORWARD_HTTP. */
   public static ForwardedRequest decodeRequest(byte[] body) {
-    HttpRequest m = read("request", () -> HttpRequest.parseFrom(body));
+    HttpRequest m = Wire.parse("request", HttpRequest::parseFrom, body);
     return new ForwardedRequest(
         m.getMethod(),
         m.getTarget(),
@@ -105,20 +92,14 @@ public final class ForwardingCodec {
    */
   public static ForwardedResponse decodeResponse(
       byte[] body, LongFunction<ResponsePart.Continuation> continuations) {
-    HttpResponse m = read("response", () -> HttpResponse.parseFrom(body));
+    HttpResponse m = Wire.parse("response", HttpResponse::parseFrom, body);
     return new ForwardedResponse(
-        m.getStatus(),
-        decode(m.getHeadersList()),
-        decodePart(m.getBody(), continuations),
-        m.getAbout());
+        m.getStatus(), decode(m.getHeadersList()), part(m.getBody(), continuations), m.getAbout());
   }
 
   /** Creates the reply to a failed call. */
   public static Reply refusal(Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
+    Throwable cause = Failures.cause(failure);
     return Reply.of(
         Reply.Status.REFUSED,
         String.valueOf(cause instanceof CommandFailure known ? known.getMessage() : cause));
@@ -133,21 +114,20 @@ public final class ForwardingCodec {
   /** Decodes the reply to NEXT_PART. */
   public static ResponsePart decodePart(
       byte[] body, LongFunction<ResponsePart.Continuation> continuations) {
-    return decodePart(
-        read("part", () -> io.discovery.rpc.wire.BodyPart.parseFrom(body)), continuations);
+    return part(Wire.parse("part", BodyPart::parseFrom, body), continuations);
   }
 
-  private static io.discovery.rpc.wire.BodyPart wire(
+  private static BodyPart wire(
       ResponsePart piece, ToLongFunction<ResponsePart.Continuation> tickets) {
     ResponsePart.Continuation rest = piece.continuation();
-    return io.discovery.rpc.wire.BodyPart.newBuilder()
+    return BodyPart.newBuilder()
         .setContent(wrap(piece.content()))
         .setRest(rest == null ? 0 : tickets.applyAsLong(rest))
         .build();
   }
 
-  private static ResponsePart decodePart(
-      io.discovery.rpc.wire.BodyPart m, LongFunction<ResponsePart.Continuation> continuations) {
+  private static ResponsePart part(
+      BodyPart m, LongFunction<ResponsePart.Continuation> continuations) {
     return new ResponsePart(
         m.getContent().toByteArray(), m.getRest() == 0 ? null : continuations.apply(m.getRest()));
   }
@@ -163,81 +143,17 @@ public final class ForwardingCodec {
 
   /** Returns the number in the body of NEXT_PART. */
   public static long ticket(byte[] body) {
-    return read("number", () -> NextPartRequest.parseFrom(body)).getRest();
+    return Wire.parse("number", NextPartRequest::parseFrom, body).getRest();
   }
 
   /** Returns whether the body of NEXT_PART says that the rest is no longer needed. */
   public static boolean isDropped(byte[] body) {
-    return read("number", () -> NextPartRequest.parseFrom(body)).getDrop();
-  }
-
-  /** Encodes the body of FOLLOW. */
-  public static byte[] encode(TopicRequest wanted) {
-    if (!(wanted.topic() instanceof Topic.Subscribable topic)) {
-      throw new IllegalStateException("this topic cannot be followed: " + wanted.topic());
-    }
-    Follow.Builder b =
-        Follow.newBuilder()
-            .setSeen(wanted.seen())
-            .setCluster(cluster(wanted.cluster()))
-            .setAtOnce(wanted.atOnce());
-    switch (topic) {
-      case Topic.OfService t -> b.setService(t.name());
-      case Topic.OfNode t -> b.setNode(t.name());
-      case Topic.OfAddress t -> b.setAddress(t.address());
-      case Topic.OfQuery t -> b.setQuery(t.name());
-      case Topic.Nodes _ -> b.setNodes(true);
-      case Topic.Services _ -> b.setServices(true);
-    }
-    return b.build().toByteArray();
-  }
-
-  /** Decodes the body of FOLLOW. */
-  public static TopicRequest decodeTopicRequest(byte[] body) {
-    Follow m = read("topic", () -> Follow.parseFrom(body));
-    Topic topic =
-        switch (m.getTopicCase()) {
-          case SERVICE -> new Topic.OfService(m.getService());
-          case NODE -> new Topic.OfNode(m.getNode());
-          case ADDRESS -> new Topic.OfAddress(m.getAddress());
-          case QUERY -> new Topic.OfQuery(m.getQuery());
-          case NODES -> new Topic.Nodes();
-          case SERVICES -> new Topic.Services();
-          case TOPIC_NOT_SET ->
-              throw new IllegalArgumentException("unknown topic of a newer version");
-        };
-    return new TopicRequest(topic, m.getSeen(), cluster(m.getCluster()), m.getAtOnce());
-  }
-
-  /** Encodes the reply to FOLLOW. */
-  public static byte[] encode(
-      TopicUpdate shown, ToLongFunction<ResponsePart.Continuation> tickets) {
-    Followed.Builder b =
-        Followed.newBuilder()
-            .setCluster(cluster(shown.cluster()))
-            .setIndex(shown.index())
-            .setMark(shown.mark());
-    ResponsePart content = shown.content();
-    if (content != null) {
-      b.setContent(wire(content, tickets));
-    }
-    return b.build().toByteArray();
-  }
-
-  /** Decodes the reply to FOLLOW. */
-  public static TopicUpdate decodeTopicUpdate(
-      byte[] body, LongFunction<ResponsePart.Continuation> continuations) {
-    Followed m = read("content", () -> Followed.parseFrom(body));
-    return new TopicUpdate(
-        cluster(m.getCluster()),
-        m.getIndex(),
-        m.getMark(),
-        m.hasContent() ? decodePart(m.getContent(), continuations) : null);
+    return Wire.parse("number", NextPartRequest::parseFrom, body).getDrop();
   }
 
   /** Encodes the reply to SERVER_STATE. */
   public static byte[] encode(ServerState serverState) {
-    return io.discovery.rpc.wire.ServerStatus.newBuilder()
+    return ServerStatus.newBuilder()
         .setCluster(cluster(serverState.cluster()))
         .setIndex(serverState.index())
         .setLeader(serverState.leader())
@@ -251,7 +167,7 @@ public final class ForwardingCodec {
 
   /** Decodes the reply to SERVER_STATE. */
   public static ServerState decodeState(byte[] body) {
-    var m = read("server state", () -> io.discovery.rpc.wire.ServerStatus.parseFrom(body));
+    var m = Wire.parse("server state", ServerStatus::parseFrom, body);
     return new ServerState(
         cluster(m.getCluster()),
         m.getIndex(),

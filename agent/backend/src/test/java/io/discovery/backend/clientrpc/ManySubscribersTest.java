@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acl.Permissions;
 import io.discovery.backend.LargeCatalog;
-import io.discovery.backend.forwarding.ForwardingCodec;
-import io.discovery.backend.forwarding.ResponsePart;
-import io.discovery.backend.forwarding.TopicRequest;
+import io.discovery.backend.topics.PollCodec;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
+import io.discovery.federation.Poll;
+import io.discovery.federation.Scope;
+import io.discovery.federation.Update;
+import io.discovery.federation.Version;
+import io.discovery.rpc.Call;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -23,25 +26,20 @@ class ManySubscribersTest {
   private static final int CALL_MILLIS = 600_000;
 
   private final LargeCatalog catalog = new LargeCatalog();
-  private final List<TopicSubscribers> servers =
-      Stream.generate(() -> new TopicSubscribers(catalog, () -> CLUSTER)).limit(3).toList();
+  private final List<LocalPolls> servers =
+      Stream.generate(() -> new LocalPolls(catalog)).limit(3).toList();
 
   /** Completes with whether the answer has a content. */
-  private CompletableFuture<Boolean> follow(int agent, Topic topic, boolean atOnce) {
-    long seen = TopicView.mark(catalog.published().snapshot(), topic);
+  private CompletableFuture<Boolean> follow(int agent, Topic.Subscribable topic, boolean atOnce) {
+    Version seen =
+        new Version(Version.epoch(CLUSTER), TopicView.mark(catalog.published().snapshot(), topic));
+    Poll poll = new Poll(Scope.LOCAL, List.of(new Poll.Wanted(topic, seen)), atOnce);
+    Call call = new Call(Call.Method.POLL_LOCAL, "", CALL_MILLIS, PollCodec.encode("", poll));
     return servers
         .get(agent % servers.size())
-        .follow(
-            new TopicRequest(topic, seen, CLUSTER, atOnce),
-            CALL_MILLIS,
-            _ -> Permissions.BuiltIn.ALL,
-            _ -> 1)
+        .answer(call, CLUSTER, _ -> Permissions.BuiltIn.ALL, _ -> 1)
         .thenApply(
-            body ->
-                ForwardingCodec.decodeTopicUpdate(
-                            body, _ -> () -> CompletableFuture.completedStage(ResponsePart.END))
-                        .content()
-                    != null);
+            body -> PollCodec.decodeAnswer(body).updates().getFirst() instanceof Update.Changed);
   }
 
   @Test

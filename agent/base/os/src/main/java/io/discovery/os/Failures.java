@@ -7,12 +7,16 @@ import org.jspecify.annotations.Nullable;
 public final class Failures {
   private Failures() {}
 
+  /** Returns the failure without the wrapper that a dependent stage adds. */
+  public static @Nullable Throwable cause(@Nullable Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? failure.getCause()
+        : failure;
+  }
+
   /** Returns the message of the failure; the name of its class only if it has no message. */
   public static String reason(@Nullable Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
+    Throwable cause = cause(failure);
     String message = cause == null ? null : cause.getMessage();
     return message == null ? String.valueOf(cause) : message;
   }

@@ -13,11 +13,6 @@ import org.pcollections.TreePMap;
 public final class TopicView {
   private TopicView() {}
 
-  /** Whether the topic has a view. */
-  public static boolean covers(Topic topic) {
-    return topic instanceof Topic.Subscribable;
-  }
-
   /**
    * The topic with whose changes a view changes. For a node that does not exist it is the list of
    * nodes, because any node may have a name below that of the missing one.

@@ -1,7 +1,7 @@
 package io.discovery.catalog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.HashMap;
@@ -120,7 +120,9 @@ class TopicViewTest {
 
   @Test
   void aKeyHasNoView() {
-    assertFalse(TopicView.covers(new Topic.Key("a")));
-    assertTrue(TOPICS.stream().allMatch(TopicView::covers));
+
+    assertThrows(
+        IllegalArgumentException.class, () -> TopicView.of(Snapshot.EMPTY, new Topic.Key("a")));
+    assertTrue(TOPICS.stream().allMatch(Topic.Subscribable.class::isInstance));
   }
 }

@@ -11,12 +11,14 @@ public final class CachedTopic {
    * The content of a topic.
    *
    * @param view has the same registry object until the version changes
-   * @param encoded the view as it has arrived, for client agents; must not be changed
+   * @param encoded the view as it has arrived, for client agents; must not be changed. Empty in the
+   *     scope {@code LOCAL}
    * @param currentAt the view contains every change that was committed until then
    */
   public record Content(Snapshot view, byte[] encoded, Version version, long currentAt) {}
 
   final Topic.Subscribable topic;
+  final Poller poller;
   volatile @Nullable Content content;
   volatile boolean used;
 
@@ -29,7 +31,8 @@ public final class CachedTopic {
   /** Whether a poll has named the topic. */
   boolean polled;
 
-  CachedTopic(Topic.Subscribable topic, long now) {
+  CachedTopic(Topic.Subscribable topic, Poller poller, long now) {
+    this.poller = poller;
     this.topic = topic;
     usedAt = now;
   }
@@ -59,7 +62,8 @@ public final class CachedTopic {
       case Topic.OfService service -> registry.services().containsKey(service.name());
       case Topic.OfQuery _ -> !now.view().queries().byId().isEmpty();
       case Topic.OfNode node -> registry.nodes().containsKey(node.name());
-      default -> true;
+      case Topic.OfAddress _ -> !registry.nodes().isEmpty();
+      case Topic.Nodes _, Topic.Services _ -> true;
     };
   }
 }

@@ -35,7 +35,7 @@ public final class ConnectionOrder<C> {
   /** Avoids a connection if an answer to a poll shows that its server is outdated. */
   public void answered(C connection, List<Update> updates) {
     for (Update each : updates) {
-      if (each instanceof Update.Unchanged(long current) && current < -OUTDATED_MILLIS) {
+      if (each instanceof Update.Unchanged same && same.currentMillis() < -OUTDATED_MILLIS) {
         avoid(connection);
         return;
       }

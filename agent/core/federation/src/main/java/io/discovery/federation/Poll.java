@@ -6,10 +6,10 @@ import java.util.List;
 /**
  * A request for changes. The answer is one {@link Update} for each topic, in the same order.
  *
- * @param topics all that the subscriber follows
+ * @param atOnce whether to answer even if nothing has changed
  */
-public record Poll(List<Wanted> topics) {
-  /** Longest time for which a publisher waits for a change, ms. */
+public record Poll(Scope scope, List<Wanted> topics, boolean atOnce) {
+  /** Longest time for which a publisher waits for a change of another datacenter's topics, ms. */
   public static final int HOLD_MILLIS = 2_000;
 
   /** A topic and the version that the subscriber has. */
@@ -17,14 +17,5 @@ public record Poll(List<Wanted> topics) {
 
   public Poll {
     topics = List.copyOf(topics);
-  }
-
-  /** Returns whether other datacenters may follow the topic. */
-  public static boolean covers(Topic topic) {
-    return topic instanceof Topic.OfService
-        || topic instanceof Topic.OfNode
-        || topic instanceof Topic.OfQuery
-        || topic instanceof Topic.Nodes
-        || topic instanceof Topic.Services;
   }
 }

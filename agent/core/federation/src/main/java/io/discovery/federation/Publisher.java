@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers a {@link Poll}. */
 public final class Publisher {
-  /** Most bytes of contents in one answer: a service with some thousand instances. */
-  public static final int MAX_BYTES = 3 << 20;
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -24,11 +22,12 @@ public final class Publisher {
   /**
    * A topic with its content.
    *
+   * @param index of the state from which it is; 0 if the subscriber has no use for that
    * @param currentAt the content contains every change until then
    * @param encoded returns what the subscriber may read, from {@link #encode}; called only if that
    *     is sent
    */
-  public record Content(Version version, long currentAt, Supplier<byte[]> encoded)
+  public record Content(Version version, long index, long currentAt, Supplier<byte[]> encoded)
       implements Found {}
 
   /** A topic without content, and the answer for it. */
@@ -40,12 +39,13 @@ public final class Publisher {
    * Returns the answer, or null if it has no news and may wait.
    *
    * @param arrivedAt when the poll arrived
-   * @param mayWait false once the poll has waited for {@link Poll#HOLD_MILLIS}
+   * @param mayWait false once the poll has waited long enough
    */
   public static @Nullable List<Update> answer(
       Poll poll, Function<Topic.Subscribable, Found> source, long arrivedAt, boolean mayWait) {
     List<Update> updates = new ArrayList<>(poll.topics().size());
-    int room = MAX_BYTES;
+    int most = poll.scope().maxAnswerBytes;
+    int room = most;
     boolean news = false;
     for (Poll.Wanted wanted : poll.topics()) {
       Update update =
@@ -54,34 +54,35 @@ public final class Publisher {
             case Content content -> update(content, wanted.seen(), arrivedAt, room > 0);
           };
       if (update instanceof Update.Changed changed) {
-        room -= changed.content().length;
-        update = room < 0 ? new Update.Postponed() : update;
+        int bytes = changed.content().length;
+        if (bytes > most) {
+          update = new Update.TooLarge();
+        } else {
+          room -= bytes;
+          update = room < 0 ? new Update.Postponed() : update;
+        }
       }
       news |= isNews(update, wanted);
       updates.add(update);
     }
-    return news || !mayWait ? updates : null;
+    return news || !mayWait || poll.atOnce() ? updates : null;
   }
 
   private static Update update(Content content, Version seen, long arrivedAt, boolean hasRoom) {
     long current = Math.floorDiv(content.currentAt() - arrivedAt, NANOS_PER_MILLI);
     if (!content.version().replaces(seen)) {
-      return new Update.Unchanged(current);
+      return new Update.Unchanged(current, content.version().equals(seen) ? content.index() : 0);
     }
-    if (!hasRoom) {
-      return new Update.Postponed();
-    }
-    byte[] bytes = content.encoded().get();
-    return bytes.length > MAX_BYTES
-        ? new Update.TooLarge()
-        : new Update.Changed(content.version(), bytes, current);
+    return hasRoom
+        ? new Update.Changed(content.version(), content.encoded().get(), current)
+        : new Update.Postponed();
   }
 
   /** Encodes the view of a topic. Of one that is too large, it returns only enough to show that. */
-  public static byte[] encode(Snapshot view) {
+  public static byte[] encode(Snapshot view, Scope scope) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     Iterator<byte[]> records = StateStream.encode(view);
-    while (records.hasNext() && bytes.size() <= MAX_BYTES) {
+    while (records.hasNext() && bytes.size() <= scope.maxAnswerBytes) {
       bytes.writeBytes(records.next());
     }
     return bytes.toByteArray();

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,63 +14,55 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topics that an agent follows in one other datacenter, and the poll that keeps them current.
- * Any thread may call {@link #find}; everything else belongs to one thread.
+ * The topics that an agent follows in one datacenter. {@link Poller}s keep them current. Any thread
+ * may call {@link #find}; everything else belongs to one thread.
  */
 public final class TopicCache {
-  /** Most topics. A poll names them all, with some fifty bytes each. */
-  public static final int MAX_TOPICS = 8_192;
-
-  /** Most topics that do not exist. */
-  static final int MAX_UNKNOWN = 512;
-
-  /** Most bytes of all encoded contents. They take about five times as much memory. */
-  static final long MAX_BYTES = 32 << 20;
 
   /** Time after which an unused topic is removed: longer than the interval of nightly jobs. */
   static final long KEEP_NANOS = 26 * 3_600_000_000_000L;
 
-  /** The same for topics that do not exist. */
+  /** The same for topics that do not exist. Resolvers repeat such queries much sooner. */
   static final long KEEP_UNKNOWN_NANOS = 60_000_000_000L;
 
-  /** Least time between two polls while topics change all the time. One change is not delayed. */
-  static final long BUSY_NANOS = 100_000_000L;
-
-  /** Pause after a failed poll. */
-  static final long RETRY_NANOS = 500_000_000L;
+  /** Beginning of the reason for which a topic is removed if its content cannot be decoded. */
+  public static final String INVALID = "its content is invalid: ";
 
   private static final long NANOS_PER_MILLI = 1_000_000;
+  private static final byte[] NOT_KEPT = {};
 
   /**
    * What an answer or a failure has done.
    *
-   * @param changed topics with a new content
+   * @param changed topics with a new content, or one that is valid at a later index
    * @param removed topics that are no longer followed, with the reason
    */
   public record Outcome(List<Topic> changed, Map<Topic, String> removed) {
     static final Outcome NOTHING = new Outcome(List.of(), Map.of());
+
+    static Outcome empty() {
+      return new Outcome(new ArrayList<>(), new LinkedHashMap<>());
+    }
   }
 
-  /** The reason for which a topic is removed if it has outgrown an answer. */
-  public static final String TOO_LARGE =
-      "it has more than " + (Publisher.MAX_BYTES >> 20) + " MiB; use the HTTP API without ?stale";
-
+  final Scope scope;
   private final Map<Topic, CachedTopic> byTopic = new ConcurrentHashMap<>();
-
-  /** The same topics, in the order of the next poll. */
-  private final Set<CachedTopic> order = new LinkedHashSet<>();
-
-  private @Nullable Poll inProgress;
-  private long sentAt;
-  private long notBefore;
-  private boolean hasNewTopics;
-
-  /** Whether the poll in progress asks for a first content, so that its answer comes soon. */
-  private boolean urgent;
+  private final IndexOffset indexes = new IndexOffset();
+  private @Nullable Topic pinned;
 
   /** Creates an empty cache. */
-  public TopicCache(long now) {
-    notBefore = now;
+  public TopicCache(Scope scope) {
+    this.scope = scope;
+  }
+
+  /** Exempts a topic from {@link #evict}. */
+  public void pin(Topic topic) {
+    pinned = topic;
+  }
+
+  /** Converts an index of a server to the one that the contents have. Any thread. */
+  public long toLocalIndex(long index) {
+    return indexes.toLocal(index);
   }
 
   /** Returns a topic, or null if it is not followed. */
@@ -86,98 +77,36 @@ public final class TopicCache {
 
   /** Returns whether {@link #evict} must be called before the next topic is added. */
   public boolean isFull() {
-    return byTopic.size() >= MAX_TOPICS + MAX_UNKNOWN;
+    return byTopic.size() >= scope.maxTopics + scope.maxUnknown;
   }
 
-  /** Starts to follow a topic, unless it is followed already. */
-  public void add(Topic.Subscribable topic, long now) {
-    if (!byTopic.containsKey(topic)) {
-      CachedTopic added = new CachedTopic(topic, now);
-      byTopic.put(topic, added);
-      order.add(added);
-      hasNewTopics = true;
-    }
+  void add(CachedTopic topic) {
+    byTopic.put(topic.topic, topic);
   }
 
-  /** Returns when {@link #nextPoll} has a poll; {@link Long#MAX_VALUE} if it waits for an input. */
-  public long wakeAt(long now) {
-    if (order.isEmpty() || (inProgress != null && (urgent || !hasNewTopics))) {
-      return Long.MAX_VALUE;
-    }
-    return hasNewTopics ? now : notBefore;
-  }
-
-  /** Returns the poll to send now, or null. It replaces the poll in progress. */
-  public @Nullable Poll nextPoll(long now) {
-    if (wakeAt(now) > now) {
-      return null;
-    }
-    List<Poll.Wanted> wanted = new ArrayList<>(order.size());
-    for (CachedTopic each : order) {
-      CachedTopic.Content content = each.content;
-      each.polled = true;
-      wanted.add(new Poll.Wanted(each.topic, content == null ? Version.NONE : content.version()));
-    }
-    urgent = hasNewTopics;
-    hasNewTopics = false;
-    sentAt = now;
-    inProgress = new Poll(wanted);
-    return inProgress;
-  }
-
-  /** Takes the answer to a poll. The answer to a replaced poll is ignored. */
-  public Outcome answered(Poll poll, List<Update> updates, long now) {
-    if (!isInProgress(poll)) {
-      return Outcome.NOTHING;
-    }
-    if (updates.size() != poll.topics().size()) {
-      return failed(poll, "the answer does not match the request", now);
-    }
-    inProgress = null;
-    notBefore = sentAt + BUSY_NANOS;
-    Outcome outcome = new Outcome(new ArrayList<>(), new LinkedHashMap<>());
-    for (int i = 0; i < updates.size(); i++) {
-      Poll.Wanted wanted = poll.topics().get(i);
-      CachedTopic cached = byTopic.get(wanted.topic());
-      if (cached != null && cached.polled) {
-        apply(cached, updates.get(i), outcome);
+  /** Has the next polls ask for all contents again. Until they arrive, the old ones are used. */
+  public void invalidate() {
+    for (CachedTopic each : byTopic.values()) {
+      CachedTopic.Content old = each.content;
+      if (old != null) {
+        Version none = new Version(old.version().epoch(), 0);
+        each.content = new CachedTopic.Content(old.view(), old.encoded(), none, old.currentAt());
       }
     }
-    return outcome;
   }
 
-  @SuppressWarnings("ReferenceEquality") // two polls may name the same topics and versions
-  private boolean isInProgress(Poll poll) {
-    return poll == inProgress;
-  }
-
-  private void apply(CachedTopic cached, Update update, Outcome outcome) {
+  /** Takes the answer to a poll that was sent at that time. */
+  void apply(CachedTopic cached, Update update, long sentAt, Outcome outcome) {
     CachedTopic.Content before = cached.content;
     switch (update) {
       case Update.Changed changed -> {
-        try {
-          cached.content =
-              new CachedTopic.Content(
-                  decode(changed.content()),
-                  changed.content(),
-                  changed.version(),
-                  at(changed.currentMillis()));
-        } catch (IllegalArgumentException e) {
-          remove(cached, "its content is invalid: " + e.getMessage(), outcome);
-          return;
+        if (before == null || changed.version().replaces(before.version())) {
+          replace(cached, changed, sentAt, outcome);
         }
-        cached.bytes = changed.content().length;
-        outcome.changed().add(cached.topic);
-        // An answer has room for the first topics, so one that changes often must not stay there.
-        order.remove(cached);
-        order.add(cached);
       }
-      case Update.Unchanged(long currentMillis) -> {
-        // An outdated server confirms less than an earlier one has.
-        if (before != null && at(currentMillis) - before.currentAt() > 0) {
-          cached.content =
-              new CachedTopic.Content(
-                  before.view(), before.encoded(), before.version(), at(currentMillis));
+      case Update.Unchanged same -> {
+        if (before != null) {
+          confirm(cached, before, same, sentAt, outcome);
         }
       }
       case Update.Unavailable(String why) -> {
@@ -185,13 +114,46 @@ public final class TopicCache {
           remove(cached, why, outcome);
         }
       }
-      case Update.TooLarge _ -> remove(cached, TOO_LARGE, outcome);
+      case Update.TooLarge _ -> remove(cached, scope.tooLarge(), outcome);
       case Update.Postponed _ -> {}
     }
   }
 
-  private long at(long currentMillis) {
-    return sentAt + currentMillis * NANOS_PER_MILLI;
+  private void replace(CachedTopic cached, Update.Changed changed, long sentAt, Outcome outcome) {
+    Snapshot view;
+    try {
+      view = decode(changed.content());
+    } catch (IllegalArgumentException e) {
+      remove(cached, INVALID + e.getMessage(), outcome);
+      return;
+    }
+    Version version = changed.version();
+    long currentAt = sentAt + changed.currentMillis() * NANOS_PER_MILLI;
+    cached.content =
+        scope == Scope.LOCAL
+            ? new CachedTopic.Content(
+                indexes.changed(view, version.epoch()), NOT_KEPT, version, currentAt)
+            : new CachedTopic.Content(view, changed.content(), version, currentAt);
+    cached.bytes = changed.content().length;
+    outcome.changed().add(cached.topic);
+  }
+
+  private void confirm(
+      CachedTopic cached,
+      CachedTopic.Content before,
+      Update.Unchanged same,
+      long sentAt,
+      Outcome outcome) {
+    long currentAt = sentAt + same.currentMillis() * NANOS_PER_MILLI;
+    Version version = before.version();
+    if (scope == Scope.LOCAL && same.index() > 0) {
+      Snapshot view = indexes.validAt(before.view(), version.epoch(), same.index());
+      cached.content = new CachedTopic.Content(view, before.encoded(), version, currentAt);
+      outcome.changed().add(cached.topic);
+    } else if (currentAt - before.currentAt() > 0) {
+      // An outdated server confirms less than an earlier one has.
+      cached.content = new CachedTopic.Content(before.view(), before.encoded(), version, currentAt);
+    }
   }
 
   private static Snapshot decode(byte[] content) {
@@ -200,26 +162,10 @@ public final class TopicCache {
     return decoder.finish();
   }
 
-  private void remove(CachedTopic cached, String why, Outcome outcome) {
+  void remove(CachedTopic cached, String why, Outcome outcome) {
     byTopic.remove(cached.topic);
-    order.remove(cached);
+    cached.poller.remove(cached);
     outcome.removed().put(cached.topic, why);
-  }
-
-  /** Records that a poll has no answer. Contents are kept; topics without one are removed. */
-  public Outcome failed(Poll poll, String why, long now) {
-    if (!isInProgress(poll)) {
-      return Outcome.NOTHING;
-    }
-    inProgress = null;
-    notBefore = now + RETRY_NANOS;
-    Outcome outcome = new Outcome(List.of(), new LinkedHashMap<>());
-    for (CachedTopic each : List.copyOf(order)) {
-      if (each.content == null && each.polled) {
-        remove(each, why, outcome);
-      }
-    }
-    return outcome;
   }
 
   /**
@@ -231,7 +177,7 @@ public final class TopicCache {
   public Outcome evict(long now, boolean reachable) {
     long bytes = 0;
     int unknown = 0;
-    for (CachedTopic each : order) {
+    for (CachedTopic each : byTopic.values()) {
       if (each.used) {
         each.used = false;
         each.usedAt = now;
@@ -239,8 +185,8 @@ public final class TopicCache {
       bytes += each.bytes;
       unknown += each.exists() ? 0 : 1;
     }
-    Outcome outcome = new Outcome(List.of(), new LinkedHashMap<>());
-    List<CachedTopic> oldestFirst = new ArrayList<>(order);
+    Outcome outcome = Outcome.empty();
+    List<CachedTopic> oldestFirst = new ArrayList<>(byTopic.values());
     // Names that do not exist go first, so that they displace no others.
     oldestFirst.sort(
         Comparator.comparing(CachedTopic::exists).thenComparingLong(each -> each.usedAt));
@@ -249,9 +195,9 @@ public final class TopicCache {
       boolean unused = reachable && now - each.usedAt > (exists ? KEEP_NANOS : KEEP_UNKNOWN_NANOS);
       boolean tooMany =
           exists
-              ? order.size() - unknown >= MAX_TOPICS || bytes > MAX_BYTES
-              : unknown >= MAX_UNKNOWN;
-      if (unused || tooMany) {
+              ? byTopic.size() - unknown >= scope.maxTopics || bytes > scope.maxBytes
+              : unknown >= scope.maxUnknown;
+      if ((unused || tooMany) && !each.topic.equals(pinned)) {
         remove(each, "too many names of this datacenter are in use", outcome);
         bytes -= each.bytes;
         unknown -= exists ? 0 : 1;

@@ -7,15 +7,24 @@ package io.discovery.federation;
  * the arrival of the poll. It is negative if the publisher has been outdated since before that.
  */
 public sealed interface Update {
-  /** The subscriber's content is still valid. */
-  record Unchanged(long currentMillis) implements Update {}
+  /**
+   * The subscriber's content is still valid.
+   *
+   * @param index of the publisher's state, if that has the same content; else 0
+   */
+  record Unchanged(long currentMillis, long index) implements Update {}
 
   /**
    * A new content.
    *
    * @param content the topic's view as a {@link io.discovery.catalog.StateStream}
    */
-  record Changed(Version version, byte[] content, long currentMillis) implements Update {}
+  record Changed(Version version, byte[] content, long currentMillis) implements Update {
+    /** Returns the same update with a part of its content, or with the whole in place of a part. */
+    public Changed with(byte[] other) {
+      return new Changed(version, other, currentMillis);
+    }
+  }
 
   /** A later answer will have the topic: it is being fetched, or this answer is full. */
   record Postponed() implements Update {}

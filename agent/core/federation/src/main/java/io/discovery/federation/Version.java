@@ -1,5 +1,7 @@
 package io.discovery.federation;
 
+import java.util.UUID;
+
 /**
  * The version of a topic's content.
  *
@@ -14,6 +16,11 @@ public record Version(long epoch, long index) {
   /** Returns whether a subscriber with that version needs this one. */
   public boolean replaces(Version other) {
     return epoch != other.epoch || index > other.index;
+  }
+
+  /** Returns the epoch of a cluster's contents. */
+  public static long epoch(UUID cluster) {
+    return cluster.getLeastSignificantBits();
   }
 
   /** Returns an epoch that changes whenever one of the two numbers does. */

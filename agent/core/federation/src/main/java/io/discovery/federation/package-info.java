@@ -1,12 +1,13 @@
 /**
- * Several datacenters: which ones are known, and how an agent keeps their nodes and services in
- * memory. There is no gossip between datacenters and no primary one.
+ * How an agent keeps nodes and services in memory that are not in its own log, and which other
+ * datacenters are known. There is no gossip between datacenters and no primary one.
  *
  * <p>Begin reading with {@link io.discovery.federation.TopicCache}. It holds the topics that an
- * agent has read of one other datacenter, and keeps one {@link io.discovery.federation.Poll} in
- * progress that names them all with their versions. {@link io.discovery.federation.Publisher}
- * answers once one of them has changed, or after two seconds. A server polls a server of the other
- * datacenter. A client agent polls its own server, which answers from its cache.
+ * agent has read of one datacenter. A {@link io.discovery.federation.Poller} keeps a {@link
+ * io.discovery.federation.Poll} in progress that names topics with their versions, and {@link
+ * io.discovery.federation.Publisher} answers once one of them has changed, or after some time. A
+ * server polls a server of the other datacenter. A client agent polls its own server, which answers
+ * from its catalog or from its cache ({@link io.discovery.federation.Scope}).
  *
  * <p><b>No state at the publisher.</b> Any server can answer any poll, and a slow subscriber has no
  * queue: it polls later and gets the newest contents.
@@ -20,8 +21,8 @@
  * which addresses are dialed and admitted. {@link io.discovery.federation.ConnectionOrder} selects
  * the connection for a request, and decides whether the request may be repeated.
  *
- * <p><b>Not in this module:</b> sockets, threads and clocks ({@code io.discovery.datacenters}).
- * Times are nanoseconds of a monotonic clock.
+ * <p><b>Not in this module:</b> sockets, threads and clocks ({@code io.discovery.backend.topics}
+ * and {@code io.discovery.datacenters}). Times are nanoseconds of a monotonic clock.
  */
 @NullMarked
 package io.discovery.federation;

@@ -24,7 +24,8 @@ class TopicCacheTest {
   private static final Topic.Subscribable WEB = new Topic.OfService("web");
   private static final Topic.Subscribable DB = new Topic.OfService("db");
 
-  private final TopicCache cache = new TopicCache(0);
+  private final TopicCache cache = new TopicCache(Scope.REMOTE);
+  private final Poller poller = new Poller(cache);
   private Snapshot state = Snapshot.EMPTY;
 
   private void register(String name, String... tags) {
@@ -38,7 +39,7 @@ class TopicCacheTest {
   }
 
   private Poll poll(long now) {
-    return Objects.requireNonNull(cache.nextPoll(now));
+    return Objects.requireNonNull(poller.nextPoll(now));
   }
 
   /** The publisher's clock is 100 s ahead, and its state was current so long after the arrival. */
@@ -49,15 +50,16 @@ class TopicCacheTest {
         topic ->
             new Publisher.Content(
                 new Version(epoch, TopicView.mark(from, topic)),
+                0,
                 100 * SECOND + current,
-                () -> Publisher.encode(TopicView.of(from, topic))),
+                () -> Publisher.encode(TopicView.of(from, topic), Scope.REMOTE)),
         100 * SECOND,
         mayWait);
   }
 
   private TopicCache.Outcome exchange(long now, Snapshot from, long epoch, long current) {
     Poll poll = poll(now);
-    return cache.answered(
+    return poller.answered(
         poll, Objects.requireNonNull(answer(poll, from, epoch, current, false)), now + 9 * SECOND);
   }
 
@@ -68,7 +70,7 @@ class TopicCacheTest {
   @Test
   void theAgeCountsFromTheRequestHoweverLateTheAnswerArrives() {
     register("web");
-    cache.add(WEB, 0);
+    poller.add(WEB, 0);
     assertEquals(List.of(WEB), exchange(SECOND, state, 1, 2 * SECOND).changed());
     assertEquals(3 * SECOND, content(WEB).currentAt());
     assertNull(answer(poll(10 * SECOND), state, 1, 0, true));
@@ -79,7 +81,7 @@ class TopicCacheTest {
     register("web");
     Snapshot older = state;
     register("web", "new");
-    cache.add(WEB, 0);
+    poller.add(WEB, 0);
     var _ = exchange(0, state, 1, 0);
     CachedTopic.Content before = content(WEB);
     assertEquals(List.of(), exchange(10 * SECOND, older, 1, -60 * SECOND).changed());
@@ -90,38 +92,38 @@ class TopicCacheTest {
 
   @Test
   void aNewTopicReplacesAWaitingPollButNotOneThatFetches() {
-    cache.add(WEB, 0);
+    poller.add(WEB, 0);
     Poll first = poll(0);
-    cache.add(DB, 0);
-    assertNull(cache.nextPoll(0));
-    var _ = cache.answered(first, Objects.requireNonNull(answer(first, state, 1, 0, true)), 0);
+    poller.add(DB, 0);
+    assertNull(poller.nextPoll(0));
+    var _ = poller.answered(first, Objects.requireNonNull(answer(first, state, 1, 0, true)), 0);
     var _ = exchange(0, state, 1, 0);
     Poll waiting = poll(SECOND);
-    cache.add(new Topic.Nodes(), SECOND);
+    poller.add(new Topic.Nodes(), SECOND);
     assertEquals(3, poll(SECOND).topics().size());
-    assertEquals(TopicCache.Outcome.NOTHING, cache.failed(waiting, "cancelled", SECOND));
+    assertEquals(TopicCache.Outcome.NOTHING, poller.failed(waiting, "cancelled", SECOND));
   }
 
   @Test
   void aFailureKeepsContentsAndEndsTheWaitForOthers() {
-    cache.add(WEB, 0);
+    poller.add(WEB, 0);
     var _ = exchange(0, state, 1, 0);
-    cache.add(DB, SECOND);
-    assertEquals(Map.of(DB, "no path"), cache.failed(poll(SECOND), "no path", SECOND).removed());
+    poller.add(DB, SECOND);
+    assertEquals(Map.of(DB, "no path"), poller.failed(poll(SECOND), "no path", SECOND).removed());
     assertEquals(Set.of(WEB), cache.topics());
-    assertEquals(SECOND + TopicCache.RETRY_NANOS, cache.wakeAt(SECOND));
+    assertEquals(SECOND + Scope.REMOTE.retryNanos, poller.wakeAt(SECOND));
   }
 
   @Test
   void aFullAnswerPostponesTopicsAndEachGetsItsTurn() {
-    String third = "x".repeat(Publisher.MAX_BYTES / 3);
+    String third = "x".repeat(Scope.REMOTE.maxAnswerBytes / 3);
     register("web", third, third);
     register("db", third, third);
     register("huge", third, third, third, third);
     Topic.Subscribable huge = new Topic.OfService("huge");
-    List.of(huge, WEB, DB).forEach(each -> cache.add(each, 0));
+    List.of(huge, WEB, DB).forEach(each -> poller.add(each, 0));
     assertEquals(
-        new TopicCache.Outcome(List.of(WEB), Map.of(huge, TopicCache.TOO_LARGE)),
+        new TopicCache.Outcome(List.of(WEB), Map.of(huge, Scope.REMOTE.tooLarge())),
         exchange(0, state, 1, 0));
     register("web", third, third, "again");
     assertEquals(List.of(DB), exchange(SECOND, state, 1, 0).changed());
@@ -131,13 +133,13 @@ class TopicCacheTest {
   @Test
   void inventedNamesDisplaceNoOthersAndNothingExpiresWhileTheLineIsCut() {
     register("web");
-    cache.add(WEB, 0);
+    poller.add(WEB, 0);
     var _ = exchange(0, state, 1, 0);
     for (int i = 0; !cache.isFull(); i++) {
-      cache.add(new Topic.OfService("invented" + i), SECOND);
+      poller.add(new Topic.OfService("invented" + i), SECOND);
     }
     var _ = cache.evict(2 * TopicCache.KEEP_NANOS, false);
-    assertEquals(TopicCache.MAX_UNKNOWN, cache.topics().size());
+    assertEquals(Scope.REMOTE.maxUnknown, cache.topics().size());
     assertNotNull(cache.find(WEB));
     var _ = cache.evict(2 * TopicCache.KEEP_NANOS, true);
     assertEquals(Set.of(), cache.topics());

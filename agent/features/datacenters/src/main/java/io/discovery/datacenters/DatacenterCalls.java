@@ -4,6 +4,7 @@ import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
 import io.discovery.backend.clientrpc.ClientRpcHandler;
 import io.discovery.backend.forwarding.ForwardingCodec;
+import io.discovery.backend.topics.PollCodec;
 import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Instance;
 import io.discovery.catalog.Node;
@@ -11,6 +12,7 @@ import io.discovery.federation.Announcement;
 import io.discovery.federation.DatacenterSettings;
 import io.discovery.federation.Directory;
 import io.discovery.federation.Reachability;
+import io.discovery.federation.Scope;
 import io.discovery.os.HostPort;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.DatacenterHandler;
@@ -41,7 +43,7 @@ record DatacenterCalls(
     return switch (call.method()) {
       case ANNOUNCE -> done(DatacenterCodec.encode(announcement(directory, from.datacenter())));
       case POLL -> {
-        DatacenterCodec.AddressedPoll asked = DatacenterCodec.decodePoll(call.body());
+        PollCodec.AddressedPoll asked = PollCodec.decodePoll(call.body(), Scope.REMOTE);
         if (!asked.datacenter().equals(directory.own())) {
           throw new IllegalArgumentException("this is datacenter " + directory.own());
         }
@@ -103,7 +105,7 @@ record DatacenterCalls(
       if (call.method() != Call.Method.POLL) {
         throw new IllegalArgumentException("this method is only for other datacenters");
       }
-      DatacenterCodec.AddressedPoll asked = DatacenterCodec.decodePoll(call.body());
+      PollCodec.AddressedPoll asked = PollCodec.decodePoll(call.body(), Scope.REMOTE);
       FollowedCatalog source = datacenters.followed(asked.datacenter());
       return source == null
           // Another server may know it.

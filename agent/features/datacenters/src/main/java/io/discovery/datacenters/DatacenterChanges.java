@@ -4,6 +4,7 @@ import io.discovery.os.HostPort;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
+import io.discovery.rpc.Wire;
 import io.discovery.rpc.wire.ChangeRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +69,7 @@ public final class DatacenterChanges {
 
   /** Makes the change in the body of CHANGE_DATACENTERS on this server. */
   CompletableFuture<?> apply(byte[] body) {
-    ChangeRequest change = DatacenterCodec.parse(ChangeRequest::parseFrom, body);
+    ChangeRequest change = Wire.parse("message", ChangeRequest::parseFrom, body);
     return switch (change.getWhatCase()) {
       case JOIN -> local.join(HostPort.of(change.getJoin()).toString());
       case REMOVE -> local.remove(change.getRemove());

@@ -1,6 +1,7 @@
 package io.discovery.datacenters;
 
 import io.discovery.backend.CommandFailure;
+import io.discovery.backend.topics.PollCodec;
 import io.discovery.federation.Poll;
 import io.discovery.federation.Update;
 import io.discovery.rpc.Call;
@@ -14,10 +15,7 @@ final class Polls {
 
   static Call call(String datacenter, Poll poll) {
     return new Call(
-        Call.Method.POLL,
-        "",
-        FollowedCatalog.POLL_MILLIS,
-        DatacenterCodec.encode(datacenter, poll));
+        Call.Method.POLL, "", FollowedCatalog.POLL_MILLIS, PollCodec.encode(datacenter, poll));
   }
 
   /** Decodes a reply. Cancelling the result cancels the call. */
@@ -28,7 +26,7 @@ final class Polls {
               if (reply.status() != Reply.Status.DONE) {
                 throw new CommandFailure(CommandFailure.Kind.NO_SERVER, reply.text());
               }
-              return DatacenterCodec.decodeUpdates(reply.body());
+              return PollCodec.decodeAnswer(reply.body()).updates();
             });
     var _ = updates.whenComplete((_, _) -> call.cancel(false));
     return updates;

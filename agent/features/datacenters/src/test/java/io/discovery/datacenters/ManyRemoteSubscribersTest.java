@@ -8,9 +8,11 @@ import io.discovery.acl.Identity;
 import io.discovery.acl.Permissions;
 import io.discovery.backend.LargeCatalog;
 import io.discovery.backend.access.IdentitySource;
+import io.discovery.backend.topics.PollCodec;
 import io.discovery.catalog.TopicView;
 import io.discovery.federation.Poll;
 import io.discovery.federation.Reachability;
+import io.discovery.federation.Scope;
 import io.discovery.federation.Update;
 import io.discovery.federation.Version;
 import io.discovery.runtime.SerialExecutor;
@@ -92,13 +94,13 @@ class ManyRemoteSubscribersTest {
   /** Polls until there is another version. */
   private CompletableFuture<Version> follow(int agent, Version seen) {
     Server server = rome.get(agent % rome.size());
-    Poll poll = new Poll(List.of(new Poll.Wanted(LargeCatalog.SHARED, seen)));
+    Poll poll = new Poll(Scope.REMOTE, List.of(new Poll.Wanted(LargeCatalog.SHARED, seen)), false);
     return server
         .polls()
         .relay(poll, server.copy(), () -> PARIS, () -> Permissions.BuiltIn.ALL)
         .thenCompose(
             reply ->
-                DatacenterCodec.decodeUpdates(reply.body()).getFirst()
+                PollCodec.decodeAnswer(reply.body()).updates().getFirst()
                         instanceof Update.Changed changed
                     ? CompletableFuture.completedFuture(changed.version())
                     : follow(agent, seen));

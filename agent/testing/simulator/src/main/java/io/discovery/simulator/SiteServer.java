@@ -8,6 +8,7 @@ import io.discovery.federation.CachedTopic;
 import io.discovery.federation.ConnectionOrder;
 import io.discovery.federation.Poll;
 import io.discovery.federation.Publisher;
+import io.discovery.federation.Scope;
 import io.discovery.federation.Update;
 import io.discovery.federation.Version;
 import io.discovery.raft.ReadConsistency;
@@ -151,8 +152,9 @@ final class SiteServer {
     return topic ->
         new Publisher.Content(
             new Version(1, TopicView.mark(state, topic)),
+            0,
             since,
-            () -> Publisher.encode(TopicView.of(state, topic)));
+            () -> Publisher.encode(TopicView.of(state, topic), Scope.REMOTE));
   }
 
   /** Answers a client agent from this server's copy. */
@@ -168,7 +170,7 @@ final class SiteServer {
     }
     long since =
         site.bug == DatacenterRun.Bug.RELAY_FORGETS_AGE ? world.now() : content.currentAt();
-    return new Publisher.Content(content.version(), since, content::encoded);
+    return new Publisher.Content(content.version(), 0, since, content::encoded);
   }
 
   /** Forwards a write to the other datacenter. */

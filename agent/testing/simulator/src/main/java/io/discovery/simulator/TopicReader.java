@@ -3,7 +3,9 @@ package io.discovery.simulator;
 import io.discovery.catalog.Topic;
 import io.discovery.federation.CachedTopic;
 import io.discovery.federation.Poll;
+import io.discovery.federation.Poller;
 import io.discovery.federation.Publisher;
+import io.discovery.federation.Scope;
 import io.discovery.federation.TopicCache;
 import io.discovery.federation.Update;
 import io.discovery.simulator.world.World;
@@ -24,13 +26,14 @@ final class TopicReader {
 
   private final World world;
   private final Sender sender;
-  private final TopicCache cache;
+  private final TopicCache cache = new TopicCache(Scope.REMOTE);
+  private final Poller poller = new Poller(cache);
   private boolean stopped;
 
   TopicReader(World world, Sender sender) {
     this.world = world;
     this.sender = sender;
-    cache = new TopicCache(world.now());
+
     tick();
   }
 
@@ -38,15 +41,15 @@ final class TopicReader {
     if (stopped) {
       return;
     }
-    Poll poll = cache.nextPoll(world.now());
+    Poll poll = poller.nextPoll(world.now());
     if (poll != null) {
       sender.send(
           poll,
           updates -> {
             var _ =
                 updates == null
-                    ? cache.failed(poll, "no answer", world.now())
-                    : cache.answered(poll, updates, world.now());
+                    ? poller.failed(poll, "no answer", world.now())
+                    : poller.answered(poll, updates, world.now());
           });
     }
     world.after(TICK_NANOS, this::tick);
@@ -54,7 +57,7 @@ final class TopicReader {
 
   /** Returns the content of a topic, or null; the topic is followed from now on. */
   CachedTopic.@Nullable Content read(Topic.Subscribable topic) {
-    cache.add(topic, world.now());
+    poller.add(topic, world.now());
     CachedTopic cached = cache.find(topic);
     return cached == null ? null : cached.read();
   }

@@ -1,0 +1,142 @@
+package io.discovery.backend.clientrpc;
+
+import io.discovery.acl.Permissions;
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.forwarding.ResponsePart;
+import io.discovery.backend.topics.CatalogTopics;
+import io.discovery.backend.topics.FollowCodec;
+import io.discovery.backend.topics.HeldPoll;
+import io.discovery.backend.topics.PollCodec;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Topic;
+import io.discovery.federation.Poll;
+import io.discovery.federation.Publisher;
+import io.discovery.federation.Scope;
+import io.discovery.federation.Update;
+import io.discovery.federation.Version;
+import io.discovery.rpc.Call;
+import io.discovery.runtime.Threads;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/** Answers the polls of client agents for topics of this datacenter. Any thread. */
+final class LocalPolls {
+  /**
+   * The thread pauses for one nanosecond per byte of its responses. A change of a topic that a
+   * thousand agents follow must not delay the consensus messages on the servers' event loop.
+   */
+  private static final long NANOS_PER_BYTE = 1;
+
+  /** Shorter pauses are added up, because the kernel makes each one some 50 µs longer. */
+  private static final long MIN_PAUSE_NANOS = 1_000_000;
+
+  private record Response(Update update, byte[] body) {}
+
+  private final CatalogAccess catalog;
+  private final CatalogTopics topics;
+
+  /** Extracts and encodes topics. Its queue is bounded by the number of calls in progress. */
+  private final Executor thread = Threads.pool("topics", 1, Threads.UNBOUNDED);
+
+  /**
+   * The last response of each method. The subscribers of a topic are answered in a row, and share
+   * it.
+   */
+  private final Map<Call.Method, Response> last = new EnumMap<>(Call.Method.class);
+
+  private long owedNanos;
+
+  LocalPolls(CatalogAccess catalog) {
+    this.catalog = catalog;
+    topics = new CatalogTopics(catalog, Scope.LOCAL);
+  }
+
+  /**
+   * Completes with the body of the response to POLL_LOCAL or FOLLOW. The caller cancels the result
+   * if it no longer waits for it.
+   *
+   * @param permissions returns what the client may read at the time of the response
+   * @param tickets keeps the rest of a long response and returns its number
+   * @throws IllegalArgumentException if the call is invalid
+   */
+  CompletableFuture<byte[]> answer(
+      Call call,
+      UUID cluster,
+      Function<Topic, Permissions> permissions,
+      ToLongFunction<ResponsePart.Continuation> tickets) {
+    Call.Method method = call.method();
+    Poll poll =
+        method == Call.Method.FOLLOW
+            ? FollowCodec.decodePoll(call.body())
+            : PollCodec.decodePoll(call.body(), Scope.LOCAL).poll();
+    if (poll.topics().size() != 1) {
+      throw new IllegalArgumentException("a poll for this datacenter names one topic");
+    }
+    // A little less than the timeout, so that the response arrives in time.
+    Duration hold = Duration.ofMillis(call.timeoutMillis() - call.timeoutMillis() / 10);
+    long epoch = Version.epoch(cluster);
+    HeldPoll.Source source =
+        mayWait -> {
+          Snapshot state = catalog.published().snapshot();
+          // The answer states no age, because a client agent learns it from SERVER_STATE.
+          return new HeldPoll.Attempt(
+              Publisher.answer(
+                  poll,
+                  topic -> topics.find(state, topic, epoch, 0, () -> permissions.apply(topic)),
+                  0,
+                  mayWait),
+              wake -> topics.watch(state, poll, wake));
+        };
+    return HeldPoll.answer(
+        thread,
+        source,
+        hold,
+        updates -> paced(encode(method, updates.getFirst(), cluster, tickets)));
+  }
+
+  private byte[] encode(
+      Call.Method method,
+      Update update,
+      UUID cluster,
+      ToLongFunction<ResponsePart.Continuation> tickets) {
+    Response before = last.get(method);
+    if (before != null && before.update().equals(update)) {
+      return before.body();
+    }
+    boolean older = method == Call.Method.FOLLOW;
+    PollCodec.Answer answer = firstPart(older ? FollowCodec.expressible(update) : update, tickets);
+    byte[] body = older ? FollowCodec.encode(answer, cluster) : PollCodec.encode(answer);
+    if (update instanceof Update.Changed && answer.rest() == 0) {
+      last.put(method, new Response(update, body));
+    }
+    return body;
+  }
+
+  private static PollCodec.Answer firstPart(
+      Update update, ToLongFunction<ResponsePart.Continuation> tickets) {
+    if (!(update instanceof Update.Changed changed)) {
+      return new PollCodec.Answer(List.of(update), 0);
+    }
+    ResponsePart first = ResponsePart.of(changed.content());
+    ResponsePart.Continuation rest = first.continuation();
+    return new PollCodec.Answer(
+        List.of(changed.with(first.content())), rest == null ? 0 : tickets.applyAsLong(rest));
+  }
+
+  private byte[] paced(byte[] body) {
+    if (owedNanos >= MIN_PAUSE_NANOS) {
+      LockSupport.parkNanos(owedNanos);
+      owedNanos = 0;
+    }
+    owedNanos += body.length * NANOS_PER_BYTE;
+    return body;
+  }
+}

@@ -1,0 +1,97 @@
+package io.discovery.client;
+
+import io.discovery.backend.clientrpc.LeaderCalls;
+import io.discovery.backend.forwarding.ResponsePart;
+import io.discovery.backend.topics.FollowCodec;
+import io.discovery.backend.topics.PollCodec;
+import io.discovery.backend.topics.TopicFollower;
+import io.discovery.federation.Poll;
+import io.discovery.federation.Scope;
+import io.discovery.federation.Update;
+import io.discovery.os.Failures;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.Reply;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Sends the polls for topics of this datacenter to a server. Any thread. */
+final class PollSender implements TopicFollower.Sender {
+  /** Time for which a poll waits for a change before it is repeated, ms. */
+  private static final int CALL_MILLIS = 300_000;
+
+  private final ServerClient servers;
+
+  /** Whether a server has not known POLL_LOCAL. All versions answer FOLLOW. */
+  private volatile boolean older;
+
+  /** The cluster of the last answer to FOLLOW. */
+  private volatile @Nullable UUID cluster;
+
+  PollSender(ServerClient servers) {
+    this.servers = servers;
+  }
+
+  /** Called when another server is used, which may be newer. */
+  void serverChanged() {
+    older = false;
+  }
+
+  @Override
+  public CompletableFuture<List<Update>> send(Poll poll) {
+    CompletableFuture<List<Update>> result = new CompletableFuture<>();
+    send(poll, older, result);
+    return result;
+  }
+
+  private void send(Poll poll, boolean asFollow, CompletableFuture<List<Update>> result) {
+    Call call =
+        asFollow
+            ? new Call(Call.Method.FOLLOW, "", CALL_MILLIS, FollowCodec.encode(poll, cluster))
+            : new Call(Call.Method.POLL_LOCAL, "", CALL_MILLIS, PollCodec.encode("", poll));
+    CompletableFuture<ServerClient.Answer> sent =
+        servers.call(call, /* idempotent= */ true, /* waitForServer= */ true);
+    var _ = result.whenComplete((_, _) -> sent.cancel(false));
+    var _ =
+        sent.thenCompose(
+                answer -> {
+                  if (!asFollow && answer.reply().isUnknownMethod()) {
+                    older = true;
+                    send(poll, true, result);
+                    return result;
+                  }
+                  return LeaderCalls.done(answer.reply())
+                      .thenCompose(reply -> whole(decode(reply, asFollow), answer.server()));
+                })
+            .whenComplete(
+                (updates, failure) -> {
+                  if (failure == null) {
+                    result.complete(updates);
+                  } else if (Failures.cause(failure) instanceof ResponsePart.TooLong) {
+                    result.complete(List.of(new Update.TooLarge()));
+                  } else {
+                    result.completeExceptionally(failure);
+                  }
+                });
+  }
+
+  private PollCodec.Answer decode(Reply reply, boolean asFollow) {
+    if (!asFollow) {
+      return PollCodec.decodeAnswer(reply.body());
+    }
+    FollowCodec.Decoded decoded = FollowCodec.decodeAnswer(reply.body());
+    cluster = decoded.cluster();
+    return decoded.answer();
+  }
+
+  /** Fetches the remaining parts of a long content. */
+  private CompletionStage<List<Update>> whole(PollCodec.Answer answer, String server) {
+    return answer.rest() != 0 && answer.updates().getFirst() instanceof Update.Changed first
+        ? new ResponsePart(first.content(), new RemoteResponse(servers, server, answer.rest()))
+            .whole(Scope.LOCAL.maxAnswerBytes)
+            .thenApply(content -> List.of(first.with(content)))
+        : CompletableFuture.completedStage(answer.updates());
+  }
+}
