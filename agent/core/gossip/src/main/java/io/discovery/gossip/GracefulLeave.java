@@ -1,8 +1,8 @@
 package io.discovery.gossip;
 
+import io.discovery.gossip.swim.Alarms;
 import io.discovery.gossip.swim.Broadcast;
 import io.discovery.gossip.swim.Swim;
-import io.discovery.gossip.swim.TimerQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,9 +29,9 @@ final class GracefulLeave {
   private @Nullable Broadcast broadcast;
   private long now;
   private long until;
-  private final TimerQueue.Alarm alarm;
+  private final Alarms.Alarm alarm;
 
-  GracefulLeave(Swim swim, MemberIntents intents, Effects effects, TimerQueue timers) {
+  GracefulLeave(Swim swim, MemberIntents intents, Effects effects, Alarms timers) {
     this.swim = swim;
     this.intents = intents;
     this.effects = effects;

@@ -2,9 +2,9 @@ package io.discovery.gossip;
 
 import io.discovery.gossip.message.Message;
 import io.discovery.gossip.message.SerfMessage;
+import io.discovery.gossip.swim.Alarms;
 import io.discovery.gossip.swim.MemberTable;
 import io.discovery.gossip.swim.Swim;
-import io.discovery.gossip.swim.TimerQueue;
 import io.discovery.gossip.swim.Timing;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,9 +31,9 @@ final class PendingQueries {
   private long now;
 
   /** The first deadline, or earlier. */
-  private final TimerQueue.Alarm alarm;
+  private final Alarms.Alarm alarm;
 
-  PendingQueries(Swim swim, Timing timing, LamportClock clock, TimerQueue timers) {
+  PendingQueries(Swim swim, Timing timing, LamportClock clock, Alarms timers) {
     this.swim = swim;
     this.timing = timing;
     this.clock = clock;
@@ -82,7 +82,7 @@ final class PendingQueries {
     long until = now + Math.min(nanos, Long.MAX_VALUE - now);
     running.put(
         query.time(), new Running(query.id(), until, new HashSet<>(), new HashSet<>(), replies));
-    alarm.exchangeNow(until);
+    alarm.setAtLatest(until);
     return query;
   }
 
@@ -105,7 +105,7 @@ final class PendingQueries {
           if (query.until <= now) {
             ended.put(time, query);
           } else {
-            alarm.exchangeNow(query.until);
+            alarm.setAtLatest(query.until);
           }
         });
     running.keySet().removeAll(ended.keySet());

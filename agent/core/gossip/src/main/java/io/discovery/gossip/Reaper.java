@@ -1,8 +1,8 @@
 package io.discovery.gossip;
 
+import io.discovery.gossip.swim.Alarms;
 import io.discovery.gossip.swim.MemberTable;
 import io.discovery.gossip.swim.Swim;
-import io.discovery.gossip.swim.TimerQueue;
 import java.util.function.IntConsumer;
 
 /**
@@ -23,8 +23,8 @@ final class Reaper {
   private final MembershipPolicy policy;
   private final IntConsumer forget;
   private long now;
-  private final TimerQueue.Alarm reap;
-  private final TimerQueue.Alarm reconnect;
+  private final Alarms.Alarm reap;
+  private final Alarms.Alarm reconnect;
 
   /** Whether the timers run, which is while any member is gone. */
   private boolean running;
@@ -37,7 +37,7 @@ final class Reaper {
       MemberStatuses statuses,
       MembershipPolicy policy,
       IntConsumer forget,
-      TimerQueue timers) {
+      Alarms timers) {
     this.swim = swim;
     this.statuses = statuses;
     this.policy = policy;

@@ -9,11 +9,11 @@ import io.discovery.gossip.message.Message;
 import io.discovery.gossip.message.ProtocolVersions;
 import io.discovery.gossip.message.SerfMessage;
 import io.discovery.gossip.message.SerfState;
+import io.discovery.gossip.swim.Alarms;
 import io.discovery.gossip.swim.MemberTable;
 import io.discovery.gossip.swim.MembershipDelegate;
 import io.discovery.gossip.swim.Swim;
 import io.discovery.gossip.swim.SwimRules;
-import io.discovery.gossip.swim.TimerQueue;
 import io.discovery.gossip.wire.MalformedMessage;
 import io.discovery.gossip.wire.Overhead;
 import io.discovery.gossip.wire.Payloads;
@@ -47,7 +47,7 @@ final class SerfLayer implements MembershipDelegate, InternalQueryHandler {
   final PeerCoordinates peerCoordinates;
 
   /** Uses the caller's clock; the SWIM layer has its own, which omits pauses of the process. */
-  final TimerQueue timers = new TimerQueue();
+  final Alarms timers = new Alarms();
 
   private byte @Nullable [] encodedCoordinate;
   private boolean voting;

@@ -43,7 +43,7 @@ public final class Dissemination {
   /** Bytes of each packet that encryption needs. */
   private int reserved;
 
-  private final TimerQueue.Alarm next;
+  private final Alarms.Alarm next;
 
   /** Number of queued broadcasts of all kinds. */
   private int queued;

@@ -32,7 +32,7 @@ final class IndirectProbes {
   /** Ordered by deadline. */
   private final Deque<Request> running = new ArrayDeque<>();
 
-  private final TimerQueue.Alarm alarm;
+  private final Alarms.Alarm alarm;
 
   IndirectProbes(SwimContext context, Dissemination dissemination) {
     this.context = context;
@@ -60,7 +60,7 @@ final class IndirectProbes {
     running.add(
         new Request(
             sequence, request.sequence(), source == null ? from : source, request.nack(), until));
-    alarm.exchangeNow(until);
+    alarm.setAtLatest(until);
     dissemination.send(request.target(), false, context.ping(sequence, request.node()));
   }
 

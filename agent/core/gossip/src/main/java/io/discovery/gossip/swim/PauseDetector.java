@@ -14,7 +14,7 @@ final class PauseDetector {
   private static final long MIN_PAUSE_NANOS = 100_000_000L;
 
   private final SwimContext context;
-  private long expectedAt = TimerQueue.NEVER;
+  private long expectedAt = Alarms.NEVER;
 
   PauseDetector(SwimContext context) {
     this.context = context;
@@ -22,7 +22,7 @@ final class PauseDetector {
 
   /** Advances the time. Returns the length of the pause, ns, or 0. */
   long moveTo(long now) {
-    long late = expectedAt == TimerQueue.NEVER ? 0 : now - expectedAt;
+    long late = expectedAt == Alarms.NEVER ? 0 : now - expectedAt;
     if (late < MIN_PAUSE_NANOS) {
       late = 0;
     }

@@ -21,7 +21,7 @@ final class Prober {
   private @Nullable ProbeAttempt running;
 
   /** The next timeout of the running probe, or the start of the next one. */
-  private final TimerQueue.Alarm alarm;
+  private final Alarms.Alarm alarm;
 
   Prober(
       SwimContext context,

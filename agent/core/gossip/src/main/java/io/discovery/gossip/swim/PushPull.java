@@ -32,7 +32,7 @@ final class PushPull {
   private final Dissemination dissemination;
   private final PendingStreams calls;
   private final MemberUpdates updates;
-  private final TimerQueue.Alarm alarm;
+  private final Alarms.Alarm alarm;
 
   /** Time to the next exchange after a join, if it is shorter than the usual interval, ns. */
   private long soon = Long.MAX_VALUE;

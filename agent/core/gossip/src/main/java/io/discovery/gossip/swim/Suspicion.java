@@ -66,7 +66,7 @@ final class Suspicion {
   }
 
   /** Shortens the time, because there is better evidence than missing answers. */
-  void exchangeNow(long until) {
+  void shorten(long until) {
     this.until = Math.min(this.until, until);
   }
 

@@ -22,7 +22,7 @@ final class Suspicions {
   private final Map<Integer, Suspicion> running = new HashMap<>();
 
   /** The first time of {@link Suspicion#nextAt}, or earlier. */
-  private final TimerQueue.Alarm alarm;
+  private final Alarms.Alarm alarm;
 
   /**
    * @param expired receives each suspicion that was not refuted
@@ -57,7 +57,7 @@ final class Suspicions {
             least,
             timing.suspicionMaxMultiplier() * least);
     running.put(member, suspicion);
-    alarm.exchangeNow(nextAt(suspicion));
+    alarm.setAtLatest(nextAt(suspicion));
   }
 
   private long nextAt(Suspicion suspicion) {
@@ -67,15 +67,15 @@ final class Suspicions {
   /** Adds a confirmation. Returns whether it was new. */
   boolean confirm(Suspicion suspicion, String from) {
     boolean isNew = suspicion.confirm(from, context.now);
-    alarm.exchangeNow(nextAt(suspicion));
+    alarm.setAtLatest(nextAt(suspicion));
     return isNew;
   }
 
-  void exchangeNow(int member, long until) {
+  void shorten(int member, long until) {
     Suspicion suspicion = running.get(member);
     if (suspicion != null) {
-      suspicion.exchangeNow(until);
-      alarm.exchangeNow(nextAt(suspicion));
+      suspicion.shorten(until);
+      alarm.setAtLatest(nextAt(suspicion));
     }
   }
 
@@ -95,7 +95,7 @@ final class Suspicions {
         each.remove();
         ended.add(suspicion);
       } else {
-        alarm.exchangeNow(nextAt(suspicion));
+        alarm.setAtLatest(nextAt(suspicion));
       }
     }
     ended.forEach(expired);

@@ -19,7 +19,7 @@ final class SwimContext {
   final MembershipDelegate delegate;
   final MemberTable members;
   final Awareness awareness;
-  final TimerQueue timers = new TimerQueue();
+  final Alarms timers = new Alarms();
 
   /** Time of the protocol, which omits pauses; see {@link PauseDetector}. */
   long now;

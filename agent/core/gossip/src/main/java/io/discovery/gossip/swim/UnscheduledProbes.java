@@ -37,7 +37,7 @@ final class UnscheduledProbes {
   private final PendingStreams calls;
   private final MemberUpdates updates;
   private final List<ProbeAttempt> running = new ArrayList<>();
-  private final TimerQueue.Alarm alarm;
+  private final Alarms.Alarm alarm;
 
   UnscheduledProbes(
       SwimContext context,
@@ -59,7 +59,7 @@ final class UnscheduledProbes {
     }
     ProbeAttempt attempt = new ProbeAttempt(context, member);
     running.add(attempt);
-    alarm.exchangeNow(context.now + ANSWER_NANOS);
+    alarm.setAtLatest(context.now + ANSWER_NANOS);
     attempt.probe(dissemination);
     attempt.probeIndirectly(dissemination, calls, context.now + ANSWER_NANOS);
   }
@@ -110,7 +110,7 @@ final class UnscheduledProbes {
       reached(attempt);
     } else if (attempt.nacks() > 0 && context.awareness.score() == 0) {
       updates.suspect(attempt.accusation());
-      updates.suspicions().exchangeNow(attempt.member, attempt.startedAt + DECISION_NANOS);
+      updates.suspicions().shorten(attempt.member, attempt.startedAt + DECISION_NANOS);
     }
   }
 }

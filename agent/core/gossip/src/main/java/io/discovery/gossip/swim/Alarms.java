@@ -5,10 +5,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Timers. One array holds all times, because it is scanned after each step, and in a large
- * simulation the memory of a member is not in the processor's cache.
+ * A fixed set of timers. One array holds all times, because it is scanned after each step, and in a
+ * large simulation the memory of a member is not in the processor's cache.
  */
-public final class TimerQueue {
+public final class Alarms {
   /** The time of a timer that is off. */
   public static final long NEVER = Long.MAX_VALUE;
 
@@ -59,7 +59,7 @@ public final class TimerQueue {
     }
 
     /** Sets the time unless the timer runs earlier. */
-    public void exchangeNow(long time) {
+    public void setAtLatest(long time) {
       times[place] = Math.min(times[place], time);
     }
 
