@@ -136,6 +136,11 @@
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
+        <artifactId>discovery-invariant</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
         <artifactId>discovery-runtime</artifactId>
         <version>${project.version}</version>
       </dependency>

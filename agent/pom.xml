@@ -14,6 +14,7 @@
   <modules>
     <module>testing/progress</module>
     <module>testing/freeports</module>
+    <module>base/invariant</module>
     <module>core/raft</module>
     <module>core/gossip</module>
     <module>core/catalog</module>

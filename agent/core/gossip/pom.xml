@@ -17,6 +17,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-invariant</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
     </dependency>

@@ -11,4 +11,10 @@
   <artifactId>discovery-raft</artifactId>
   <name>discovery: Raft core and log on disk</name>
 
+  <dependencies>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-invariant</artifactId>
+    </dependency>
+  </dependencies>
 </project>

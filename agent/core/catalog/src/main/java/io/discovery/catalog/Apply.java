@@ -1,5 +1,6 @@
 package io.discovery.catalog;
 
+import io.discovery.invariant.Invariant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

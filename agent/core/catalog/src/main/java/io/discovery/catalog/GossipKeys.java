@@ -1,5 +1,6 @@
 package io.discovery.catalog;
 
+import io.discovery.invariant.Invariant;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;

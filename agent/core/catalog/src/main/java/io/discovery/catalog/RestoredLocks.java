@@ -1,5 +1,6 @@
 package io.discovery.catalog;
 
+import io.discovery.invariant.Invariant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedSet;

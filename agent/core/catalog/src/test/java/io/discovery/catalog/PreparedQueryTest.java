@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.invariant.Invariant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

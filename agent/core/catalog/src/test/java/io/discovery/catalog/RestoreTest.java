@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.wire.SnapshotRecord;
+import io.discovery.invariant.Invariant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;

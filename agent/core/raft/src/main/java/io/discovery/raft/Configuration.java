@@ -1,5 +1,6 @@
 package io.discovery.raft;
 
+import io.discovery.invariant.Invariant;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -1,5 +1,6 @@
 package io.discovery.raft;
 
+import io.discovery.invariant.Invariant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

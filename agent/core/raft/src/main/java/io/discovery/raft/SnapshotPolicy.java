@@ -1,5 +1,6 @@
 package io.discovery.raft;
 
+import io.discovery.invariant.Invariant;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,5 +1,7 @@
 package io.discovery.raft;
 
+import io.discovery.invariant.Invariant;
+
 /**
  * Timeouts of elections and heartbeats. They must be equal on all servers of a cluster: a leader's
  * lease depends on the election timeout of its followers.

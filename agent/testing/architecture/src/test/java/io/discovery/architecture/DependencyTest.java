@@ -34,18 +34,18 @@ class DependencyTest {
           "misc");
 
   @Test
-  void raftDependsOnNoOtherModule() {
-    dependsOnlyOn(ModuleClasses.RAFT);
+  void raftDependsOnlyOnInvariant() {
+    dependsOnlyOn(ModuleClasses.RAFT, ModuleClasses.INVARIANT);
   }
 
   @Test
-  void gossipDependsOnNoOtherModule() {
-    dependsOnlyOn(ModuleClasses.GOSSIP);
+  void gossipDependsOnlyOnInvariant() {
+    dependsOnlyOn(ModuleClasses.GOSSIP, ModuleClasses.INVARIANT);
   }
 
   @Test
-  void catalogDependsOnNoOtherModule() {
-    dependsOnlyOn(ModuleClasses.CATALOG);
+  void catalogDependsOnlyOnInvariant() {
+    dependsOnlyOn(ModuleClasses.CATALOG, ModuleClasses.INVARIANT);
   }
 
   @Test

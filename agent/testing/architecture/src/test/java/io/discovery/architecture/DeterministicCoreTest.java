@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
  */
 class DeterministicCoreTest {
   private static final String[] CORES = {
+    ModuleClasses.INVARIANT,
     ModuleClasses.RAFT,
     ModuleClasses.GOSSIP,
     ModuleClasses.CATALOG,

@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 
 /** The compiled classes of the product and the simulator, without tests. */
 final class ModuleClasses {
+  static final String INVARIANT = "io.discovery.invariant..";
   static final String RAFT = "io.discovery.raft..";
   static final String GOSSIP = "io.discovery.gossip..";
   static final String CATALOG = "io.discovery.catalog..";

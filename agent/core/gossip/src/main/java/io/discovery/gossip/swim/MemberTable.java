@@ -2,6 +2,7 @@ package io.discovery.gossip.swim;
 
 import io.discovery.gossip.message.Message.Alive;
 import io.discovery.gossip.message.StreamMessage.Condition;
+import io.discovery.invariant.Invariant;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;

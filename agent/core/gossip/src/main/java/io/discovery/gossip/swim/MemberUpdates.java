@@ -5,6 +5,7 @@ import io.discovery.gossip.message.Message;
 import io.discovery.gossip.message.Message.Alive;
 import io.discovery.gossip.message.StreamMessage.Condition;
 import io.discovery.gossip.swim.Dissemination.Kind;
+import io.discovery.invariant.Invariant;
 import java.util.Arrays;
 
 /**

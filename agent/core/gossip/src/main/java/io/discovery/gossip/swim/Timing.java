@@ -1,5 +1,7 @@
 package io.discovery.gossip.swim;
 
+import io.discovery.invariant.Invariant;
+
 /**
  * Intervals and timeouts of the protocol. Members with different values are compatible; longer
  * values only make a member slower to detect failures.
