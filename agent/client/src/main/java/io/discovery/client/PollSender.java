@@ -89,7 +89,7 @@ final class PollSender implements TopicFollower.Sender {
   /** Fetches the remaining parts of a long content. */
   private CompletionStage<List<Update>> whole(PollCodec.Answer answer, String server) {
     return answer.rest() != 0 && answer.updates().getFirst() instanceof Update.Changed first
-        ? new ResponsePart(first.content(), new RemoteResponse(servers, server, answer.rest()))
+        ? new ResponsePart(first.content(), servers.rest(server, answer.rest()))
             .whole(Scope.LOCAL.maxAnswerBytes)
             .thenApply(content -> List.of(first.with(content)))
         : CompletableFuture.completedStage(answer.updates());

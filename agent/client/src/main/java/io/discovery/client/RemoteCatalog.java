@@ -203,7 +203,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   }
 
   private void polled(ServerClient.@Nullable Answer answer, @Nullable Throwable failure) {
-    boolean reachable = answer != null && answer.reply().status() == Reply.Status.DONE;
+    boolean reachable = answer != null && answer.reply().isDone();
     // The next request must follow in any case.
     polling = false;
     timer =

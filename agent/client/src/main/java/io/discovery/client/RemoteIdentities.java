@@ -116,7 +116,7 @@ final class RemoteIdentities implements IdentitySource {
       if (seen > 0) {
         follow(0);
       }
-    } else if (reply.status() == Reply.Status.DONE) {
+    } else if (reply.isDone()) {
       adopt(AccessCodec.decodeAccess(reply.body()));
       follow(known.access().index());
     } else if (reply.isUnknownMethod()) {
@@ -175,7 +175,7 @@ final class RemoteIdentities implements IdentitySource {
             new AccessCodec.Question.Resolve(credential), RESOLVE_MILLIS, /* idempotent= */ true)
         .thenApply(
             answer -> {
-              if (answer.reply().status() != Reply.Status.DONE) {
+              if (!answer.reply().isDone()) {
                 throw new CommandFailure(CommandFailure.Kind.NO_SERVER, answer.reply().text());
               }
               Identity identity = AccessCodec.decodeIdentity(answer.reply().body());

@@ -5,6 +5,8 @@ import io.discovery.backend.access.AgentTokens;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.ForwardingCodec;
+import io.discovery.backend.forwarding.RemoteResponse;
+import io.discovery.os.Failures;
 import io.discovery.raft.retry.RetryPolicy;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.CallFailure;
@@ -15,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,12 @@ final class ServerClient {
 
   /** Timeout of a blocking query, ms: ten minutes and a sixteenth, and the time of the response. */
   private static final int WAITING_MILLIS = 660_000;
+
+  /**
+   * Timeout for the next part of a response, ms. Producing it may be slow, as for a snapshot of the
+   * whole state.
+   */
+  private static final int PART_MILLIS = 60_000;
 
   /** Pause after all servers were tried in vain, ms. */
   private static final long PAUSE_MILLIS = 50;
@@ -126,9 +133,12 @@ final class ServerClient {
     return System.nanoTime() - answeredAt < RetryPolicy.NANOS;
   }
 
-  /** Calls the server that has sent the beginning of a response. */
-  CompletableFuture<Reply> sameServer(String server, Call call) {
-    return connections.call(server, withTokens(call)).toCompletableFuture();
+  /** Returns the rest of a response whose beginning that server has sent. */
+  RemoteResponse rest(String server, long ticket) {
+    return new RemoteResponse(
+        call -> connections.call(server, withTokens(call)).toCompletableFuture(),
+        PART_MILLIS,
+        ticket);
   }
 
   /**
@@ -171,30 +181,17 @@ final class ServerClient {
             ForwardingCodec.encode(request));
     CompletableFuture<Answer> call =
         call(forwarded, request.method().equals("GET"), /* waitForServer= */ true);
-    CompletableFuture<ForwardedResponse> answer = new CompletableFuture<>();
-    var _ =
-        answer.whenComplete(
-            (_, _) -> {
-              if (answer.isCancelled()) {
-                call.cancel(false);
+    CompletableFuture<ForwardedResponse> response =
+        call.thenApply(
+            answer -> {
+              if (!answer.reply().isDone()) {
+                throw new CommandFailure(CommandFailure.Kind.BUSY, answer.reply().text());
               }
+              return ForwardingCodec.decodeResponse(
+                  answer.reply().body(), ticket -> rest(answer.server(), ticket));
             });
-    var _ =
-        call.whenComplete(
-            (last, failure) -> {
-              if (failure != null) {
-                answer.completeExceptionally(failure);
-              } else if (last.reply().status() == Reply.Status.DONE) {
-                answer.complete(
-                    ForwardingCodec.decodeResponse(
-                        last.reply().body(),
-                        ticket -> new RemoteResponse(this, last.server(), ticket)));
-              } else {
-                answer.completeExceptionally(
-                    new CommandFailure(CommandFailure.Kind.BUSY, last.reply().text()));
-              }
-            });
-    return answer;
+    var _ = response.whenComplete((_, _) -> call.cancel(false));
+    return response;
   }
 
   private static CommandFailure noServer() {
@@ -254,9 +251,8 @@ final class ServerClient {
       }
       if (reply != null) {
         answeredAt = System.nanoTime();
-        boolean tryNext =
-            reply.status() == Reply.Status.BUSY || reply.status() == Reply.Status.NOT_LEADER;
-        if (tryNext && !left.isEmpty()) {
+
+        if (reply.isForAnotherServer() && !left.isEmpty()) {
           next();
         } else {
           answer.complete(new Answer(server, reply));
@@ -264,13 +260,14 @@ final class ServerClient {
         return;
       }
       avoid(server);
-      Throwable why = failure instanceof CompletionException ? failure.getCause() : failure;
-      if (idempotent || (why instanceof CallFailure unsent && !unsent.sent())) {
+
+      if (idempotent || CallFailure.isUnsent(failure)) {
         next();
       } else {
         answer.completeExceptionally(
             new CommandFailure(
-                CommandFailure.Kind.INDETERMINATE, "the server did not answer: " + why));
+                CommandFailure.Kind.INDETERMINATE,
+                "the server did not answer: " + Failures.cause(failure)));
       }
     }
 

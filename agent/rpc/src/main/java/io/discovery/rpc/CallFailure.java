@@ -1,5 +1,8 @@
 package io.discovery.rpc;
 
+import io.discovery.os.Failures;
+import org.jspecify.annotations.Nullable;
+
 /** A call without a reply. */
 public final class CallFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -17,5 +20,10 @@ public final class CallFailure extends RuntimeException {
    */
   public boolean sent() {
     return sent;
+  }
+
+  /** Returns whether a call has failed before it was sent, so that it may be repeated. */
+  public static boolean isUnsent(@Nullable Throwable failure) {
+    return Failures.cause(failure) instanceof CallFailure call && !call.sent;
   }
 }

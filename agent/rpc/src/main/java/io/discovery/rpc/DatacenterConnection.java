@@ -150,7 +150,7 @@ public final class DatacenterConnection {
     try {
       answer = handler.called(peer, Call.of(request)).toCompletableFuture();
     } catch (IllegalArgumentException e) {
-      answer(id, Reply.of(Reply.Status.REFUSED, String.valueOf(e.getMessage())));
+      answer(id, Reply.refused(e.getMessage()));
       return;
     }
     answering.put(id, answer);

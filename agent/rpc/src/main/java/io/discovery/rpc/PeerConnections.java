@@ -36,8 +36,7 @@ public final class PeerConnections implements MetricValues.Source {
   private static final System.Logger LOG = System.getLogger("io.discovery.rpc");
 
   private static final CompletionStage<Reply> NOT_READY =
-      CompletableFuture.completedStage(
-          Reply.of(Reply.Status.BUSY, "this agent does not answer calls yet"));
+      Reply.of(Reply.Status.BUSY, "this agent does not answer calls yet").now();
 
   /**
    * Maximum number of batches of consensus messages that wait for the event loop. Beyond it,
@@ -115,8 +114,7 @@ public final class PeerConnections implements MetricValues.Source {
           .apply(Call.of(request))
           .exceptionally(failure -> Reply.of(Reply.Status.UNKNOWN, Failures.reason(failure)));
     } catch (IllegalArgumentException e) {
-      return CompletableFuture.completedStage(
-          Reply.of(Reply.Status.REFUSED, String.valueOf(e.getMessage())));
+      return Reply.refused(e.getMessage()).now();
     }
   }
 

@@ -2,7 +2,10 @@ package io.discovery.rpc;
 
 import io.discovery.rpc.wire.Response;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The reply to a call.
@@ -12,6 +15,9 @@ import java.util.function.Supplier;
  *     call
  */
 public record Reply(Status status, Supplier<byte[]> encoding) {
+  /** The reply of a server that knows no leader. Clients recognize Consul's words. */
+  public static final Reply NO_LEADER = of(Status.NOT_LEADER, "No cluster leader");
+
   /** Creates a reply whose body is encoded already. */
   public Reply(Status status, byte[] body) {
     this(status, () -> body);
@@ -64,6 +70,31 @@ public record Reply(Status status, Supplier<byte[]> encoding) {
   /** Creates a reply with a text as its body. */
   public static Reply of(Status status, String text) {
     return new Reply(status, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Creates the reply to a successful call. */
+  public static Reply done(byte[] body) {
+    return new Reply(Status.DONE, body);
+  }
+
+  /** Creates the reply to an invalid call. */
+  public static Reply refused(@Nullable String why) {
+    return of(Status.REFUSED, String.valueOf(why));
+  }
+
+  /** Returns this reply as the result of a handler that answers at once. */
+  public CompletionStage<Reply> now() {
+    return CompletableFuture.completedStage(this);
+  }
+
+  /** Whether the call was successful. */
+  public boolean isDone() {
+    return status == Status.DONE;
+  }
+
+  /** Whether the call was not done, but another server may do it. */
+  public boolean isForAnotherServer() {
+    return status == Status.BUSY || status == Status.NOT_LEADER;
   }
 
   /** Whether the other agent's version lacks the method. All versions have these words for it. */

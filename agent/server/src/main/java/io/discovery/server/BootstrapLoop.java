@@ -159,7 +159,7 @@ final class BootstrapLoop {
         .orTimeout(CALL_MILLIS, TimeUnit.MILLISECONDS)
         .thenApply(
             reply ->
-                reply.status() == Reply.Status.DONE
+                reply.isDone()
                     ? Optional.of(PeerStatus.decode(reply.body()))
                     : Optional.<PeerStatus>empty())
         .exceptionally(_ -> Optional.empty());
@@ -284,7 +284,7 @@ final class BootstrapLoop {
 
   private void answered(String address, @Nullable Reply reply, @Nullable Throwable failure)
       throws IOException {
-    if (reply == null || reply.status() != Reply.Status.DONE) {
+    if (reply == null || !reply.isDone()) {
       String why = failure == null ? "it refused" : String.valueOf(failure.getMessage());
       step(new Input.Unreachable(address, reply == null ? why : reply.text()));
       return;

@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -109,7 +108,7 @@ public final class ConnectedAgents implements RequestForwarder {
             new Call(Call.Method.FORWARD_HTTP, "", millis, ForwardingCodec.encode(request)))
         .handle(
             (reply, failure) -> {
-              if (reply != null && reply.status() == Reply.Status.DONE) {
+              if (reply != null && reply.isDone()) {
                 return ForwardingCodec.decodeResponse(reply.body(), _ -> NO_CONTINUATION);
               }
               throw new CommandFailure(
@@ -140,11 +139,10 @@ public final class ConnectedAgents implements RequestForwarder {
 
   /** A call that could not be sent shows that the agent is not connected. */
   private static ForwardedResponse decode(@Nullable Reply reply, @Nullable Throwable failure) {
-    if (reply != null && reply.status() == Reply.Status.DONE) {
+    if (reply != null && reply.isDone()) {
       return ForwardingCodec.decodeResponse(reply.body(), _ -> NO_CONTINUATION);
     }
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    if (cause instanceof CallFailure call && !call.sent()) {
+    if (CallFailure.isUnsent(failure)) {
       return ABSENT;
     }
     throw new CommandFailure(

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -88,8 +87,7 @@ final class JoinRequest {
     addresses.addAll(connections.addresses());
     addresses.remove(settings.address());
     return addresses.isEmpty()
-        ? CompletableFuture.completedStage(
-            Reply.of(Reply.Status.NOT_LEADER, "no other server is known yet"))
+        ? Reply.of(Reply.Status.NOT_LEADER, "no other server is known yet").now()
         : connections.call(addresses.get(attempts++ % addresses.size()), request());
   }
 
@@ -103,7 +101,7 @@ final class JoinRequest {
     if (reply != null && CopiedServer.isRefusal(reply) && refused.compareAndSet(false, true)) {
       Threads.start("refused", () -> copied.accept(reply.text()));
     }
-    if (reply == null || reply.status() != Reply.Status.DONE) {
+    if (reply == null || !reply.isDone()) {
       String why = reply == null ? Failures.reason(failure) : reply.text();
       LOG.log(System.Logger.Level.DEBUG, "not accepted yet: " + why);
       return false;

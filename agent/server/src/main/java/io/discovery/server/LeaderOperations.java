@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -72,24 +71,10 @@ final class LeaderOperations {
               case RpcBodies.OperatorRequest.Transfer t -> transfer(t.to());
               case RpcBodies.OperatorRequest.GetHealth _ -> reportHealth();
             };
-        case BOOTSTRAP_STATUS,
-            SUBMIT,
-            RENEW,
-            FORWARD_HTTP,
-            NEXT_PART,
-            FOLLOW,
-            SERVER_STATE,
-            AUTHORIZE,
-            INTRODUCE,
-            GOSSIP_KEYS,
-            POLL,
-            POLL_LOCAL,
-            ANNOUNCE,
-            CHANGE_DATACENTERS ->
-            throw new IllegalArgumentException("this method is not for the leader only");
+        default -> throw new IllegalArgumentException("this method is not for the leader only");
       };
     } catch (IllegalArgumentException e) {
-      return done(Reply.Status.REFUSED, String.valueOf(e.getMessage()));
+      return Reply.refused(e.getMessage()).now();
     }
   }
 
@@ -110,9 +95,7 @@ final class LeaderOperations {
   private CompletionStage<Reply> reportHealth() {
     List<MemberHealth> found =
         autopilot.health().stream().map(LeaderOperations::toMemberHealth).toList();
-    return found.isEmpty()
-        ? done(Reply.Status.NOT_LEADER, "No cluster leader")
-        : CompletableFuture.completedStage(new Reply(Reply.Status.DONE, RpcBodies.encode(found)));
+    return found.isEmpty() ? Reply.NO_LEADER.now() : Reply.done(RpcBodies.encode(found)).now();
   }
 
   private static MemberHealth toMemberHealth(Autopilot.Health health) {
@@ -131,7 +114,7 @@ final class LeaderOperations {
       return record(server, known);
     }
     if (known.address().equals(server.address())) {
-      return CompletableFuture.completedStage(members());
+      return members().now();
     }
     return bootstrap
         .statusAt(known.address())
@@ -155,7 +138,7 @@ final class LeaderOperations {
           System.Logger.Level.WARNING,
           "server refused: " + refusal.text() + "; empty the data directory of the copy");
     }
-    return CompletableFuture.completedStage(refusal);
+    return refusal.now();
   }
 
   private CompletionStage<Reply> record(RpcBodies.JoinBody server, @Nullable Member known) {
@@ -173,7 +156,7 @@ final class LeaderOperations {
 
   private CompletionStage<Reply> remove(UUID server) {
     if (log.status().configuration().find(server) == null) {
-      return done(Reply.Status.REFUSED, "server " + server + " is not a member of the cluster");
+      return Reply.refused("server " + server + " is not a member of the cluster").now();
     }
     LOG.log(System.Logger.Level.INFO, "server removed server=" + server);
     return log.change(new MemberChange.Remove(server)).thenApply(this::changed);
@@ -184,15 +167,15 @@ final class LeaderOperations {
     Configuration now = log.status().configuration();
     List<UUID> others = new ArrayList<>(now.voters());
     if (!others.remove(server)) {
-      return now.find(server) == null ? done(Reply.Status.DONE, "") : remove(server);
+      return now.find(server) == null ? Reply.of(Reply.Status.DONE, "").now() : remove(server);
     }
     long alive = others.stream().filter(this::isAlive).count();
     if (alive <= others.size() / 2) {
-      return done(
-          Reply.Status.REFUSED,
-          "leaving would stop the cluster: of the %d other voters %d answer, %d are needed; start"
-                  .formatted(others.size(), alive, others.size() / 2 + 1)
-              + " more servers first, or force it");
+      return Reply.refused(
+              "leaving would stop the cluster: of the %d other voters %d answer, %d are needed; start"
+                      .formatted(others.size(), alive, others.size() / 2 + 1)
+                  + " more servers first, or force it")
+          .now();
     }
     return remove(server);
   }
@@ -205,12 +188,12 @@ final class LeaderOperations {
   private CompletionStage<Reply> transfer(@Nullable UUID wanted) {
     UUID to = wanted == null ? mostRecentVoter() : wanted;
     if (to == null || !log.status().configuration().voters().contains(to)) {
-      return done(
-          Reply.Status.REFUSED,
-          to == null ? "no other voter answers" : "server " + to + " is not a voter");
+      return Reply.refused(
+              to == null ? "no other voter answers" : "server " + to + " is not a voter")
+          .now();
     }
     log.transfer(to);
-    return done(Reply.Status.DONE, to.toString());
+    return Reply.of(Reply.Status.DONE, to.toString()).now();
   }
 
   /** Returns the other voter with the most recent message, or null. */
@@ -226,7 +209,7 @@ final class LeaderOperations {
       case ProposalResult.Applied<Command.Result> _ -> members();
       case ProposalResult.Failed<Command.Result> failed ->
           switch (failed.why()) {
-            case Outcome.NotLeader _ -> Reply.of(Reply.Status.NOT_LEADER, "No cluster leader");
+            case Outcome.NotLeader _ -> Reply.NO_LEADER;
             case Outcome.Rejected r -> Reply.of(Reply.Status.BUSY, r.why());
             case Outcome.Indeterminate i -> Reply.of(Reply.Status.UNKNOWN, i.why());
           };
@@ -235,10 +218,6 @@ final class LeaderOperations {
 
   private Reply members() {
     Configuration now = log.status().configuration();
-    return new Reply(Reply.Status.DONE, now.encode());
-  }
-
-  private static CompletionStage<Reply> done(Reply.Status status, String text) {
-    return CompletableFuture.completedStage(Reply.of(status, text));
+    return Reply.done(now.encode());
   }
 }

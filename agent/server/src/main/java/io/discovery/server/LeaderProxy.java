@@ -106,7 +106,7 @@ public final class LeaderProxy implements LeaderConnection {
   /** Calls another server, which this server takes for the leader. */
   CompletionStage<Reply> call(UUID leader, Call call) {
     String address = connections.address(leader);
-    return address.isEmpty() ? noLeader() : connections.call(address, call);
+    return address.isEmpty() ? Reply.NO_LEADER.now() : connections.call(address, call);
   }
 
   /** Sends a request to the leader, which may be this server. */
@@ -114,17 +114,13 @@ public final class LeaderProxy implements LeaderConnection {
     LeaderOperations opened = operations;
     UUID leader = id();
     if (opened == null || leader == null) {
-      return noLeader();
+      return Reply.NO_LEADER.now();
     }
     if (leader.equals(self)) {
       return opened.called(call);
     }
     return call(leader, call)
         .exceptionally(f -> Reply.of(Reply.Status.UNKNOWN, String.valueOf(f.getMessage())));
-  }
-
-  private static CompletionStage<Reply> noLeader() {
-    return CompletableFuture.completedStage(Reply.of(Reply.Status.NOT_LEADER, "No cluster leader"));
   }
 
   private CompletionStage<Reply> operate(RpcBodies.OperatorRequest operating) {

@@ -1,7 +1,7 @@
 package io.discovery.server;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
+import io.discovery.rpc.Wire;
 import io.discovery.rpc.wire.HealthReport;
 import io.discovery.rpc.wire.Join;
 import io.discovery.rpc.wire.Operation;
@@ -43,12 +43,8 @@ final class RpcBodies {
   }
 
   static JoinBody joining(byte[] body) {
-    try {
-      Join join = Join.parseFrom(body);
-      return new JoinBody(id(join.getServer()), join.getAddress());
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalArgumentException("invalid join request: " + e.getMessage(), e);
-    }
+    Join join = Wire.parse("join request", Join::parseFrom, body);
+    return new JoinBody(id(join.getServer()), join.getAddress());
   }
 
   static byte[] encode(OperatorRequest operatorRequest) {
@@ -66,21 +62,17 @@ final class RpcBodies {
   }
 
   static OperatorRequest operatorRequest(byte[] body) {
-    try {
-      Operation operation = Operation.parseFrom(body);
-      return switch (operation.getWhatCase()) {
-        case REMOVE -> new OperatorRequest.Remove(id(operation.getRemove()));
-        case LEAVE -> new OperatorRequest.Leave(id(operation.getLeave()));
-        case TRANSFER ->
-            new OperatorRequest.Transfer(
-                operation.getTransfer().isEmpty() ? null : id(operation.getTransfer()));
-        case HEALTH -> new OperatorRequest.GetHealth();
-        case WHAT_NOT_SET ->
-            throw new IllegalArgumentException("unknown operation of a newer version");
-      };
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalArgumentException("invalid operation: " + e.getMessage(), e);
-    }
+    Operation operation = Wire.parse("operation", Operation::parseFrom, body);
+    return switch (operation.getWhatCase()) {
+      case REMOVE -> new OperatorRequest.Remove(id(operation.getRemove()));
+      case LEAVE -> new OperatorRequest.Leave(id(operation.getLeave()));
+      case TRANSFER ->
+          new OperatorRequest.Transfer(
+              operation.getTransfer().isEmpty() ? null : id(operation.getTransfer()));
+      case HEALTH -> new OperatorRequest.GetHealth();
+      case WHAT_NOT_SET ->
+          throw new IllegalArgumentException("unknown operation of a newer version");
+    };
   }
 
   static byte[] encode(List<MemberHealth> members) {
@@ -101,20 +93,16 @@ final class RpcBodies {
   }
 
   static List<MemberHealth> healths(byte[] body) {
-    try {
-      return HealthReport.parseFrom(body).getMembersList().stream()
-          .map(
-              each ->
-                  new MemberHealth(
-                      id(each.getServer()),
-                      each.getHealthy(),
-                      each.hasSilentMillis() ? each.getSilentMillis() : -1,
-                      each.getLastIndex(),
-                      each.getSinceMillis()))
-          .toList();
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalArgumentException("invalid health report: " + e.getMessage(), e);
-    }
+    return Wire.parse("health report", HealthReport::parseFrom, body).getMembersList().stream()
+        .map(
+            each ->
+                new MemberHealth(
+                    id(each.getServer()),
+                    each.getHealthy(),
+                    each.hasSilentMillis() ? each.getSilentMillis() : -1,
+                    each.getLastIndex(),
+                    each.getSinceMillis()))
+        .toList();
   }
 
   private static UUID id(ByteString text) {

@@ -21,7 +21,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.EnumSet;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -129,14 +128,14 @@ final class ServerRpcHandler implements RpcHandler {
     PeerIdentity from = withCurrentTrust(peer);
     String denial = from.client() ? authorization.denial(from, call.token()) : null;
     if (denial != null) {
-      return refused(denial);
+      return Reply.refused(denial).now();
     }
     String rejectionReason = cluster.identity().clusterRejectionReason(from);
     if (rejectionReason != null && call.method() != Call.Method.BOOTSTRAP_STATUS) {
-      return refused(rejectionReason);
+      return Reply.refused(rejectionReason).now();
     }
     if (from.client() && !FOR_CLIENTS.contains(call.method())) {
-      return refused("only servers may call this method");
+      return Reply.refused("only servers may call this method").now();
     }
     return switch (call.method()) {
       case BOOTSTRAP_STATUS -> exchangeBootstrapStatus(call.body());
@@ -149,7 +148,7 @@ final class ServerRpcHandler implements RpcHandler {
       case RENEW -> SessionRenewals.renewed(cluster.renewals(), call.body());
       case OPERATE ->
           from.cluster() == null
-              ? refused("only members of this cluster may change it")
+              ? Reply.refused("only members of this cluster may change it").now()
               : cluster.leader().call(call);
     };
   }
@@ -159,21 +158,21 @@ final class ServerRpcHandler implements RpcHandler {
     try {
       peerStatus = PeerStatus.decode(body);
     } catch (IllegalArgumentException e) {
-      return refused("invalid bootstrap status: " + e.getMessage());
+      return Reply.refused("invalid bootstrap status: " + e.getMessage()).now();
     }
     return bootstrap
         .answer(peerStatus)
         .handle(
             (reply, failure) ->
                 failure == null
-                    ? new Reply(Reply.Status.DONE, reply.encode())
+                    ? Reply.done(reply.encode())
                     : Reply.of(Reply.Status.BUSY, "the server is busy"));
   }
 
   private CompletionStage<Reply> submitted(PeerIdentity from, byte[] command) {
     ReplicatedCatalog catalog = cluster.catalog();
     return catalog == null || from.cluster() == null
-        ? refused("only members of this cluster may write")
+        ? Reply.refused("only members of this cluster may write").now()
         : catalog.proposeFor(command).handle(LeaderCalls::reply);
   }
 
@@ -184,15 +183,14 @@ final class ServerRpcHandler implements RpcHandler {
   private CompletionStage<Reply> forClient(PeerIdentity from, Call call) {
     ReplicatedCatalog catalog = cluster.catalog();
     if (catalog == null) {
-      return CompletableFuture.completedStage(
-          Reply.of(Reply.Status.NOT_LEADER, "No cluster leader"));
+      return Reply.NO_LEADER.now();
     }
     try {
       return authorization
           .submit(from, call, ReplicatedCatalog.submitted(call.body()))
           .handle(LeaderCalls::reply);
     } catch (CommandFailure e) {
-      return CompletableFuture.completedStage(LeaderCalls.reply(null, e));
+      return LeaderCalls.reply(null, e).now();
     }
   }
 
@@ -202,11 +200,7 @@ final class ServerRpcHandler implements RpcHandler {
       return admission.keys(call);
     }
     return call.method() == Call.Method.INTRODUCE
-        ? CompletableFuture.completedStage(Reply.of(Reply.Status.DONE, ""))
-        : refused("only agents with a certificate get the gossip keys");
-  }
-
-  private static CompletionStage<Reply> refused(String why) {
-    return CompletableFuture.completedStage(Reply.of(Reply.Status.REFUSED, why));
+        ? Reply.of(Reply.Status.DONE, "").now()
+        : Reply.refused("only agents with a certificate get the gossip keys").now();
   }
 }

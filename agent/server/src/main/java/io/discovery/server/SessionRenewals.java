@@ -78,8 +78,7 @@ public final class SessionRenewals implements Renewals {
   /** Renews a session for another server, which takes this server for the leader. */
   public static CompletionStage<Reply> renewed(@Nullable Renewals local, byte[] id) {
     if (local == null) {
-      return CompletableFuture.completedStage(
-          Reply.of(Reply.Status.NOT_LEADER, "No cluster leader"));
+      return Reply.NO_LEADER.now();
     }
     return local
         .renew(new String(id, StandardCharsets.UTF_8))

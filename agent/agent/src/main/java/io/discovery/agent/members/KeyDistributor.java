@@ -23,8 +23,6 @@ public final class KeyDistributor implements GossipAdmission {
   /** Limit of waiting calls: more than one for each client agent that a server accepts. */
   private static final int MAX_WAITING = 16_384;
 
-  private static final Reply NO_LEADER = Reply.of(Reply.Status.NOT_LEADER, "No cluster leader");
-
   private final CatalogAccess catalog;
   private final Gossip gossip;
 
@@ -46,15 +44,14 @@ public final class KeyDistributor implements GossipAdmission {
   public CompletionStage<Reply> keys(Call call) {
     GossipKeys keys = newest();
     if (call.method() == Call.Method.INTRODUCE) {
-      return CompletableFuture.completedStage(reply(keys));
+      return reply(keys).now();
     }
     if (call.body().length != Long.BYTES) {
-      return CompletableFuture.completedStage(
-          Reply.of(Reply.Status.REFUSED, "invalid version of gossip keys"));
+      return Reply.refused("invalid version of gossip keys").now();
     }
     long held = ByteBuffer.wrap(call.body()).getLong();
     if (held < keys.version()) {
-      return CompletableFuture.completedStage(reply(keys));
+      return reply(keys).now();
     }
     if (held > keys.version()) {
       // This server lags behind, or the agent has the keys of a cluster that was replaced.
@@ -62,11 +59,13 @@ public final class KeyDistributor implements GossipAdmission {
           .current(ReadConsistency.LEASE)
           .handle(
               (_, failure) ->
-                  failure == null ? reply(catalog.published().snapshot().gossipKeys()) : NO_LEADER);
+                  failure == null
+                      ? reply(catalog.published().snapshot().gossipKeys())
+                      : Reply.NO_LEADER);
     }
     if (!gossip.encryption().isManaged() || waiting.size() >= MAX_WAITING) {
-      return CompletableFuture.completedStage(
-          Reply.of(Reply.Status.BUSY, "this server cannot report changes of the gossip keys"));
+      return Reply.of(Reply.Status.BUSY, "this server cannot report changes of the gossip keys")
+          .now();
     }
     CompletableFuture<Reply> answer = new CompletableFuture<>();
     waiting.put(answer, held);
@@ -93,12 +92,12 @@ public final class KeyDistributor implements GossipAdmission {
           if (held < keys.version()) {
             answer.complete(reply(keys));
           } else if (isolated) {
-            answer.complete(NO_LEADER);
+            answer.complete(Reply.NO_LEADER);
           }
         });
   }
 
   private static Reply reply(GossipKeys keys) {
-    return new Reply(Reply.Status.DONE, keys.encode());
+    return Reply.done(keys.encode());
   }
 }

@@ -51,7 +51,7 @@ public final class KeyFollower implements AutoCloseable {
   }
 
   private boolean adopt(GossipKeys held, Reply reply) {
-    if (reply.status() != Reply.Status.DONE) {
+    if (!reply.isDone()) {
       return false;
     }
     GossipKeys keys = GossipKeys.decode(reply.body());

@@ -77,7 +77,7 @@ public final class ServerIdentities implements IdentitySource {
             .thenAccept(
                 reply -> {
                   boolean permissive =
-                      reply.status() == Reply.Status.DONE
+                      reply.isDone()
                           ? !AccessCodec.decodeAccess(reply.body()).settings().enforcing()
                           : reply.isUnknownMethod();
                   if (permissive && catalog.published().snapshot().featureLevel() == 0) {

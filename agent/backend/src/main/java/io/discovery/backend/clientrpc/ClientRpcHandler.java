@@ -79,7 +79,7 @@ public final class ClientRpcHandler {
   public CompletionStage<Reply> called(PeerIdentity from, Call call) {
     try {
       return switch (call.method()) {
-        case SERVER_STATE -> done(ForwardingCodec.encode(state.get()));
+        case SERVER_STATE -> Reply.done(ForwardingCodec.encode(state.get())).now();
         case NEXT_PART -> nextPart(from, call.body());
         case FORWARD_HTTP -> {
           ForwardedRequest request = ForwardingCodec.decodeRequest(call.body());
@@ -93,23 +93,13 @@ public final class ClientRpcHandler {
         case AUTHORIZE ->
             // Until then this server does not know the mode of its cluster.
             catalog.published().snapshot().featureLevel() == 0
-                ? noLeader()
+                ? Reply.NO_LEADER.now()
                 : limited(authorization.answer(from, call), Function.identity(), _ -> {});
         case POLL_LOCAL, FOLLOW -> poll(from, call);
-        case BOOTSTRAP_STATUS,
-            JOIN,
-            SUBMIT,
-            OPERATE,
-            RENEW,
-            INTRODUCE,
-            GOSSIP_KEYS,
-            POLL,
-            ANNOUNCE,
-            CHANGE_DATACENTERS ->
-            throw new IllegalArgumentException("this method is not for client agents");
+        default -> throw new IllegalArgumentException("this method is not for client agents");
       };
     } catch (IllegalArgumentException e) {
-      return refused(String.valueOf(e.getMessage()));
+      return Reply.refused(e.getMessage()).now();
     }
   }
 
@@ -117,7 +107,7 @@ public final class ClientRpcHandler {
     UUID cluster = state.get().cluster();
     // An agent would take an empty or outdated catalog for the real one.
     if (!catalog.hasCaughtUp() || catalog.published().snapshot().index() == 0 || cluster == null) {
-      return noLeader();
+      return Reply.NO_LEADER.now();
     }
     return limited(
         polls.answer(
@@ -152,11 +142,11 @@ public final class ClientRpcHandler {
     ResponsePart.Continuation nextPart =
         pendingResponses.take(from.server(), ForwardingCodec.ticket(body));
     if (nextPart == null) {
-      return refused("this response is no longer available");
+      return Reply.refused("this response is no longer available").now();
     }
     if (ForwardingCodec.isDropped(body)) {
       nextPart.drop();
-      return done(NOTHING);
+      return Reply.done(NOTHING).now();
     }
     return limited(
         nextPart.next().toCompletableFuture(),
@@ -187,7 +177,7 @@ public final class ClientRpcHandler {
         work.whenComplete(
             (value, failure) -> {
               if (failure == null) {
-                if (!answer.complete(new Reply(Reply.Status.DONE, encoding.apply(value)))) {
+                if (!answer.complete(Reply.done(encoding.apply(value)))) {
                   drop.accept(value);
                 }
               } else if (!(failure instanceof CancellationException)) {
@@ -195,17 +185,5 @@ public final class ClientRpcHandler {
               }
             });
     return answer;
-  }
-
-  private static CompletionStage<Reply> done(byte[] body) {
-    return CompletableFuture.completedStage(new Reply(Reply.Status.DONE, body));
-  }
-
-  private static CompletionStage<Reply> noLeader() {
-    return CompletableFuture.completedStage(Reply.of(Reply.Status.NOT_LEADER, "No cluster leader"));
-  }
-
-  private static CompletionStage<Reply> refused(String why) {
-    return CompletableFuture.completedStage(Reply.of(Reply.Status.REFUSED, why));
   }
 }

@@ -6,6 +6,7 @@ import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.TransactionCodec;
+import io.discovery.os.Failures;
 import io.discovery.raft.retry.AttemptResult;
 import io.discovery.rpc.CallFailure;
 import io.discovery.rpc.Reply;
@@ -13,7 +14,6 @@ import io.discovery.rpc.wire.Applied;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +39,9 @@ public final class LeaderCalls {
   /** Returns the reply to a call with a command. */
   public static Reply reply(CatalogAccess.@Nullable Applied applied, @Nullable Throwable failure) {
     if (applied != null) {
-      return new Reply(Reply.Status.DONE, encode(applied));
+      return Reply.done(encode(applied));
     }
-    Throwable why = cause(failure);
+    Throwable why = Failures.cause(failure);
     return why instanceof CommandFailure command
         ? Reply.of(
             STATUS.getOrDefault(command.kind(), Reply.Status.UNKNOWN),
@@ -53,9 +53,9 @@ public final class LeaderCalls {
   public static CompletionStage<CatalogAccess.Applied> outcome(
       @Nullable Reply reply, @Nullable Throwable failure) {
     if (reply == null) {
-      return CompletableFuture.failedStage(failure(cause(failure)));
+      return CompletableFuture.failedStage(failure(Failures.cause(failure)));
     }
-    if (reply.status() == Reply.Status.DONE) {
+    if (reply.isDone()) {
       return CompletableFuture.completedStage(applied(reply.body()));
     }
     return CompletableFuture.failedStage(new CommandFailure(kind(reply.status()), reply.text()));
@@ -66,12 +66,14 @@ public final class LeaderCalls {
    */
   public static CompletionStage<Reply> answered(
       @Nullable Reply reply, @Nullable Throwable failure) {
-    return reply == null ? CompletableFuture.failedStage(failure(cause(failure))) : done(reply);
+    return reply == null
+        ? CompletableFuture.failedStage(failure(Failures.cause(failure)))
+        : done(reply);
   }
 
   /** Returns the reply if the request succeeded; else fails with {@link CommandFailure}. */
   public static CompletionStage<Reply> done(Reply reply) {
-    return reply.status() == Reply.Status.DONE
+    return reply.isDone()
         ? CompletableFuture.completedStage(reply)
         : CompletableFuture.failedStage(new CommandFailure(kind(reply.status()), reply.text()));
   }
@@ -80,8 +82,8 @@ public final class LeaderCalls {
     if (why instanceof CommandFailure known) {
       return known;
     }
-    boolean sent = !(why instanceof CallFailure call && !call.sent());
-    return switch (AttemptResult.unanswered(sent)) {
+
+    return switch (AttemptResult.unanswered(!CallFailure.isUnsent(why))) {
       case NO_LEADER -> new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader");
       case UNKNOWN, ANSWERED ->
           new CommandFailure(
@@ -97,12 +99,6 @@ public final class LeaderCalls {
       }
     }
     return CommandFailure.Kind.INDETERMINATE;
-  }
-
-  private static @Nullable Throwable cause(@Nullable Throwable failure) {
-    return failure instanceof CompletionException && failure.getCause() != null
-        ? failure.getCause()
-        : failure;
   }
 
   private static byte[] encode(CatalogAccess.Applied applied) {

@@ -97,11 +97,22 @@ public final class ForwardingCodec {
         m.getStatus(), decode(m.getHeadersList()), part(m.getBody(), continuations), m.getAbout());
   }
 
+  /** Returns the body of a successful reply; else throws {@link CommandFailure}. */
+  public static byte[] body(Reply reply) {
+    if (!reply.isDone()) {
+      throw new CommandFailure(
+          reply.status() == Reply.Status.BUSY
+              ? CommandFailure.Kind.BUSY
+              : CommandFailure.Kind.NO_SERVER,
+          reply.text());
+    }
+    return reply.body();
+  }
+
   /** Creates the reply to a failed call. */
   public static Reply refusal(Throwable failure) {
     Throwable cause = Failures.cause(failure);
-    return Reply.of(
-        Reply.Status.REFUSED,
+    return Reply.refused(
         String.valueOf(cause instanceof CommandFailure known ? known.getMessage() : cause));
   }
 

@@ -43,7 +43,7 @@ public final class LocalAgentHandler implements RequestForwarder {
             (answered, failure) ->
                 answered == null
                     ? ForwardingCodec.refusal(failure)
-                    : new Reply(Reply.Status.DONE, ForwardingCodec.encode(answered, _ -> 0)));
+                    : Reply.done(ForwardingCodec.encode(answered, _ -> 0)));
   }
 
   @Override

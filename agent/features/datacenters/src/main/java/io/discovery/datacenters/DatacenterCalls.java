@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Answers the calls that concern other datacenters. Called on the event loop; returns at once. */
@@ -41,7 +40,8 @@ record DatacenterCalls(
   CompletionStage<Reply> ofDatacenter(DatacenterHandler.Peer from, Call call) {
     Directory directory = datacenters.directory();
     return switch (call.method()) {
-      case ANNOUNCE -> done(DatacenterCodec.encode(announcement(directory, from.datacenter())));
+      case ANNOUNCE ->
+          Reply.done(DatacenterCodec.encode(announcement(directory, from.datacenter()))).now();
       case POLL -> {
         PollCodec.AddressedPoll asked = PollCodec.decodePoll(call.body(), Scope.REMOTE);
         if (!asked.datacenter().equals(directory.own())) {
@@ -109,20 +109,15 @@ record DatacenterCalls(
       FollowedCatalog source = datacenters.followed(asked.datacenter());
       return source == null
           // Another server may know it.
-          ? CompletableFuture.completedStage(
-              Reply.of(Reply.Status.BUSY, "the server knows no datacenter " + asked.datacenter()))
+          ? Reply.of(Reply.Status.BUSY, "the server knows no datacenter " + asked.datacenter())
+              .now()
           : polls.relay(
               asked.poll(),
               source,
               () -> datacenters.reachOf(asked.datacenter()),
               () -> clients.authorization().permissions(from, call));
     } catch (IllegalArgumentException e) {
-      return CompletableFuture.completedStage(
-          Reply.of(Reply.Status.REFUSED, String.valueOf(e.getMessage())));
+      return Reply.refused(e.getMessage()).now();
     }
-  }
-
-  private static CompletionStage<Reply> done(byte[] body) {
-    return CompletableFuture.completedStage(new Reply(Reply.Status.DONE, body));
   }
 }

@@ -3,7 +3,6 @@ package io.discovery.datacenters;
 import io.discovery.os.HostPort;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerConnections;
-import io.discovery.rpc.Reply;
 import io.discovery.rpc.Wire;
 import io.discovery.rpc.wire.ChangeRequest;
 import java.util.ArrayList;
@@ -56,10 +55,7 @@ public final class DatacenterChanges {
         all.add(
             servers
                 .call(each, call)
-                .handle(
-                    (reply, _) ->
-                        (reply != null && reply.status() == Reply.Status.DONE)
-                            || unconfirmed.add(each))
+                .handle((reply, _) -> (reply != null && reply.isDone()) || unconfirmed.add(each))
                 .toCompletableFuture());
       }
     }

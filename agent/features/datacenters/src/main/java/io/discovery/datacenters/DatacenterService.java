@@ -7,7 +7,6 @@ import io.discovery.rpc.PeerIdentity;
 import io.discovery.rpc.Reply;
 import io.vertx.core.net.NetSocket;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -23,8 +22,7 @@ public interface DatacenterService {
 
   /** Answers a call of an admitted agent of this datacenter. */
   default CompletionStage<Reply> called(PeerIdentity from, Call call) {
-    return CompletableFuture.completedStage(
-        Reply.of(Reply.Status.REFUSED, "no other datacenter is known"));
+    return Reply.refused("no other datacenter is known").now();
   }
 
   /** Returns the other datacenters, the nearest first. Any thread. */

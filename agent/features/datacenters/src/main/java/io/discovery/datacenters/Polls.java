@@ -23,7 +23,7 @@ final class Polls {
     CompletableFuture<List<Update>> updates =
         call.thenApply(
             reply -> {
-              if (reply.status() != Reply.Status.DONE) {
+              if (!reply.isDone()) {
                 throw new CommandFailure(CommandFailure.Kind.NO_SERVER, reply.text());
               }
               return PollCodec.decodeAnswer(reply.body()).updates();

@@ -4,7 +4,7 @@ import io.discovery.backend.CommandFailure;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.ForwardingCodec;
-import io.discovery.backend.forwarding.ResponsePart;
+import io.discovery.backend.forwarding.RemoteResponse;
 import io.discovery.federation.ConnectionOrder;
 import io.discovery.federation.Directory;
 import io.discovery.federation.Poll;
@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -158,41 +157,10 @@ final class RemoteDatacenter {
         call.thenApply(
             answer ->
                 ForwardingCodec.decodeResponse(
-                    body(answer.reply()), ticket -> new Rest(answer.from(), ticket)));
+                    ForwardingCodec.body(answer.reply()),
+                    ticket -> new RemoteResponse(answer.from()::call, REQUEST_MILLIS, ticket)));
     var _ = response.whenComplete((_, _) -> call.cancel(false));
     return response;
-  }
-
-  private static byte[] body(Reply reply) {
-    if (reply.status() != Reply.Status.DONE) {
-      throw new CommandFailure(
-          reply.status() == Reply.Status.BUSY
-              ? CommandFailure.Kind.BUSY
-              : CommandFailure.Kind.NO_SERVER,
-          reply.text());
-    }
-    return reply.body();
-  }
-
-  /** The rest of a long response, which the other server keeps. */
-  private record Rest(DatacenterConnection from, long ticket) implements ResponsePart.Continuation {
-    @Override
-    public CompletionStage<ResponsePart> next() {
-      return call(false)
-          .thenApply(
-              reply -> ForwardingCodec.decodePart(body(reply), more -> new Rest(from, more)));
-    }
-
-    @Override
-    public void drop() {
-      var _ = call(true);
-    }
-
-    private CompletableFuture<Reply> call(boolean drop) {
-      return from.call(
-          new Call(
-              Call.Method.NEXT_PART, "", REQUEST_MILLIS, ForwardingCodec.encode(ticket, drop)));
-    }
   }
 
   private record Answer(DatacenterConnection from, Reply reply) {}
@@ -227,11 +195,8 @@ final class RemoteDatacenter {
               if (answer.isDone()) {
                 return;
               }
-              boolean notDone =
-                  failure == null
-                      && (reply.status() == Reply.Status.BUSY
-                          || reply.status() == Reply.Status.NOT_LEADER);
-              if (failure == null && !(notDone && left.hasNext())) {
+
+              if (failure == null && !(reply.isForAnotherServer() && left.hasNext())) {
                 answer.complete(new Answer(connection, reply));
                 return;
               }
@@ -241,8 +206,7 @@ final class RemoteDatacenter {
                       + connection.peer().node()
                       + ": "
                       + (failure == null ? reply.text() : Failures.reason(failure));
-              boolean mayHaveArrived =
-                  failure != null && !(failure instanceof CallFailure known && !known.sent());
+              boolean mayHaveArrived = failure != null && !CallFailure.isUnsent(failure);
               if (ConnectionOrder.mayRepeat(isRead, mayHaveArrived)) {
                 attempt(call, isRead, left, why, answer);
               } else {

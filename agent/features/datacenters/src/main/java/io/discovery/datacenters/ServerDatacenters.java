@@ -236,7 +236,7 @@ public final class ServerDatacenters
     if (!open.contains(connection)) {
       return;
     }
-    if (reply.status() == Reply.Status.DONE) {
+    if (reply.isDone()) {
       String name = connection.peer().datacenter();
       Announcement announcement = DatacenterCodec.decodeAnnouncement(reply.body());
       // The servers of one datacenter may disagree for a while; a server without a leader is
