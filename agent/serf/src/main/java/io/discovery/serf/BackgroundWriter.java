@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,29 +32,30 @@ final class BackgroundWriter {
 
   private final GossipStore store;
   private final Loop loop = Scheduler.SYSTEM.loop(NAME, this::step);
-  private @Nullable GossipSnapshot snapshot;
-  private @Nullable Keyring keyring;
-  private @Nullable Map<InetAddress, Long> addresses;
+  private final AtomicReference<@Nullable GossipSnapshot> snapshot = new AtomicReference<>();
+  private final AtomicReference<@Nullable Keyring> keyring = new AtomicReference<>();
+  private final AtomicReference<@Nullable Map<InetAddress, Long>> addresses =
+      new AtomicReference<>();
 
   BackgroundWriter(GossipStore store) {
     this.store = store;
   }
 
   /** Writes the snapshot a little later. */
-  synchronized void write(GossipSnapshot now) {
-    snapshot = now;
+  void write(GossipSnapshot now) {
+    snapshot.set(now);
     loop.wakeWithin(PAUSE);
   }
 
   /** Writes the known addresses a little later. */
-  synchronized void write(Map<InetAddress, Long> now) {
-    addresses = now;
+  void write(Map<InetAddress, Long> now) {
+    addresses.set(now);
     loop.wakeWithin(PAUSE);
   }
 
   /** Writes the keys at once. */
-  synchronized void write(Keyring now) {
-    keyring = now;
+  void write(Keyring now) {
+    keyring.set(now);
     loop.wake();
   }
 
@@ -110,31 +112,13 @@ final class BackgroundWriter {
    */
   @Nullable IOException flush() {
     synchronized (store) {
-      GossipSnapshot newSnapshot;
-      Keyring newKeyring;
-      Map<InetAddress, Long> newAddresses;
-      synchronized (this) {
-        newSnapshot = snapshot;
-        newKeyring = keyring;
-        newAddresses = addresses;
-        addresses = null;
-        snapshot = null;
-        keyring = null;
-      }
       try {
-        if (newKeyring != null) {
-          store.store(newKeyring);
-          newKeyring = null;
-        }
-        if (newSnapshot != null) {
-          store.store(newSnapshot);
-        }
-        if (newAddresses != null) {
-          store.store(newAddresses);
-        }
+        flush(keyring, store::store);
+        flush(snapshot, store::store);
+        flush(addresses, store::store);
         return null;
       } catch (IOException e) {
-        retain(newSnapshot, newKeyring, newAddresses);
+
         LOG.log(
             System.Logger.Level.WARNING,
             "members and keys not stored for the next start: "
@@ -145,12 +129,17 @@ final class BackgroundWriter {
     }
   }
 
-  private synchronized void retain(
-      @Nullable GossipSnapshot unwrittenSnapshot,
-      @Nullable Keyring unwrittenKeyring,
-      @Nullable Map<InetAddress, Long> unwrittenAddresses) {
-    addresses = addresses == null ? unwrittenAddresses : addresses;
-    snapshot = snapshot == null ? unwrittenSnapshot : snapshot;
-    keyring = keyring == null ? unwrittenKeyring : keyring;
+  private static <T> void flush(AtomicReference<@Nullable T> pending, Storing<T> file)
+      throws IOException {
+    T latest = pending.get();
+    if (latest != null) {
+      file.write(latest);
+      // A newer version stays pending.
+      pending.compareAndSet(latest, null);
+    }
+  }
+
+  private interface Storing<T> {
+    void write(T content) throws IOException;
   }
 }

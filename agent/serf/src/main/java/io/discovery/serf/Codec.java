@@ -1,6 +1,7 @@
 package io.discovery.serf;
 
 import io.discovery.catalog.GossipKeys;
+import io.discovery.catalog.Sha256;
 import io.discovery.gossip.Output;
 import io.discovery.gossip.keys.Key;
 import io.discovery.gossip.keys.Keyring;
@@ -11,8 +12,6 @@ import io.discovery.gossip.wire.Packets;
 import io.discovery.gossip.wire.StreamMessageReader;
 import io.discovery.gossip.wire.StreamMessages;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
@@ -75,13 +74,7 @@ final class Codec {
   }
 
   private static Key fingerprint(Key key) {
-    try {
-      return new Key(
-          Base64.getEncoder()
-              .encodeToString(MessageDigest.getInstance("SHA-256").digest(key.bytes())));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this Java runtime has no SHA-256", e);
-    }
+    return new Key(Base64.getEncoder().encodeToString(Sha256.of(key.bytes())));
   }
 
   byte[] encode(Output.Packet packet) {

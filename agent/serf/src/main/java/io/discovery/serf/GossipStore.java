@@ -11,6 +11,7 @@ import io.discovery.gossip.keys.Key;
 import io.discovery.gossip.keys.Keyring;
 import io.discovery.gossip.message.Endpoint;
 import io.discovery.os.FileFailure;
+import io.discovery.os.HostPort;
 import io.discovery.os.PrivateFile;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -157,9 +158,8 @@ final class GossipStore {
   }
 
   private static Endpoint endpoint(String text) {
-    int colon = text.lastIndexOf(':');
-    String host = text.substring(0, Math.max(0, colon)).replace("[", "").replace("]", "");
-    return new Endpoint(InetAddress.ofLiteral(host), Integer.parseInt(text.substring(colon + 1)));
+    HostPort at = HostPort.of(text);
+    return new Endpoint(InetAddress.ofLiteral(at.host()), at.port());
   }
 
   /** Stores the keys. */

@@ -10,6 +10,8 @@ import io.discovery.raft.bootstrap.PeerStatus;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
+import io.discovery.rpc.Wire;
+import io.discovery.rpc.wire.Operation;
 import io.discovery.server.consensus.Consensus;
 import io.discovery.server.consensus.ProposalResult;
 import java.util.ArrayList;
@@ -64,18 +66,23 @@ final class LeaderOperations {
     try {
       return switch (call.method()) {
         case JOIN -> join(RpcBodies.joining(call.body()));
-        case OPERATE ->
-            switch (RpcBodies.operatorRequest(call.body())) {
-              case RpcBodies.OperatorRequest.Remove r -> remove(r.server());
-              case RpcBodies.OperatorRequest.Leave l -> leave(l.server());
-              case RpcBodies.OperatorRequest.Transfer t -> transfer(t.to());
-              case RpcBodies.OperatorRequest.GetHealth _ -> reportHealth();
-            };
+        case OPERATE -> operate(Wire.parse("operation", Operation::parseFrom, call.body()));
         default -> throw new IllegalArgumentException("this method is not for the leader only");
       };
     } catch (IllegalArgumentException e) {
       return Reply.refused(e.getMessage()).now();
     }
+  }
+
+  private CompletionStage<Reply> operate(Operation m) {
+    return switch (m.getWhatCase()) {
+      case REMOVE -> remove(RpcBodies.id(m.getRemove()));
+      case LEAVE -> leave(RpcBodies.id(m.getLeave()));
+      case TRANSFER -> transfer(m.getTransfer().isEmpty() ? null : RpcBodies.id(m.getTransfer()));
+      case HEALTH -> reportHealth();
+      case WHAT_NOT_SET ->
+          throw new IllegalArgumentException("unknown operation of a newer version");
+    };
   }
 
   /** Transfers leadership before this server stops. Blocks for a moment. */

@@ -1,5 +1,6 @@
 package io.discovery.server;
 
+import com.google.protobuf.ByteString;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.clientrpc.LeaderCalls;
@@ -7,6 +8,7 @@ import io.discovery.raft.Member;
 import io.discovery.raft.Status;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Reply;
+import io.discovery.rpc.wire.Operation;
 import io.discovery.runtime.Scheduler;
 import io.discovery.server.consensus.Consensus;
 import io.discovery.server.replica.LeaderConnection;
@@ -123,14 +125,15 @@ public final class LeaderProxy implements LeaderConnection {
         .exceptionally(f -> Reply.of(Reply.Status.UNKNOWN, String.valueOf(f.getMessage())));
   }
 
-  private CompletionStage<Reply> operate(RpcBodies.OperatorRequest operating) {
-    return call(new Call(Call.Method.OPERATE, "", OPERATION_MILLIS, RpcBodies.encode(operating)))
+  private CompletionStage<Reply> operate(Operation.Builder operation) {
+    return call(new Call(
+            Call.Method.OPERATE, "", OPERATION_MILLIS, operation.build().toByteArray()))
         .thenCompose(LeaderCalls::done);
   }
 
   /** Removes a server from the cluster; fails with {@link CommandFailure}. */
   public CompletionStage<@Nullable Void> remove(UUID member) {
-    return operate(new RpcBodies.OperatorRequest.Remove(member)).thenApply(_ -> null);
+    return operate(Operation.newBuilder().setRemove(RpcBodies.text(member))).thenApply(_ -> null);
   }
 
   /**
@@ -140,7 +143,8 @@ public final class LeaderProxy implements LeaderConnection {
    * @param to the new leader, or null for any other voter
    */
   public CompletionStage<String> transfer(@Nullable UUID to) {
-    return operate(new RpcBodies.OperatorRequest.Transfer(to))
+    return operate(
+            Operation.newBuilder().setTransfer(to == null ? ByteString.EMPTY : RpcBodies.text(to)))
         .thenCompose(reply -> awaitLeader(reply.text(), scheduler.nanos() + TRANSFER_NANOS));
   }
 
@@ -172,16 +176,14 @@ public final class LeaderProxy implements LeaderConnection {
     if (now == null || now.configuration().voters().equals(List.of(self))) {
       return CompletableFuture.completedStage(null);
     }
-    return operate(
-            force
-                ? new RpcBodies.OperatorRequest.Remove(self)
-                : new RpcBodies.OperatorRequest.Leave(self))
-        .thenApply(_ -> null);
+    return force
+        ? remove(self)
+        : operate(Operation.newBuilder().setLeave(RpcBodies.text(self))).thenApply(_ -> null);
   }
 
   /** Returns the health of the members as the leader sees it. Fails with {@link CommandFailure}. */
   public CompletionStage<List<MemberHealth>> health() {
-    return operate(new RpcBodies.OperatorRequest.GetHealth())
+    return operate(Operation.newBuilder().setHealth(true))
         .thenApply(reply -> RpcBodies.healths(reply.body()));
   }
 

@@ -27,16 +27,6 @@ public record GitState(PSortedMap<String, GitSource> sources) {
     return sources.getOrDefault(name, GitSource.NEW);
   }
 
-  /** The name of the source that owns the key; empty if there is none. */
-  public String ownerOf(String key) {
-    for (Map.Entry<String, GitSource> each : sources.entrySet()) {
-      if (each.getValue().owned().byName().containsKey(key)) {
-        return each.getKey();
-      }
-    }
-    return "";
-  }
-
   GitState with(String name, GitSource source) {
     return new GitState(sources.plus(name, source));
   }
