@@ -1,8 +1,8 @@
 package io.discovery.client;
 
 import io.discovery.backend.topics.TopicFollower;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
-import io.discovery.federation.CachedTopic;
 import io.discovery.runtime.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,8 +61,8 @@ final class OwnWrites {
   }
 
   private void release() {
-    CachedTopic.Content known = follower.content(own);
-    long valid = known == null ? 0 : known.view().index();
+    Snapshot known = follower.view(own);
+    long valid = known == null ? 0 : known.index();
     waiting.removeIf(
         each -> each.done().isDone() || (valid >= each.index() && each.done().complete(true)));
   }

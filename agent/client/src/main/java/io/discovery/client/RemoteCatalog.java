@@ -20,7 +20,6 @@ import io.discovery.catalog.CommandCodec;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
-import io.discovery.federation.CachedTopic;
 import io.discovery.federation.Reachability;
 import io.discovery.federation.Scope;
 import io.discovery.os.Failures;
@@ -127,24 +126,13 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     follower = new TopicFollower(Scope.LOCAL, thread, polls, () -> contact.reachable());
     follower.cache().pin(own);
     writes = new OwnWrites(follower, thread, own);
-
     identities =
-        new RemoteIdentities(servers, node, access, this::lastContactMillis, this::refresh);
+        new RemoteIdentities(servers, node, access, this::lastContactMillis, follower::refresh);
     access.tokens().onChange(() -> identities.resume(true));
     ready = new CompletableFuture<>();
     directory.onChange(() -> loop.runOnContext(_ -> poll()));
     loop.runOnContext(_ -> poll());
     fetchOwnNode();
-  }
-
-  /** Requests all contents again, because this agent's permissions have changed. */
-  private void refresh() {
-    loop.runOnContext(
-        _ -> {
-          follower.cache().invalidate();
-          follower.forgetSizes();
-          follower.restart();
-        });
   }
 
   /** Requests this agent's node until a server has answered. */
@@ -268,13 +256,8 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   /** Returns the data about this agent's node. */
   @Override
   public PublishedState published() {
-    Snapshot known = known(own);
+    Snapshot known = follower.view(own);
     return published(known == null ? Snapshot.EMPTY : known);
-  }
-
-  private @Nullable Snapshot known(Topic topic) {
-    CachedTopic.Content content = follower.content(topic);
-    return content == null ? null : content.view();
   }
 
   private PublishedState published(Snapshot snapshot) {
@@ -289,7 +272,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
 
   @Override
   public @Nullable PublishedState published(List<Topic> topics) {
-    Snapshot known = canHold(topics) ? known(topics.getFirst()) : null;
+    Snapshot known = canHold(topics) ? follower.view(topics.getFirst()) : null;
     return known == null ? null : published(known);
   }
 
@@ -303,7 +286,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
    * data is too old.
    */
   public @Nullable Registry registry(Topic topic) {
-    Snapshot known = known(topic);
+    Snapshot known = follower.view(topic);
     Contact last = contact;
     return known == null || (!last.reachable() && System.nanoTime() - last.at() > maxStaleNanos)
         ? null

@@ -90,6 +90,12 @@ public final class TopicFollower {
     return cached == null ? null : cached.read();
   }
 
+  /** Like {@link #content}, but returns only the view. Any thread. */
+  public @Nullable Snapshot view(Topic topic) {
+    CachedTopic.Content content = content(topic);
+    return content == null ? null : content.view();
+  }
+
   /** Returns whether the topic can be followed, as far as its size is known. Any thread. */
   public boolean canHold(Topic topic) {
     return scope.covers(topic) && (tooLarge.isEmpty() || !tooLarge.contains(topic));
@@ -150,13 +156,7 @@ public final class TopicFollower {
   /** Adds a level-triggered watch. A watched topic is not removed as unused. Any thread. */
   public CatalogAccess.Watch watch(Topic topic, long index, Runnable wake) {
     return watches.add(
-        topic,
-        index,
-        wake,
-        () -> {
-          CachedTopic.Content content = content(topic);
-          return content == null ? Snapshot.EMPTY : content.view();
-        });
+        topic, index, wake, () -> Objects.requireNonNullElse(view(topic), Snapshot.EMPTY));
   }
 
   /** Calls a listener after each change or removal of a topic, until the result is cancelled. */
@@ -172,6 +172,16 @@ public final class TopicFollower {
       subscription.poller.confirm();
       subscription.schedule();
     }
+  }
+
+  /** Requests all contents again, because this agent's permissions have changed. Any thread. */
+  public void refresh() {
+    thread.execute(
+        () -> {
+          cache.invalidate();
+          forgetSizes();
+          restart();
+        });
   }
 
   /** Replaces all polls at once. */

@@ -23,8 +23,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topics of one other datacenter that this agent has in memory. Public methods may be called
- * from any thread; the others belong to the {@link SerialExecutor}.
+ * The topics of one other datacenter that this agent has in memory. Any thread, except for {@link
+ * #close}, which belongs to the {@link SerialExecutor}.
  */
 final class FollowedCatalog implements CatalogAccess {
   /** Timeout of a poll, ms. The largest answer takes so long at 1 Mbit/s. */
