@@ -244,8 +244,8 @@ final class DurableLogModel {
   }
 
   /**
-   * The disk has refused all pending requests. Entries that they were to replace may already be
-   * gone.
+   * The core learns that the disk refuses all pending requests. Entries that they were to replace
+   * may already be gone.
    */
   void refused() {
     durable.cutAfter(floor());

@@ -56,6 +56,10 @@ final class ProcessChecker implements ConsensusObserver, Transport {
   @Override
   public void stepping(long now, Input input) {
     delayable = input instanceof Input.Persisted && now < wakeAt && core.delaysPersisted();
+    if (input instanceof Input.NotPersisted) {
+      // Not when the writer reports it: until this step the core builds on the refused entries.
+      server.checker().logModel().refused();
+    }
   }
 
   @Override
@@ -93,7 +97,6 @@ final class ProcessChecker implements ConsensusObserver, Transport {
     DurableLogModel model = server.checker().logModel();
     switch (result) {
       case Input.Persisted done -> model.durable(done);
-      case Input.NotPersisted _ -> model.refused();
       case Input.ChunkStored _ -> {
         Output.ChunkToStore chunk = storing.remove();
         server.coverage().add(Coverage.Counter.CHUNKS);

@@ -103,6 +103,12 @@ class SimulationTest {
     var _ = SimulationRunner.seed(41_021_813);
   }
 
+  /** A full disk refuses entry 480, and the leader appends 481 before its core learns of that. */
+  @Test
+  void aCoreMayAppendToEntriesThatTheDiskHasJustRefused() {
+    var _ = SimulationRunner.seed(1_544);
+  }
+
   @Test
   void aSeedAlwaysGivesTheSameRun() {
     long seed = Long.getLong("simulator.seed", FIRST);
