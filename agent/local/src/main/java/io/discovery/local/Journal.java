@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -54,9 +55,7 @@ final class Journal {
       }
       number++;
       if (end > from) {
-        byte[] text = new byte[end - from];
-        System.arraycopy(all, from, text, 0, text.length);
-        lines.add(new Line(number, text, end < all.length));
+        lines.add(new Line(number, Arrays.copyOfRange(all, from, end), end < all.length));
       }
       from = end + 1;
     }

@@ -1,6 +1,5 @@
 package io.discovery.document;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -130,46 +129,5 @@ public final class DataDocuments {
     } catch (CharacterCodingException e) {
       return new String(bytes, StandardCharsets.ISO_8859_1);
     }
-  }
-
-  /** The value as JSON without spaces, in UTF-8. It ends early once it has {@code enough} bytes. */
-  public static byte[] asJson(Value value, int enough) {
-    StringBuilder out = new StringBuilder();
-    write(value, out, enough);
-    return out.toString().getBytes(StandardCharsets.UTF_8);
-  }
-
-  private static void write(Value value, StringBuilder out, int enough) {
-    if (out.length() >= enough) {
-      return;
-    }
-    switch (value) {
-      case Value.Null _ -> out.append("null");
-      case Value.Bool bool -> out.append(bool.value());
-      case Value.Num number -> out.append(number.digits());
-      case Value.Text text -> quote(text.text(), out);
-      case Value.Arr list -> {
-        out.append('[');
-        for (int i = 0; i < list.items().size(); i++) {
-          write(list.items().get(i), i == 0 ? out : out.append(','), enough);
-        }
-        out.append(']');
-      }
-      case Value.Obj object -> {
-        out.append('{');
-        String separator = "";
-        for (Map.Entry<String, Value.Member> each : object.members().entrySet()) {
-          quote(each.getKey(), out.append(separator));
-          write(each.getValue().value(), out.append(':'), enough);
-          separator = ",";
-        }
-        out.append('}');
-      }
-    }
-  }
-
-  private static void quote(String text, StringBuilder out) {
-    JsonStringEncoder.getInstance().quoteAsString(text, out.append('"'));
-    out.append('"');
   }
 }

@@ -1,6 +1,7 @@
 package io.discovery.document;
 
 import io.discovery.document.secret.Secret;
+import java.util.HexFormat;
 
 /**
  * Formats keys and values from documents for messages: on one line, shortened and without secrets.
@@ -64,7 +65,7 @@ public final class DisplayText {
     for (int i = 0; i < end; i++) {
       char c = text.charAt(i);
       if (Character.isISOControl(c) || c == '\u2028' || c == '\u2029') {
-        shown.append("\\u").append(hex(c));
+        shown.append("\\u").append(HexFormat.of().toHexDigits(c));
       } else {
         shown.append(c);
       }
@@ -73,10 +74,5 @@ public final class DisplayText {
       shown.append('…');
     }
     return shown.toString();
-  }
-
-  private static String hex(char c) {
-    String digits = Integer.toHexString(c);
-    return "0000".substring(digits.length()) + digits;
   }
 }

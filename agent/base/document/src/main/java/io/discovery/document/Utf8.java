@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -34,11 +33,7 @@ final class Utf8 {
           "split the file, or move data that is not a definition out of it");
     }
     refuseOtherEncodings(source, bytes);
-    CharsetDecoder decoder =
-        StandardCharsets.UTF_8
-            .newDecoder()
-            .onMalformedInput(CodingErrorAction.REPORT)
-            .onUnmappableCharacter(CodingErrorAction.REPORT);
+    CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
     CharBuffer chars = CharBuffer.allocate(bytes.length);
     ByteBuffer in = ByteBuffer.wrap(withoutMark(bytes));
     CoderResult result = decoder.decode(in, chars, true);
@@ -83,23 +78,19 @@ final class Utf8 {
       throw JsonDocument.refuse(
           source, Position.START, "", "the text is in UTF-16 or UTF-32, not in UTF-8", SAVE_AS);
     }
-    int line = 1;
-    int column = 1;
-    for (byte b : bytes) {
-      if (b == 0) {
+    for (int i = 0; i < bytes.length; i++) {
+      if (bytes[i] == 0) {
         throw JsonDocument.refuse(
             source,
-            new Position(line, column),
+            positionAfter(new String(bytes, 0, i, StandardCharsets.ISO_8859_1)),
             "",
             "contains a NUL byte: the write was interrupted, or this is not a text file",
             "write the file again: under a temporary name, then rename it");
       }
-      column = b == '\n' ? 1 : column + 1;
-      line = b == '\n' ? line + 1 : line;
     }
   }
 
-  private static Position positionAfter(CharBuffer text) {
+  private static Position positionAfter(CharSequence text) {
     int line = 1;
     int column = 1;
     for (int i = 0; i < text.length(); i++) {

@@ -1,11 +1,7 @@
 package io.discovery.document;
 
-import static java.util.stream.Collectors.joining;
-
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.util.List;
 import java.util.SequencedMap;
-import java.util.TreeMap;
 
 /**
  * A value of a document, with its position. Objects keep the order of their keys; the parser
@@ -26,32 +22,6 @@ public sealed interface Value {
       case Obj object ->
           object.members().values().stream().allMatch(each -> each.value().isBlank());
     };
-  }
-
-  /**
-   * The value as one line of JSON.
-   *
-   * @param sorted whether members are sorted by key; otherwise they keep their order
-   */
-  default String toJson(boolean sorted) {
-    return switch (this) {
-      case Null _ -> "null";
-      case Bool bool -> Boolean.toString(bool.value());
-      case Num number -> number.digits();
-      case Text text -> quoted(text.text());
-      case Arr list ->
-          list.items().stream().map(each -> each.toJson(sorted)).collect(joining(", ", "[", "]"));
-      case Obj object ->
-          (sorted ? new TreeMap<>(object.members()) : object.members())
-              .entrySet().stream()
-                  .map(
-                      each -> quoted(each.getKey()) + ": " + each.getValue().value().toJson(sorted))
-                  .collect(joining(", ", "{", "}"));
-    };
-  }
-
-  private static String quoted(String text) {
-    return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
   }
 
   /** An object: its members by key. */

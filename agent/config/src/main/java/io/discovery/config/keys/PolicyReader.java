@@ -8,6 +8,7 @@ import io.discovery.document.Position;
 import io.discovery.document.Problem;
 import io.discovery.document.Problems;
 import io.discovery.document.Value;
+import io.discovery.document.ValueJson;
 import io.discovery.localstate.policy.RuleReader;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,7 +79,7 @@ final class PolicyReader {
             fields.text("description", ""),
             rules instanceof Value.Text text
                 ? text.text()
-                : rules == null ? "" : rules.toJson(false),
+                : rules == null ? "" : ValueJson.spaced(rules),
             rules(fields),
             new CertificateSelector(
                 names(fields, "certnames"),

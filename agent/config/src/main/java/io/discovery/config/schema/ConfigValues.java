@@ -2,6 +2,7 @@ package io.discovery.config.schema;
 
 import io.discovery.document.Problems;
 import io.discovery.document.Value;
+import io.discovery.document.ValueJson;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -56,8 +57,7 @@ public final class ConfigValues {
             (name, member) -> {
               ConfigSchema.Row row = schema.find(name);
               if (row != null && row.use() == ConfigSchema.Use.ACTED_ON && !row.live()) {
-                written.merge(
-                    row.name(), member.value().toJson(/* sorted= */ true), String::concat);
+                written.merge(row.name(), ValueJson.canonical(member.value()), String::concat);
               }
             });
   }

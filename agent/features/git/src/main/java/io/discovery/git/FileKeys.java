@@ -5,6 +5,7 @@ import io.discovery.document.DocumentException;
 import io.discovery.document.JsonDocument;
 import io.discovery.document.Problem;
 import io.discovery.document.Value;
+import io.discovery.document.ValueJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -173,7 +174,10 @@ final class FileKeys {
         case Value.Null _ -> put(key, new byte[0], line);
         case Value.Text text -> put(key, text.text().getBytes(StandardCharsets.UTF_8), line);
         case Value.Obj _, Value.Arr _, Value.Num _, Value.Bool _ ->
-            put(key, DataDocuments.asJson(value, MAX_VALUE_BYTES + 1), line);
+            put(
+                key,
+                ValueJson.compact(value, MAX_VALUE_BYTES + 1).getBytes(StandardCharsets.UTF_8),
+                line);
       }
     }
 

@@ -33,7 +33,10 @@ final class Escapes {
     ByteArrayOutputStream out = new ByteArrayOutputStream(bytes.length);
     for (int i = 0; i < bytes.length; i++) {
       boolean escape =
-          bytes[i] == '%' && i + 2 < bytes.length && isHex(bytes[i + 1]) && isHex(bytes[i + 2]);
+          bytes[i] == '%'
+              && i + 2 < bytes.length
+              && HexFormat.isHexDigit(bytes[i + 1])
+              && HexFormat.isHexDigit(bytes[i + 2]);
       if (escape) {
         out.write(Character.digit(bytes[i + 1], HEX) * HEX + Character.digit(bytes[i + 2], HEX));
         i += 2;
@@ -42,9 +45,5 @@ final class Escapes {
       }
     }
     return out.toByteArray();
-  }
-
-  private static boolean isHex(byte b) {
-    return HexFormat.isHexDigit(b);
   }
 }

@@ -2,6 +2,7 @@ package io.discovery.document.url;
 
 import io.discovery.document.secret.Secret;
 import java.net.IDN;
+import java.net.Inet4Address;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
@@ -25,9 +26,6 @@ final class Host {
 
   private static final Pattern NUMBERS =
       Pattern.compile("(?:0[xX][0-9A-Fa-f]*|[0-9]+)(?:\\.(?:0[xX][0-9A-Fa-f]*|[0-9]+)){0,3}");
-
-  private static final int OCTET_BITS = 8;
-  private static final int OCTETS = 4;
 
   private Host() {}
 
@@ -74,34 +72,10 @@ final class Host {
    * 0x7f000001}; other numbers are names.
    */
   private static String ipv4(String numbers) {
-    String[] parts = numbers.split("\\.", -1);
-    long address = 0;
-    for (int i = 0; i < parts.length; i++) {
-      // The last number fills the remaining octets.
-      int octets = i + 1 < parts.length ? 1 : OCTETS - i;
-      long number = number(parts[i]);
-      if (number < 0 || number >= 1L << (octets * OCTET_BITS)) {
-        return numbers;
-      }
-      address = (address << (octets * OCTET_BITS)) | number;
-    }
-    StringBuilder dotted = new StringBuilder();
-    for (int shift = (OCTETS - 1) * OCTET_BITS; shift >= 0; shift -= OCTET_BITS) {
-      dotted.append((address >> shift) & 0xff).append(shift == 0 ? "" : ".");
-    }
-    return dotted.toString();
-  }
-
-  /**
-   * Parses a number in C notation: hexadecimal, octal or decimal; negative if it is not a number.
-   */
-  private static long number(String text) {
-    boolean hex = text.startsWith("0x") || text.startsWith("0X");
-    boolean octal = !hex && text.length() > 1 && text.startsWith("0");
     try {
-      return Long.parseLong(hex ? text.substring(2) : text, hex ? 16 : octal ? 8 : 10);
-    } catch (NumberFormatException e) {
-      return -1;
+      return Inet4Address.ofPosixLiteral(numbers).getHostAddress();
+    } catch (IllegalArgumentException e) {
+      return numbers;
     }
   }
 }
