@@ -10,7 +10,8 @@ import io.discovery.config.schema.FollowedValues;
 import io.discovery.document.Problem;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.DefinitionSet;
-import io.discovery.runtime.Threads;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -19,14 +20,14 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,7 @@ public final class ConfigDirectories implements AutoCloseable {
   private static final int RESCANS_PER_REREAD = 60;
 
   /** How long {@link #close} waits for a scan, which a network file system can block. */
-  private static final long STOP_MILLIS = 800;
+  private static final Duration STOP_TIMEOUT = Duration.ofMillis(800);
 
   /**
    * The state of all definition files.
@@ -85,15 +86,10 @@ public final class ConfigDirectories implements AutoCloseable {
     void changed(Definitions definitions);
   }
 
-  private sealed interface Message {
-    record Signalled(WatchKey key) implements Message {}
-
-    record Rescan(CompletableFuture<SortedMap<String, List<Problem>>> done) implements Message {}
-
-    record Stop() implements Message {}
-  }
-
-  private final LinkedBlockingQueue<Message> inbox = new LinkedBlockingQueue<>();
+  private final Loop loop = Scheduler.SYSTEM.loop("files", this::run);
+  private final Queue<WatchKey> signalled = new ConcurrentLinkedQueue<>();
+  private final Queue<CompletableFuture<SortedMap<String, List<Problem>>>> requestedScans =
+      new ConcurrentLinkedQueue<>();
   private final List<WatchedPath> roots;
   private final BooleanSupplier puppetRuns;
   private final Listener listener;
@@ -102,13 +98,17 @@ public final class ConfigDirectories implements AutoCloseable {
   private final FileStates states;
   private final UnreadFiles unread = new UnreadFiles();
 
-  /** Completes when the files thread has ended, so that no message is processed any more. */
-  private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
-
   private volatile Definitions latest;
 
   // The fields below are used by the files thread only.
   private @Nullable InotifyWatches watches;
+  private boolean opened;
+
+  /** The events of the current burst; null if there is none. */
+  private InotifyWatches.@Nullable Events burst;
+
+  private long burstBegan;
+  private long burstEnds;
 
   private SortedMap<String, List<Problem>> quarantined = Collections.emptySortedMap();
   private boolean notified;
@@ -163,7 +163,8 @@ public final class ConfigDirectories implements AutoCloseable {
     ConfigDirectories directories =
         new ConfigDirectories(roots, schema, settleRemoved, puppetRuns, listener);
     directories.adopt(lastGood);
-    Threads.start("files", directories::run);
+    var _ = directories.loop.ended().thenRun(directories::ended);
+    directories.loop.wake();
     return directories;
   }
 
@@ -189,10 +190,10 @@ public final class ConfigDirectories implements AutoCloseable {
    */
   public CompletionStage<SortedMap<String, List<Problem>>> rescan() {
     CompletableFuture<SortedMap<String, List<Problem>>> done = new CompletableFuture<>();
-    Message.Rescan rescan = new Message.Rescan(done);
-    inbox.add(rescan);
-    if (ended.isDone()) {
-      reject(rescan);
+    requestedScans.add(done);
+    loop.wake();
+    if (loop.ended().isDone()) {
+      reject(done);
     }
     return done;
   }
@@ -205,111 +206,88 @@ public final class ConfigDirectories implements AutoCloseable {
   /** Stops watching; waits for a running scan. Definitions that were passed on stay in effect. */
   @Override
   public void close() {
-    inbox.add(new Message.Stop());
-    var _ = ended.copy().completeOnTimeout(false, STOP_MILLIS, TimeUnit.MILLISECONDS).join();
+    loop.close();
+    var _ = loop.awaitEnd(STOP_TIMEOUT);
   }
 
-  private void run() {
-    watches = InotifyWatches.open(roots, key -> inbox.add(new Message.Signalled(key)));
-    try {
-      boolean running = true;
-      while (running) {
-        running = runIteration();
+  private void ended() {
+    if (watches != null) {
+      watches.close();
+    }
+    requestedScans.forEach(ConfigDirectories::reject);
+  }
+
+  private static void reject(CompletableFuture<?> scan) {
+    scan.completeExceptionally(new RejectedExecutionException("the agent is stopping"));
+  }
+
+  private void signal(WatchKey key) {
+    signalled.add(key);
+    loop.wake();
+  }
+
+  private Duration run() {
+    if (!opened) {
+      opened = true;
+      watches = InotifyWatches.open(roots, this::signal);
+    }
+    collectEvents();
+    if (burst != null && System.nanoTime() - burstEnds < 0) {
+      return until(burstEnds);
+    }
+    if (burst instanceof InotifyWatches.Events events) {
+      burst = null;
+      readChanges(events);
+    }
+    for (var done = requestedScans.poll(); done != null; done = requestedScans.poll()) {
+      try {
+        scan(FileStates.Depth.CONTENT, Set.of(), new DefinitionSet.Input.ScanComplete());
+        done.complete(quarantined);
+      } finally {
+        // Has no effect unless the scan failed.
+        reject(done);
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      if (watches != null) {
-        watches.close();
+    }
+    timePassed();
+    return until(Math.min(setWakesAt, rescanAt));
+  }
+
+  private static Duration until(long time) {
+    return Duration.ofNanos(Math.max(0, time - System.nanoTime()));
+  }
+
+  private void collectEvents() {
+    // Keys that arrive meanwhile wake the loop again, so that a busy directory cannot hold it here.
+    for (int left = signalled.size(); left > 0 && watches != null; left--) {
+      long now = System.nanoTime();
+      if (burst == null) {
+        burst = new InotifyWatches.Events();
+        burstBegan = now;
       }
-      // Messages that are added from now on are failed by their sender; earlier ones are failed
-      // here.
-      ended.complete(true);
-      inbox.forEach(ConfigDirectories::reject);
+      burstEnds = Math.min(now + DEBOUNCE.toNanos(), burstBegan + MAX_DEBOUNCE.toNanos());
+      watches.process(signalled.remove(), burst);
     }
   }
 
-  private static void reject(Message message) {
-    if (message instanceof Message.Rescan rescan) {
-      rescan.done().completeExceptionally(new RejectedExecutionException("the agent is stopping"));
-    }
-  }
-
-  /** Runs one turn. A bug must not end the thread, because files must still be watched. */
-  private boolean runIteration() throws InterruptedException {
-    try {
-      return runOnce();
-    } catch (RuntimeException e) {
-      LOG.log(Level.ERROR, "reading definitions failed; this is a bug, please report it", e);
-      rescanAt = System.nanoTime() + RESCAN_MISSING.toNanos();
-      setWakesAt = Long.MAX_VALUE;
-      return true;
-    }
-  }
-
-  private boolean runOnce() throws InterruptedException {
-    long wait = Math.min(setWakesAt, rescanAt) - System.nanoTime();
-    Message message = inbox.poll(Math.max(0, wait), TimeUnit.NANOSECONDS);
-    switch (message) {
-      case null -> timePassed();
-      case Message.Stop stop -> {
-        return false;
-      }
-      case Message.Rescan rescan -> {
-        try {
-          scan(FileStates.Depth.CONTENT, Set.of(), new DefinitionSet.Input.ScanComplete());
-          rescan.done().complete(quarantined);
-        } finally {
-          // Has no effect unless the scan failed.
-          reject(rescan);
-        }
-      }
-      case Message.Signalled signalled -> {
-        return collectEvents(signalled);
-      }
-    }
-    return true;
-  }
-
-  private void timePassed() {
-    if (System.nanoTime() - rescanAt < 0) {
-      step(new DefinitionSet.Input.TimePassed());
-      return;
-    }
-    rescans++;
-    boolean reread = rescans % RESCANS_PER_REREAD == 0;
-    scan(
-        reread ? FileStates.Depth.CONTENT : FileStates.Depth.STAT,
-        Set.of(),
-        new DefinitionSet.Input.TimePassed());
-  }
-
-  /** Collects the events of the next moment, then checks all changed files at once. */
-  private boolean collectEvents(Message.Signalled first) throws InterruptedException {
-    InotifyWatches.Events events = new InotifyWatches.Events();
-    long latest = System.nanoTime() + MAX_DEBOUNCE.toNanos();
-    Message message = first;
-    while (message instanceof Message.Signalled signalled) {
-      if (watches != null) {
-        watches.process(signalled.key(), events);
-      }
-      long wait = Math.min(DEBOUNCE.toNanos(), latest - System.nanoTime());
-      message = inbox.poll(Math.max(0, wait), TimeUnit.NANOSECONDS);
-    }
+  private void readChanges(InotifyWatches.Events events) {
     if (events.everything || (events.others && states.anyLink())) {
       scan(FileStates.Depth.STAT, events.touched, new DefinitionSet.Input.TimePassed());
     } else {
       readFiles(events.touched);
     }
-    return switch (message) {
-      case null -> true;
-      case Message.Signalled signalled -> true;
-      case Message.Stop stop -> false;
-      case Message.Rescan rescan -> {
-        inbox.add(rescan);
-        yield true;
-      }
-    };
+  }
+
+  private void timePassed() {
+    if (System.nanoTime() - rescanAt >= 0) {
+      rescans++;
+      boolean reread = rescans % RESCANS_PER_REREAD == 0;
+      scan(
+          reread ? FileStates.Depth.CONTENT : FileStates.Depth.STAT,
+          Set.of(),
+          new DefinitionSet.Input.TimePassed());
+    } else if (System.nanoTime() >= setWakesAt) {
+      step(new DefinitionSet.Input.TimePassed());
+    }
   }
 
   private void readFiles(Set<Path> touched) {
