@@ -13,14 +13,30 @@ import java.util.List;
  * module {@code checks}.
  */
 public sealed interface CheckKind {
-  /** The name of the kind in the catalog: the name of its record in lower case. */
-  String type();
+  /** The name of the kind in the catalog. */
+  default String type() {
+    return switch (this) {
+      case Alias _ -> "alias";
+      case Docker _ -> "docker";
+      case Grpc _ -> "grpc";
+      case H2Ping _ -> "h2ping";
+      case Http _ -> "http";
+      case OsService _ -> "os_service";
+      case Puppet _ -> "puppet";
+      case Refused _ -> "refused";
+      case Resolver _ -> Resolver.TYPE;
+      case Script _ -> "script";
+      case Tcp _ -> "tcp";
+      case Ttl _ -> "ttl";
+      case Udp _ -> "udp";
+    };
+  }
 
   /**
    * Whether the check runs at intervals, instead of being reported or derived from other checks.
    */
   default boolean runs() {
-    return true;
+    return !(this instanceof Alias || this instanceof Ttl || this instanceof Refused);
   }
 
   /**
@@ -29,60 +45,31 @@ public sealed interface CheckKind {
    * @param node empty for this machine
    * @param service its id; empty for the node's own checks
    */
-  record Alias(String node, String service) implements CheckKind {
-    @Override
-    public String type() {
-      return "alias";
-    }
-
-    @Override
-    public boolean runs() {
-      return false;
-    }
-  }
+  record Alias(String node, String service) implements CheckKind {}
 
   /**
    * Runs a program; its exit code determines the status as for Nagios plugins: 0 is passing, 1 is
    * warning, anything else is critical.
    */
-  record Script(CommandLine command) implements CheckKind {
-    @Override
-    public String type() {
-      return "script";
-    }
-  }
+  record Script(CommandLine command) implements CheckKind {}
 
   /**
    * Runs a program in a container and evaluates it like a script.
    *
    * @param container its id or its name
    */
-  record Docker(String container, CommandLine command) implements CheckKind {
-    @Override
-    public String type() {
-      return "docker";
-    }
-  }
+  record Docker(String container, CommandLine command) implements CheckKind {}
 
   /**
    * Sends a request of the gRPC health checking protocol; passes if the response is SERVING.
    *
    * @param service a service of the server; empty for the whole server
    */
-  record Grpc(String host, int port, String service, boolean useTls, Tls tls) implements CheckKind {
-    @Override
-    public String type() {
-      return "grpc";
-    }
-  }
+  record Grpc(String host, int port, String service, boolean useTls, Tls tls)
+      implements CheckKind {}
 
   /** Sends an HTTP/2 PING frame; passes if the server acknowledges it. */
-  record H2Ping(String host, int port, boolean useTls, Tls tls) implements CheckKind {
-    @Override
-    public String type() {
-      return "h2ping";
-    }
-  }
+  record H2Ping(String host, int port, boolean useTls, Tls tls) implements CheckKind {}
 
   /**
    * Sends a request: 2xx passes, 429 warns, anything else is critical.
@@ -117,20 +104,10 @@ public sealed interface CheckKind {
           "",
           new Tls(tlsSkipVerify, "", Duration.ZERO));
     }
-
-    @Override
-    public String type() {
-      return "http";
-    }
   }
 
   /** Queries a systemd unit; passes while the unit is active. */
-  record OsService(String unit) implements CheckKind {
-    @Override
-    public String type() {
-      return "os_service";
-    }
-  }
+  record OsService(String unit) implements CheckKind {}
 
   /**
    * Evaluates the last run of the Puppet agent on this host: critical if part of the run failed or
@@ -139,12 +116,7 @@ public sealed interface CheckKind {
    * @param stateDirectory absolute path of the directory with Puppet's state files; empty for the
    *     directory in the agent's configuration
    */
-  record Puppet(Duration maxAge, String stateDirectory) implements CheckKind {
-    @Override
-    public String type() {
-      return "puppet";
-    }
-  }
+  record Puppet(Duration maxAge, String stateDirectory) implements CheckKind {}
 
   /**
    * Looks up the agent's own name with the machine's resolver; critical if that fails. Each
@@ -158,11 +130,6 @@ public sealed interface CheckKind {
   record Resolver(String domain, String file, String sha256, String unit) implements CheckKind {
     /** The name of this kind in the catalog. */
     public static final String TYPE = "resolver";
-
-    @Override
-    public String type() {
-      return TYPE;
-    }
   }
 
   /**
@@ -173,38 +140,13 @@ public sealed interface CheckKind {
     public Tcp(String host, int port) {
       this(host, port, false, Tls.DEFAULT);
     }
-
-    @Override
-    public String type() {
-      return "tcp";
-    }
   }
 
   /** Receives its status from a client; critical if no report arrives for this time. */
-  record Ttl(Duration ttl) implements CheckKind {
-    @Override
-    public String type() {
-      return "ttl";
-    }
-
-    @Override
-    public boolean runs() {
-      return false;
-    }
-  }
+  record Ttl(Duration ttl) implements CheckKind {}
 
   /** Is critical, because its definition is refused. Nothing runs. */
-  record Refused(Problem problem) implements CheckKind {
-    @Override
-    public String type() {
-      return "refused";
-    }
-
-    @Override
-    public boolean runs() {
-      return false;
-    }
-  }
+  record Refused(Problem problem) implements CheckKind {}
 
   /**
    * Sends a datagram; critical if the port refuses it.
@@ -212,12 +154,7 @@ public sealed interface CheckKind {
    * @param send the payload, to which the server must respond; empty for a line feed, which needs
    *     no response
    */
-  record Udp(String host, int port, Secret send) implements CheckKind {
-    @Override
-    public String type() {
-      return "udp";
-    }
-  }
+  record Udp(String host, int port, Secret send) implements CheckKind {}
 
   /**
    * What a check that uses TLS requires of the server.

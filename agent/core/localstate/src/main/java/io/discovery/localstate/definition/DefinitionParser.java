@@ -9,6 +9,7 @@ import io.discovery.document.Value;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /**
  * Reads definitions of services and checks in the shapes of Consul 1.8: files ({@code service},
@@ -82,17 +83,8 @@ public final class DefinitionParser {
    */
   public static ParseResult<ServiceDefinition> service(
       String source, byte[] body, boolean scriptChecks) {
-    try {
-      Problems problems = new Problems(source);
-      Fields fields = Fields.of(JsonDocument.readObject(source, body), problems);
-      ServiceDefinition service =
-          ServiceReader.read(
-              fields, new DeclaredIds(problems), DefinitionPermissions.overApi(scriptChecks), true);
-      fields.finishLeniently();
-      return result(problems, service);
-    } catch (DocumentException e) {
-      return new ParseResult.Refused<>(List.of(e.problem()));
-    }
+    DefinitionPermissions trust = DefinitionPermissions.overApi(scriptChecks);
+    return request(source, body, (fields, ids) -> ServiceReader.read(fields, ids, trust, true));
   }
 
   /**
@@ -102,14 +94,20 @@ public final class DefinitionParser {
    */
   public static ParseResult<CheckDefinition> check(
       String source, byte[] body, boolean scriptChecks) {
+    DefinitionPermissions trust = DefinitionPermissions.overApi(scriptChecks);
+    return request(source, body, (fields, ids) -> CheckReader.readStandalone(fields, ids, trust));
+  }
+
+  private static <T> ParseResult<T> request(
+      String source, byte[] body, BiFunction<Fields, DeclaredIds, T> reader) {
     try {
       Problems problems = new Problems(source);
       Fields fields = Fields.of(JsonDocument.readObject(source, body), problems);
-      CheckDefinition check =
-          CheckReader.readStandalone(
-              fields, new DeclaredIds(problems), DefinitionPermissions.overApi(scriptChecks));
+      T value = reader.apply(fields, new DeclaredIds(problems));
       fields.finishLeniently();
-      return result(problems, check);
+      return problems.none()
+          ? new ParseResult.Accepted<>(value, problems.notices())
+          : new ParseResult.Refused<>(problems.all());
     } catch (DocumentException e) {
       return new ParseResult.Refused<>(List.of(e.problem()));
     }
@@ -123,11 +121,5 @@ public final class DefinitionParser {
     }
     all.addAll(fields.children(many));
     return all;
-  }
-
-  private static <T> ParseResult<T> result(Problems problems, T value) {
-    return problems.none()
-        ? new ParseResult.Accepted<>(value, problems.notices())
-        : new ParseResult.Refused<>(problems.all());
   }
 }

@@ -8,9 +8,14 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Writes the JSON Schema (draft 2020-12) of definition files from the key tables that the parser
@@ -31,84 +36,97 @@ public final class DefinitionSchema {
   /** Ten years, s; see {@code Durations}. */
   private static final int MAX_TIME = 315_360_000;
 
-  private final JsonGenerator json;
+  private DefinitionSchema() {}
 
-  private DefinitionSchema(JsonGenerator json) {
-    this.json = json;
+  /** A JSON object whose members keep their order. Values are nodes, lists of values or scalars. */
+  private static final class Node {
+    final Map<String, Object> members = new LinkedHashMap<>();
+
+    Node with(String name, Object value) {
+      members.put(name, value);
+      return this;
+    }
+
+    Node with(Node other) {
+      members.putAll(other.members);
+      return this;
+    }
   }
 
-  private interface Part {
-    void write() throws IOException;
+  private static Node node(String name, Object value) {
+    return new Node().with(name, value);
   }
 
   /** The schema as indented JSON. */
   public static String json() {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
-      json.useDefaultPrettyPrinter();
-      new DefinitionSchema(json).file();
+      write(json.useDefaultPrettyPrinter(), file());
     } catch (IOException e) {
       throw new UncheckedIOException("writing to memory failed", e);
     }
     return text.append('\n').toString();
   }
 
-  private void object(Part members) throws IOException {
-    json.writeStartObject();
-    members.write();
-    json.writeEndObject();
+  private static void write(JsonGenerator json, Object value) throws IOException {
+    switch (value) {
+      case Node node -> {
+        json.writeStartObject();
+        for (Map.Entry<String, Object> member : node.members.entrySet()) {
+          json.writeFieldName(member.getKey());
+          write(json, member.getValue());
+        }
+        json.writeEndObject();
+      }
+      case List<?> items -> {
+        json.writeStartArray();
+        for (Object item : items) {
+          write(json, item);
+        }
+        json.writeEndArray();
+      }
+      default -> json.writeObject(value);
+    }
   }
 
-  private void object(String name, Part members) throws IOException {
-    json.writeFieldName(name);
-    object(members);
+  private static Node file() {
+    Node properties = new Node();
+    both(properties, "service", reference("service"));
+    both(properties, "services", arrayOf("service"));
+    both(properties, "check", reference("alone"));
+    both(properties, "checks", arrayOf("alone"));
+    // A check outside of a service cannot be named after it, so it needs a name or an id.
+    Node definitions =
+        node("service", keys(ServiceKeys.ALL).with(anyOf(List.of(ServiceKeys.NAME))))
+            .with("alone", reference("check").with(anyOf(List.of(CheckKeys.NAME, CheckKeys.ID))))
+            .with("check", check());
+    return node("$schema", "https://json-schema.org/draft/2020-12/schema")
+        .with("title", "Definitions of services and checks")
+        .with(closedObject(properties))
+        .with("$defs", definitions);
   }
 
-  private void list(String name, Part items) throws IOException {
-    json.writeArrayFieldStart(name);
-    items.write();
-    json.writeEndArray();
+  private static Node closedObject(Node properties) {
+    return node("type", "object")
+        .with("properties", properties)
+        .with("additionalProperties", false);
   }
 
-  private void file() throws IOException {
-    object(
-        () -> {
-          json.writeStringField("$schema", "https://json-schema.org/draft/2020-12/schema");
-          json.writeStringField("title", "Definitions of services and checks");
-          json.writeStringField("type", "object");
-          object(
-              "properties",
-              () -> {
-                both("service", () -> reference("service"));
-                both("services", () -> arrayOf("service"));
-                both("check", () -> reference("alone"));
-                both("checks", () -> arrayOf("alone"));
-              });
-          json.writeBooleanField("additionalProperties", false);
-          object(
-              "$defs",
-              () -> {
-                object("service", this::service);
-                object("alone", this::standaloneCheck);
-                object("check", this::check);
-              });
-        });
+  private static Node reference(String definition) {
+    return node("$ref", "#/$defs/" + definition);
   }
 
-  private void reference(String definition) throws IOException {
-    json.writeStringField("$ref", "#/$defs/" + definition);
+  private static Node arrayOf(String definition) {
+    return array(Fields.MAX_ENTRIES, reference(definition));
   }
 
-  private void arrayOf(String definition) throws IOException {
-    json.writeStringField("type", "array");
-    json.writeNumberField("maxItems", Fields.MAX_ENTRIES);
-    object("items", () -> reference(definition));
+  private static Node array(int most, Node items) {
+    return node("type", "array").with("maxItems", most).with("items", items);
   }
 
-  /** Writes a member under both spellings of its name. */
-  private void both(String name, Part schema) throws IOException {
-    object(name, schema);
-    object(camel(name), schema);
+  /** Adds a member under both spellings of its name. */
+  private static void both(Node properties, String name, Node schema) {
+    properties.with(name, schema).with(camel(name), schema);
   }
 
   /** The spelling of Consul's HTTP API: {@code TLSSkipVerify} for {@code tls_skip_verify}. */
@@ -123,226 +141,96 @@ public final class DefinitionSchema {
     return camel.toString();
   }
 
-  private void service() throws IOException {
-    keys(ServiceKeys.ALL);
-    anyOf(List.of(ServiceKeys.NAME));
-  }
-
-  /**
-   * A check outside of a service needs a name or an id, because it cannot be named after the
-   * service.
-   */
-  private void standaloneCheck() throws IOException {
-    reference("check");
-    anyOf(List.of(CheckKeys.NAME, CheckKeys.ID));
-  }
-
-  private void check() throws IOException {
-    List<DefinitionKey> keys = new ArrayList<>(CheckKeys.ALL);
+  private static Node check() {
+    Set<DefinitionKey> keys = new LinkedHashSet<>(CheckKeys.ALL);
     keys.addAll(ResultHandlingKeys.ALL);
-    for (CheckKindSchema kind : CheckKindTable.ALL) {
-      for (DefinitionKey key : kind.all()) {
-        if (!keys.contains(key)) {
-          keys.add(key);
-        }
-      }
-    }
-    keys(keys);
-    list(
-        "oneOf",
-        () -> {
-          for (CheckKindSchema kind : CheckKindTable.ALL) {
-            object(() -> kind(kind));
-          }
-        });
+    CheckKindTable.ALL.forEach(kind -> keys.addAll(kind.all()));
+    return keys(keys)
+        .with("oneOf", CheckKindTable.ALL.stream().map(DefinitionSchema::kind).toList());
   }
 
-  private void kind(CheckKindSchema kind) throws IOException {
-    json.writeStringField("title", "a check of the kind " + kind.name());
-    list(
-        "allOf",
-        () -> {
-          object(() -> anyOf(kind.selectorKeys()));
-          if (kind.equals(DockerKeys.KIND)) {
-            object(() -> anyOf(ScriptKeys.COMMAND));
-          }
-          if (kind.equals(ScriptKeys.KIND)) {
-            object(() -> object("not", () -> anyOf(DockerKeys.KIND.selectorKeys())));
-          }
-          List<DefinitionKey> interval = List.of(CheckKeys.INTERVAL);
-          if (kind.runs()) {
-            object(() -> anyOf(interval));
-          } else {
-            object(() -> object("not", () -> anyOf(interval)));
-          }
-        });
+  private static Node kind(CheckKindSchema kind) {
+    List<Node> conditions = new ArrayList<>(List.of(anyOf(kind.selectorKeys())));
+    if (kind.equals(DockerKeys.KIND)) {
+      conditions.add(anyOf(ScriptKeys.COMMAND));
+    }
+    if (kind.equals(ScriptKeys.KIND)) {
+      conditions.add(node("not", anyOf(DockerKeys.KIND.selectorKeys())));
+    }
+    Node interval = anyOf(List.of(CheckKeys.INTERVAL));
+    conditions.add(kind.runs() ? interval : node("not", interval));
+    return node("title", "a check of the kind " + kind.name()).with("allOf", conditions);
   }
 
   /** Requires at least one of these keys, in any spelling. */
-  private void anyOf(List<DefinitionKey> keys) throws IOException {
-    list(
+  private static Node anyOf(List<DefinitionKey> keys) {
+    return node(
         "anyOf",
-        () -> {
-          for (DefinitionKey key : keys) {
-            for (String name : names(key)) {
-              object(() -> list("required", () -> json.writeString(name)));
-            }
-          }
-        });
+        keys.stream()
+            .flatMap(DefinitionSchema::names)
+            .map(name -> node("required", List.of(name)))
+            .toList());
   }
 
-  private static List<String> names(DefinitionKey key) {
-    List<String> names = new ArrayList<>(List.of(key.name(), camel(key.name())));
-    for (String other : key.others()) {
-      names.add(other);
-      names.add(camel(other));
+  private static Stream<String> names(DefinitionKey key) {
+    return Stream.concat(Stream.of(key.name()), key.others().stream())
+        .flatMap(name -> Stream.of(name, camel(name)));
+  }
+
+  private static Node keys(Collection<DefinitionKey> keys) {
+    Node properties = new Node();
+    for (DefinitionKey key : keys) {
+      Node schema = node("description", key.description()).with(form(key.form()));
+      names(key).forEach(name -> properties.with(name, schema));
     }
-    return names;
+    return closedObject(properties);
   }
 
-  private void keys(List<DefinitionKey> keys) throws IOException {
-    json.writeStringField("type", "object");
-    object(
-        "properties",
-        () -> {
-          for (DefinitionKey key : keys) {
-            for (String name : names(key)) {
-              object(name, () -> key(key));
-            }
-          }
-        });
-    json.writeBooleanField("additionalProperties", false);
-  }
-
-  private void key(DefinitionKey key) throws IOException {
-    json.writeStringField("description", key.description());
-    form(key.form());
-  }
-
-  private void form(ValueForm form) throws IOException {
-    switch (form) {
-      case ValueForm.Text text -> {
-        text(text.longest());
-        if (!text.shape().equals(ValueForm.Shape.ANY)) {
-          // An empty text counts as absent.
-          json.writeStringField("pattern", text.shape().pattern().pattern() + "|^$");
-        }
-      }
+  private static Node form(ValueForm form) {
+    return switch (form) {
+      case ValueForm.Text text when text.shape().equals(ValueForm.Shape.ANY) ->
+          text(text.longest());
+      // An empty text counts as absent.
+      case ValueForm.Text text ->
+          text(text.longest()).with("pattern", text.shape().pattern().pattern() + "|^$");
       case ValueForm.OneOf word ->
-          list(
-              "enum",
-              () -> {
-                json.writeString("");
-                for (String each : word.words()) {
-                  json.writeString(each);
-                }
-              });
-      case ValueForm.Int whole -> {
-        types("integer", "string");
-        range(whole.min(), whole.max());
-        json.writeStringField("pattern", "^[0-9]{1,18}(\\.0*)?$");
-      }
-      case ValueForm.IntList integers -> {
-        json.writeStringField("type", "array");
-        object(
-            "items",
-            () -> {
-              json.writeStringField("type", "integer");
-              range(integers.min(), integers.max());
-            });
-      }
-      case ValueForm.Time time -> {
-        types("number", "string");
-        json.writeNumberField(time.positive() ? "exclusiveMinimum" : "minimum", 0);
-        json.writeNumberField("maximum", MAX_TIME);
-        String some = time.positive() ? "(?=.*[1-9])" : "";
-        json.writeStringField("pattern", "^" + some + "(" + DURATION + ")$");
-      }
-      case ValueForm.Bool _ -> bool();
-      case ValueForm.Checks checks -> {
-        if (checks.many()) {
-          arrayOf("check");
-        } else {
-          reference("check");
-        }
-      }
-      case ValueForm.Texts _,
-          ValueForm.Pairs _,
-          ValueForm.Lists _,
-          ValueForm.Part _,
-          ValueForm.Parts _,
-          ValueForm.Named _,
-          ValueForm.EmptyObject _ ->
-          collection(form);
-    }
-  }
-
-  /** A boolean, or its spelling as a string. */
-  private void bool() throws IOException {
-    list(
-        "enum",
-        () -> {
-          for (boolean bool : new boolean[] {false, true}) {
-            json.writeBoolean(bool);
-            json.writeString(String.valueOf(bool));
-          }
-        });
-  }
-
-  private void collection(ValueForm form) throws IOException {
-    switch (form) {
-      case ValueForm.Texts texts -> texts(texts);
-      case ValueForm.Pairs pairs -> {
-        json.writeStringField("type", "object");
-        json.writeNumberField("maxProperties", pairs.max());
-        String name = "^(?!consul-)" + pairs.name() + "$";
-        object("propertyNames", () -> json.writeStringField("pattern", name));
-        object("additionalProperties", () -> text(pairs.longest()));
-      }
-      case ValueForm.Lists _ -> {
-        json.writeStringField("type", "object");
-        object(
-            "additionalProperties",
-            () -> texts(new ValueForm.Texts(Fields.MAX_ENTRIES, JsonDocument.MAX_BYTES)));
-      }
+          node("enum", Stream.concat(Stream.of(""), word.words().stream()).toList());
+      case ValueForm.Int whole ->
+          range(List.of("integer", "string"), whole.min(), whole.max())
+              .with("pattern", "^[0-9]{1,18}(\\.0*)?$");
+      case ValueForm.IntList list ->
+          node("type", "array").with("items", range("integer", list.min(), list.max()));
+      case ValueForm.Time time ->
+          node("type", List.of("number", "string"))
+              .with(time.positive() ? "exclusiveMinimum" : "minimum", 0)
+              .with("maximum", MAX_TIME)
+              .with(
+                  "pattern", "^" + (time.positive() ? "(?=.*[1-9])" : "") + "(" + DURATION + ")$");
+      case ValueForm.Bool _ -> node("enum", List.of(false, "false", true, "true"));
+      case ValueForm.Checks checks -> checks.many() ? arrayOf("check") : reference("check");
+      case ValueForm.Texts texts -> array(texts.max(), text(texts.longest()));
+      case ValueForm.Pairs pairs ->
+          node("type", "object")
+              .with("maxProperties", pairs.max())
+              .with("propertyNames", node("pattern", "^(?!consul-)" + pairs.name() + "$"))
+              .with("additionalProperties", text(pairs.longest()));
+      case ValueForm.Lists _ -> byName(array(Fields.MAX_ENTRIES, text(JsonDocument.MAX_BYTES)));
       case ValueForm.Part part -> keys(part.keys());
-      case ValueForm.Parts parts -> {
-        json.writeStringField("type", "array");
-        object("items", () -> keys(parts.keys()));
-      }
-      case ValueForm.Named named -> {
-        json.writeStringField("type", "object");
-        object("additionalProperties", () -> keys(named.keys()));
-      }
-      default -> {
-        json.writeStringField("type", "object");
-        json.writeNumberField("maxProperties", 0);
-      }
-    }
+      case ValueForm.Parts parts -> node("type", "array").with("items", keys(parts.keys()));
+      case ValueForm.Named named -> byName(keys(named.keys()));
+      case ValueForm.EmptyObject _ -> node("type", "object").with("maxProperties", 0);
+    };
   }
 
-  private void texts(ValueForm.Texts texts) throws IOException {
-    json.writeStringField("type", "array");
-    json.writeNumberField("maxItems", texts.max());
-    object("items", () -> text(texts.longest()));
+  private static Node byName(Node values) {
+    return node("type", "object").with("additionalProperties", values);
   }
 
-  private void text(int longest) throws IOException {
-    json.writeStringField("type", "string");
-    json.writeNumberField("maxLength", longest);
+  private static Node text(int longest) {
+    return node("type", "string").with("maxLength", longest);
   }
 
-  private void types(String one, String other) throws IOException {
-    list(
-        "type",
-        () -> {
-          json.writeString(one);
-          json.writeString(other);
-        });
-  }
-
-  private void range(long least, long most) throws IOException {
-    json.writeNumberField("minimum", least);
-    json.writeNumberField("maximum", most);
+  private static Node range(Object type, long least, long most) {
+    return node("type", type).with("minimum", least).with("maximum", most);
   }
 }

@@ -1,5 +1,10 @@
 package io.discovery.localstate.definition;
 
+import static io.discovery.localstate.definition.ServiceKeys.ADDRESS;
+import static io.discovery.localstate.definition.ServiceKeys.META;
+import static io.discovery.localstate.definition.ServiceKeys.NAME;
+import static io.discovery.localstate.definition.ServiceKeys.TAGS;
+
 import io.discovery.catalog.Addresses;
 import io.discovery.catalog.Contacts;
 import io.discovery.catalog.InstanceSelection;
@@ -30,14 +35,13 @@ final class ServiceReader {
   static ServiceDefinition read(
       Fields fields, DeclaredIds ids, DefinitionPermissions trust, boolean overApi) {
     refuseMesh(fields);
-    String name = fields.text(ServiceKeys.NAME.name(), "");
+    String name = fields.text(NAME.name(), "");
     if (name.isEmpty()
-        && (!fields.has(ServiceKeys.NAME.name())
-            || fields.raw(ServiceKeys.NAME.name()) instanceof Value.Text)) {
-      fields.refuse(ServiceKeys.NAME.name(), "a service needs a name", "write \"name\": \"web\"");
+        && (!fields.has(NAME.name()) || fields.raw(NAME.name()) instanceof Value.Text)) {
+      NAME.refuse(fields, "a service needs a name", "write \"name\": \"web\"");
     }
-    NameRules.validate(fields, ServiceKeys.NAME.name(), name);
-    NameRules.noticeUnlessDnsLabel(fields, ServiceKeys.NAME.name(), name);
+    NameRules.validate(fields, NAME.name(), name);
+    NameRules.noticeUnlessDnsLabel(fields, NAME.name(), name);
     String given = fields.text(ServiceKeys.ID.name(), "");
     NameRules.validate(fields, ServiceKeys.ID.name(), given);
     String id = given.isEmpty() ? name : given;
@@ -67,13 +71,12 @@ final class ServiceReader {
     AnnouncePolicy announce =
         given.isEmpty() ? AnnouncePolicy.AT_ONCE : AnnouncePolicy.parse(given).orElse(null);
     if (announce == null) {
-      fields.refuse(
-          ServiceKeys.ANNOUNCE.name(), "is not a known value", "write at_once or after_run");
+      ServiceKeys.ANNOUNCE.refuse(fields, "is not a known value", "write at_once or after_run");
       return AnnouncePolicy.AT_ONCE;
     }
     if (overApi && announce != AnnouncePolicy.AT_ONCE) {
-      fields.refuse(
-          ServiceKeys.ANNOUNCE.name(),
+      ServiceKeys.ANNOUNCE.refuse(
+          fields,
           "is accepted only in definition files",
           "remove it, and register the service once it listens");
     }
@@ -138,34 +141,28 @@ final class ServiceReader {
 
   private static List<String> tags(Fields fields) {
     Set<String> tags = new LinkedHashSet<>();
-    for (String tag : fields.textList(ServiceKeys.TAGS.name())) {
+    for (String tag : fields.textList(TAGS.name())) {
       if (tag.length() > ServiceKeys.MAX_TAG) {
-        fields.refuse(
-            ServiceKeys.TAGS.name(),
-            "has a tag longer than " + ServiceKeys.MAX_TAG + " characters",
-            "shorten it");
+        TAGS.refuse(
+            fields, "has a tag longer than " + ServiceKeys.MAX_TAG + " characters", "shorten it");
       } else if (tag.isBlank()) {
-        fields.notice(
-            ServiceKeys.TAGS.name(), "contains an empty tag, which is ignored", "remove it");
+        fields.notice(TAGS.name(), "contains an empty tag, which is ignored", "remove it");
       } else {
         tags.add(tag);
       }
     }
     if (tags.size() > ServiceKeys.MAX_TAGS) {
-      fields.refuse(
-          ServiceKeys.TAGS.name(),
-          "has " + tags.size() + " tags",
-          "write at most " + ServiceKeys.MAX_TAGS);
+      TAGS.refuse(fields, "has " + tags.size() + " tags", "write at most " + ServiceKeys.MAX_TAGS);
     }
     return List.copyOf(tags);
   }
 
   private static String address(Fields fields) {
-    String address = fields.text(ServiceKeys.ADDRESS.name(), "");
+    String address = fields.text(ADDRESS.name(), "");
     switch (address) {
       case "0.0.0.0", "::", "[::]" ->
-          fields.refuse(
-              ServiceKeys.ADDRESS.name(),
+          ADDRESS.refuse(
+              fields,
               "is a wildcard address, to which clients cannot connect",
               "write the address of the service, or remove the key to use the address of the node");
       default -> validateAddress(fields, address);
@@ -175,8 +172,8 @@ final class ServiceReader {
 
   private static void validateAddress(Fields fields, String address) {
     if (address.length() > ServiceKeys.MAX_ADDRESS) {
-      fields.refuse(
-          ServiceKeys.ADDRESS.name(),
+      ADDRESS.refuse(
+          fields,
           "is longer than " + ServiceKeys.MAX_ADDRESS + " characters",
           "write an IP address or a host name");
       return;
@@ -184,10 +181,7 @@ final class ServiceReader {
     for (int i = 0; i < address.length(); i++) {
       char c = address.charAt(i);
       if (Character.isISOControl(c) || Character.isWhitespace(c) || c == '/') {
-        fields.refuse(
-            ServiceKeys.ADDRESS.name(),
-            "is not an address",
-            "write only an IP address or a host name");
+        ADDRESS.refuse(fields, "is not an address", "write only an IP address or a host name");
         return;
       }
     }
@@ -209,17 +203,14 @@ final class ServiceReader {
               String address = address(one);
               addresses.put(role, new ServiceAddress(address, ServiceKeys.PORT.whole(one, 0)));
               if (address.isEmpty()) {
-                one.refuse(
-                    ServiceKeys.ADDRESS.name(),
-                    "a tagged address needs an address",
-                    "add an address");
+                one.refuse(ADDRESS.name(), "a tagged address needs an address", "add an address");
               }
             });
     return addresses;
   }
 
   private static SortedMap<String, String> meta(Fields fields) {
-    SortedMap<String, String> meta = new TreeMap<>(fields.textMap(ServiceKeys.META.name()));
+    SortedMap<String, String> meta = new TreeMap<>(fields.textMap(META.name()));
     DefinitionKey threshold = ServiceKeys.PROTECT_THRESHOLD;
     if (fields.has(threshold.name())) {
       // The threshold is stored as metadata, which catalogs of every version and all clients
@@ -230,10 +221,7 @@ final class ServiceReader {
     }
     addContacts(fields, meta);
     if (meta.size() > ServiceKeys.MAX_META) {
-      fields.refuse(
-          ServiceKeys.META.name(),
-          "has " + meta.size() + " pairs",
-          "write at most " + ServiceKeys.MAX_META);
+      META.refuse(fields, "has " + meta.size() + " pairs", "write at most " + ServiceKeys.MAX_META);
     }
     meta.forEach((key, value) -> validateMeta(fields, key, value));
     return meta;
@@ -258,18 +246,16 @@ final class ServiceReader {
 
   private static void validateMeta(Fields fields, String key, String value) {
     if (!isMetaKey(key)) {
-      fields.refuse(
-          ServiceKeys.META.name(),
+      META.refuse(
+          fields,
           "has a key that is not 1 to " + ServiceKeys.MAX_META_KEY + " letters, digits, - or _",
           "rename it");
     } else if (key.startsWith(RESERVED_META)) {
-      fields.refuse(
-          ServiceKeys.META.name(),
-          "has a key beginning with " + RESERVED_META + ", which is reserved",
-          "rename it");
+      META.refuse(
+          fields, "has a key beginning with " + RESERVED_META + ", which is reserved", "rename it");
     } else if (value.length() > ServiceKeys.MAX_META_VALUE) {
-      fields.refuse(
-          ServiceKeys.META.name(),
+      META.refuse(
+          fields,
           "has a value longer than " + ServiceKeys.MAX_META_VALUE + " characters under " + key,
           "shorten it");
     } else if (key.equals(InstanceSelection.THRESHOLD)) {
