@@ -7,7 +7,7 @@ import io.discovery.document.Keys;
 import io.discovery.document.Position;
 import io.discovery.document.Problem;
 import io.discovery.document.Value;
-import io.discovery.localstate.definition.SourceKind;
+import io.discovery.localstate.parser.SourceKind;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.LinkedHashMap;

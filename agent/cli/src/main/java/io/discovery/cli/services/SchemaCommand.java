@@ -1,7 +1,7 @@
 package io.discovery.cli.services;
 
 import io.discovery.command.Verb;
-import io.discovery.localstate.definition.DefinitionSchema;
+import io.discovery.localstate.parser.DefinitionSchema;
 import picocli.CommandLine.Command;
 
 /**

@@ -9,7 +9,7 @@ import io.discovery.config.schema.FollowedKey;
 import io.discovery.config.schema.FollowedValues;
 import io.discovery.document.Problem;
 import io.discovery.localstate.definition.Declaration;
-import io.discovery.localstate.definition.DefinitionSet;
+import io.discovery.localstate.files.DefinitionSet;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import java.lang.System.Logger;

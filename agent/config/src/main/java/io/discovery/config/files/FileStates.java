@@ -4,7 +4,7 @@ import io.discovery.config.schema.ConfigSchema;
 import io.discovery.document.Keys;
 import io.discovery.document.Problem;
 import io.discovery.localstate.definition.DefinitionPermissions;
-import io.discovery.localstate.definition.DefinitionSet.PathState;
+import io.discovery.localstate.files.DefinitionSet.PathState;
 import io.discovery.os.FileTrust;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -10,8 +10,8 @@
  * WatchService}) wakes it for changes in each directory and in its parent. Events can be lost, and
  * links can hide changes, so it also scans at intervals: often the attributes of {@code stat},
  * rarely the contents. It passes changes to the {@link
- * io.discovery.localstate.definition.DefinitionSet}, which decides what is in effect. The result
- * goes to one listener and to the log.
+ * io.discovery.localstate.files.DefinitionSet}, which decides what is in effect. The result goes to
+ * one listener and to the log.
  *
  * <p><b>Invariants.</b> Only regular files of limited size are opened. Only names that the shell's
  * {@code *.json}, {@code *.yaml}, {@code *.yml} or {@code *.hcl} would match count. A rename is one

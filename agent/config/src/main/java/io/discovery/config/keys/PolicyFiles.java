@@ -10,7 +10,7 @@ import io.discovery.document.Problem;
 import io.discovery.document.Problems;
 import io.discovery.document.Value;
 import io.discovery.localstate.definition.DefinitionPermissions;
-import io.discovery.localstate.definition.SourceKind;
+import io.discovery.localstate.parser.SourceKind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

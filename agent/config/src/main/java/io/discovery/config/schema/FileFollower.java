@@ -3,7 +3,7 @@ package io.discovery.config.schema;
 import io.discovery.document.Problem;
 import io.discovery.document.Value;
 import io.discovery.localstate.definition.DefinitionPermissions;
-import io.discovery.localstate.definition.DefinitionSet.InEffect;
+import io.discovery.localstate.files.DefinitionSet.InEffect;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package io.discovery.config.schema;
 import io.discovery.document.Fields;
 import io.discovery.document.Problems;
 import io.discovery.document.Value;
-import io.discovery.localstate.definition.SourceKind;
+import io.discovery.localstate.parser.SourceKind;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

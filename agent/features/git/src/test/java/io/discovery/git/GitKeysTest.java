@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.config.schema.ConfigSchema;
 import io.discovery.config.schema.FollowedFiles;
 import io.discovery.localstate.definition.DefinitionPermissions;
-import io.discovery.localstate.definition.DefinitionSet.PathState;
+import io.discovery.localstate.files.DefinitionSet.PathState;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

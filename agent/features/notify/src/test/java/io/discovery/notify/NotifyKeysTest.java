@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.config.schema.ConfigSchema;
 import io.discovery.config.schema.FollowedFiles;
-import io.discovery.localstate.definition.DefinitionSet.PathState;
+import io.discovery.localstate.files.DefinitionSet.PathState;
 import io.discovery.notify.core.Timing;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

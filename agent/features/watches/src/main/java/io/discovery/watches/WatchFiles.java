@@ -4,7 +4,7 @@ import io.discovery.config.schema.FileFollower;
 import io.discovery.document.Problem;
 import io.discovery.document.Value;
 import io.discovery.localstate.definition.DefinitionPermissions;
-import io.discovery.localstate.definition.DefinitionSet.InEffect;
+import io.discovery.localstate.files.DefinitionSet.InEffect;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -39,7 +39,8 @@ public enum AnnouncePolicy {
     return word;
   }
 
-  static Optional<AnnouncePolicy> parse(String word) {
+  /** The policy for a value of the key; empty if there is none. */
+  public static Optional<AnnouncePolicy> parse(String word) {
     for (AnnouncePolicy one : values()) {
       if (one.word.equals(word)) {
         return Optional.of(one);

@@ -13,11 +13,11 @@ public record DeclaredId(Kind kind, String id) {
     }
   }
 
-  static DeclaredId service(String id) {
+  public static DeclaredId service(String id) {
     return new DeclaredId(Kind.SERVICE, id);
   }
 
-  static DeclaredId check(String id) {
+  public static DeclaredId check(String id) {
     return new DeclaredId(Kind.CHECK, id);
   }
 }

@@ -1,0 +1,371 @@
+package io.discovery.localstate.files;
+
+import io.discovery.document.Position;
+import io.discovery.document.Problem;
+import io.discovery.localstate.definition.Declaration;
+import io.discovery.localstate.definition.Declared;
+import io.discovery.localstate.definition.DeclaredId;
+import io.discovery.localstate.definition.DefinitionPermissions;
+import io.discovery.localstate.parser.DefinitionParser;
+import io.discovery.localstate.parser.ParseResult;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Determines which definitions of all files are in effect. This is a deterministic state machine:
+ * its input is the content at each path, its output the definitions in effect and the reports to
+ * log.
+ *
+ * <p>A file that cannot be read or parsed is quarantined, and its last good version stays in
+ * effect. After a restart there is no such version. If only checks of services are invalid then,
+ * these checks are critical and the other definitions are in effect. If two definitions have the
+ * same id, the earlier one keeps it; at a cold start that is the one with the first path in order.
+ * A problem is reported once it has lasted for {@link #SETTLE_BAD}, because a file may be invalid
+ * for a moment while it is written or moved.
+ *
+ * <p>During a Puppet run, definitions that were removed from files stay in effect until the run
+ * ends. Puppet purges files before it writes new ones, so a definition that moves to another file
+ * is missing for minutes.
+ *
+ * <p>Used by one thread.
+ */
+public final class DefinitionSet {
+  /**
+   * How long a problem must last before it is reported: much longer than a normal write or rename.
+   */
+  public static final Duration SETTLE_BAD = Duration.ofMillis(300);
+
+  /**
+   * The same for a file that the agent has no permission to read. Puppet creates a file first and
+   * sets its group afterwards, for which it may query a directory service.
+   */
+  public static final Duration SETTLE_UNREADABLE = Duration.ofSeconds(2);
+
+  /**
+   * The settings of the set.
+   *
+   * @param settleRemoved how long a removed definition stays in effect in case it reappears in
+   *     another file; zero to remove it at once
+   * @param configKeys keys of the agent's configuration, which the same files may contain
+   */
+  public record Settings(Duration settleRemoved, Set<String> configKeys) {
+    public Settings {
+      configKeys = Set.copyOf(configKeys);
+    }
+  }
+
+  /** An input of {@link #step}. */
+  public sealed interface Input {
+    /** The current content of these paths; all other paths are unchanged. */
+    record Seen(SortedMap<String, PathState> byPath) implements Input {}
+
+    /**
+     * Whether a Puppet run is in progress. The caller passes this before {@link Seen}, and as long
+     * as {@link Output#watchRun} requests it.
+     */
+    record PuppetRun(boolean live) implements Input {}
+
+    /** All files have been read: problems are reported without waiting. */
+    record ScanComplete() implements Input {}
+
+    /** Only time has passed. */
+    record TimePassed() implements Input {}
+  }
+
+  /** The content of a path. */
+  public sealed interface PathState {
+    /**
+     * A file with these bytes; the array must not be modified.
+     *
+     * @param trust what the file may make the agent do
+     * @param otherProblems problems in the part of the file that is not a definition
+     */
+    record Contents(byte[] bytes, DefinitionPermissions trust, List<Problem> otherProblems)
+        implements PathState {
+      /** A file without other problems. */
+      public Contents(byte[] bytes, DefinitionPermissions trust) {
+        this(bytes, trust, List.of());
+      }
+
+      /** A file with full permissions. */
+      public Contents(byte[] bytes) {
+        this(bytes, DefinitionPermissions.FULL);
+      }
+
+      /** The same file with these problems outside of its definitions. */
+      public Contents otherProblems(List<Problem> problems) {
+        return new Contents(bytes, trust, List.copyOf(problems));
+      }
+    }
+
+    /** The path could not be read as a file. */
+    record Unreadable(Problem problem) implements PathState {}
+
+    /** The path does not exist. */
+    record Gone() implements PathState {}
+  }
+
+  /** What stays in effect of a refused file. */
+  public enum InEffect {
+    NONE,
+    /** Its last good version. */
+    LAST_GOOD,
+    /** Its newest version, in which the invalid checks are critical. */
+    REST
+  }
+
+  /** A change to log once. */
+  public sealed interface Report {
+    String path();
+
+    /**
+     * The file, or a part of it, is refused.
+     *
+     * @param inEffect what stays in effect of this file
+     */
+    record Refused(String path, List<Problem> problems, InEffect inEffect) implements Report {}
+
+    /** A file that was reported as refused is valid now, or removed. */
+    record Repaired(String path) implements Report {}
+
+    /**
+     * The file no longer declares these ids; they stay in effect until the current Puppet run ends.
+     */
+    record Kept(String path, List<DeclaredId> ids) implements Report {}
+
+    /** The file is accepted with notices. */
+    record Noticed(String path, List<Problem> notices) implements Report {}
+  }
+
+  /**
+   * The result of a step.
+   *
+   * @param inEffect all definitions in effect, by path
+   * @param changed whether {@code inEffect} differs from the last output
+   * @param reports for the log, in order
+   * @param quarantined the problems of all files that were reported as refused and still are, by
+   *     path
+   * @param watchRun whether the caller must report about twice a second if the Puppet run is still
+   *     in progress
+   * @param wakeAt when to call again at the latest, on the clock of {@code now}; {@link
+   *     Long#MAX_VALUE} for never
+   */
+  public record Output(
+      SortedMap<String, Declaration> inEffect,
+      boolean changed,
+      List<Report> reports,
+      SortedMap<String, List<Problem>> quarantined,
+      boolean watchRun,
+      long wakeAt) {}
+
+  /** The state of one file when it was last read. */
+  private static final class FileState {
+    Declared good = Declared.NOTHING;
+
+    /**
+     * Whether {@code good} is the valid part of a refused version, because there is no good
+     * version.
+     */
+    boolean partial = true;
+
+    /** Why the newest version is refused; empty if it is accepted. */
+    List<Problem> bad = List.of();
+
+    /** Problems of the newest version outside of its definitions. */
+    List<Problem> otherProblems = List.of();
+
+    /** Whether the newest version could not be read. */
+    boolean unreadable;
+
+    List<Problem> notices = List.of();
+
+    /**
+     * All current problems, including ids that other files hold, and since when they are the same.
+     */
+    List<Problem> currentProblems = List.of();
+
+    long problemsSince;
+
+    /** The problems in the last report. */
+    List<Problem> reported = List.of();
+
+    /** Whether the path no longer exists; only lingering definitions or its last report remain. */
+    boolean gone;
+  }
+
+  private final Collection<String> configKeys;
+  private final IdClaims claims;
+  private final SortedMap<String, FileState> files = new TreeMap<>();
+  private final List<Report> pendingReports = new ArrayList<>();
+  private SortedMap<String, Declaration> inEffect = Collections.emptySortedMap();
+
+  public DefinitionSet(Settings settings) {
+    this.configKeys = settings.configKeys();
+    this.claims = new IdClaims(settings.settleRemoved().toNanos());
+  }
+
+  /**
+   * Takes one input.
+   *
+   * @param now monotonic, nanoseconds
+   */
+  public Output step(long now, Input input) {
+    switch (input) {
+      case Input.Seen seen ->
+          seen.byPath().forEach((path, pathState) -> observe(now, path, pathState));
+      case Input.PuppetRun run -> claims.run(now, run.live());
+      case Input.ScanComplete _, Input.TimePassed _ -> {}
+    }
+    claims.resolve(now);
+    List<Report> reports = new ArrayList<>(pendingReports);
+    pendingReports.clear();
+    long wakeAt = reportProblems(now, input instanceof Input.ScanComplete, reports);
+    boolean changed = false;
+    if (claims.takeChanged()) {
+      SortedMap<String, Declaration> next = claims.inEffect();
+      changed = !next.equals(inEffect);
+      inEffect = next;
+    }
+    return new Output(
+        inEffect,
+        changed,
+        List.copyOf(reports),
+        quarantined(),
+        claims.keepsForRun(now),
+        Math.min(wakeAt, claims.wakeAt()));
+  }
+
+  private void observe(long now, String path, PathState pathState) {
+    FileState file = files.computeIfAbsent(path, added -> new FileState());
+    file.gone = pathState instanceof PathState.Gone;
+    file.unreadable = pathState instanceof PathState.Unreadable;
+    file.notices = List.of();
+    file.otherProblems =
+        pathState instanceof PathState.Contents contents ? contents.otherProblems() : List.of();
+    switch (pathState) {
+      case PathState.Gone gone -> {
+        file.partial = true;
+        file.bad = List.of();
+        hold(now, path, file, Declared.NOTHING);
+      }
+      case PathState.Unreadable unreadable -> file.bad = List.of(unreadable.problem());
+      case PathState.Contents contents -> {
+        switch (DefinitionParser.file(path, contents.bytes(), configKeys, contents.trust())) {
+          case ParseResult.Refused<Declared> refused -> {
+            file.bad = refused.problems();
+            if (file.partial) {
+              refused.validPart().ifPresent(rest -> hold(now, path, file, rest));
+            }
+          }
+          case ParseResult.Accepted<Declared> accepted -> {
+            file.partial = false;
+            file.bad = List.of();
+            file.notices = accepted.notices();
+            hold(now, path, file, accepted.value());
+          }
+        }
+      }
+    }
+  }
+
+  private void hold(long now, String path, FileState file, Declared declared) {
+    file.good = declared;
+    List<DeclaredId> kept = claims.declare(now, path, declared.declaration());
+    if (!kept.isEmpty()) {
+      pendingReports.add(new Report.Kept(path, kept));
+    }
+  }
+
+  /**
+   * Collects the problems of each file and reports those that have lasted long enough. Returns when
+   * to call again.
+   */
+  private long reportProblems(long now, boolean atOnce, List<Report> reports) {
+    Map<String, List<Problem>> conflicts = conflicts();
+    long wakeAt = Long.MAX_VALUE;
+    var each = files.entrySet().iterator();
+    while (each.hasNext()) {
+      var entry = each.next();
+      String path = entry.getKey();
+      FileState file = entry.getValue();
+      List<Problem> currentProblems = new ArrayList<>(file.bad);
+      currentProblems.addAll(file.otherProblems);
+      currentProblems.addAll(conflicts.getOrDefault(path, List.of()));
+      if (!currentProblems.equals(file.currentProblems)) {
+        file.currentProblems = List.copyOf(currentProblems);
+        file.problemsSince = now;
+      }
+      wakeAt = Math.min(wakeAt, report(now, atOnce, path, file, reports));
+      if (file.gone) {
+        each.remove();
+      }
+    }
+    return wakeAt;
+  }
+
+  private long report(long now, boolean atOnce, String path, FileState file, List<Report> reports) {
+    if (!file.notices.isEmpty()) {
+      reports.add(new Report.Noticed(path, file.notices));
+      file.notices = List.of();
+    }
+    if (file.currentProblems.equals(file.reported)) {
+      return Long.MAX_VALUE;
+    }
+    if (file.currentProblems.isEmpty()) {
+      file.reported = List.of();
+      reports.add(new Report.Repaired(path));
+      return Long.MAX_VALUE;
+    }
+    Duration settle = file.unreadable ? SETTLE_UNREADABLE : SETTLE_BAD;
+    if (atOnce || now - file.problemsSince >= settle.toNanos()) {
+      file.reported = file.currentProblems;
+      InEffect kept = file.partial ? InEffect.REST : InEffect.LAST_GOOD;
+      reports.add(
+          new Report.Refused(
+              path, file.currentProblems, claims.holdsAny(path) ? kept : InEffect.NONE));
+      return Long.MAX_VALUE;
+    }
+    return file.problemsSince + settle.toNanos();
+  }
+
+  private Map<String, List<Problem>> conflicts() {
+    Map<String, List<Problem>> byPath = new HashMap<>();
+    for (IdClaims.Conflict conflict : claims.conflicts()) {
+      String path = conflict.claim().path;
+      byPath.computeIfAbsent(path, added -> new ArrayList<>()).add(problem(path, conflict));
+    }
+    return byPath;
+  }
+
+  private Problem problem(String path, IdClaims.Conflict conflict) {
+    FileState file = files.get(path);
+    Declared.Location place = file == null ? null : file.good.locations().get(conflict.taken());
+    String word = conflict.taken().kind().word();
+    return new Problem(
+        path,
+        place == null ? Position.START : place.at(),
+        place == null ? "id" : place.path() + ".id",
+        '"' + conflict.taken().id() + '"',
+        "the " + word + " id is already used by " + conflict.holder(),
+        "give it another id, or remove it from one of the two files");
+  }
+
+  private SortedMap<String, List<Problem>> quarantined() {
+    SortedMap<String, List<Problem>> quarantined = new TreeMap<>();
+    files.forEach(
+        (path, file) -> {
+          if (!file.reported.isEmpty()) {
+            quarantined.put(path, file.reported);
+          }
+        });
+    return Collections.unmodifiableSortedMap(quarantined);
+  }
+}

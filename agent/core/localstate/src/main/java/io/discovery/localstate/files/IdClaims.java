@@ -1,0 +1,257 @@
+package io.discovery.localstate.files;
+
+import io.discovery.localstate.definition.CheckDefinition;
+import io.discovery.localstate.definition.Declaration;
+import io.discovery.localstate.definition.DeclaredId;
+import io.discovery.localstate.definition.ServiceDefinition;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Assigns ids to the definitions of all files. A definition keeps an id until its file no longer
+ * declares it. Then the definition that has waited longest gets the id.
+ */
+final class IdClaims {
+  /** Maximum time for which a Puppet run keeps removed definitions in effect: 5 min in ns. */
+  static final long MAX_KEPT = 300_000_000_000L;
+
+  private final long settleRemoved;
+
+  private final SortedMap<Long, IdClaim> bySequence = new TreeMap<>();
+  private final Map<String, Map<DeclaredId, IdClaim>> byPath = new HashMap<>();
+
+  private final Map<DeclaredId, IdClaim> holders = new HashMap<>();
+  private long nextSequence;
+  private boolean changed;
+  private boolean runLive;
+
+  /**
+   * A claim that waits for an id.
+   *
+   * @param taken the id that another file holds
+   * @param holder path of the file that holds it
+   */
+  record Conflict(IdClaim claim, DeclaredId taken, String holder) {}
+
+  /**
+   * @param settleRemoved how long a removed definition stays in effect in case it reappears, ns
+   */
+  IdClaims(long settleRemoved) {
+    this.settleRemoved = settleRemoved;
+  }
+
+  /**
+   * Replaces the declaration of a file. Returns the removed ids that stay in effect because of a
+   * Puppet run.
+   */
+  List<DeclaredId> declare(long now, String path, Declaration declaration) {
+    Map<DeclaredId, IdClaim> own = byPath.computeIfAbsent(path, added -> new HashMap<>());
+    Set<DeclaredId> declared = new HashSet<>();
+    for (IdClaim.Item item : IdClaim.itemsOf(declaration)) {
+      declared.add(item.id());
+      IdClaim claim = own.get(item.id());
+      if (claim == null) {
+        claim = new IdClaim(path, item.id(), nextSequence++, item);
+        own.put(item.id(), claim);
+        bySequence.put(claim.sequence, claim);
+      }
+      claim.wanted = item;
+      claim.lingering = false;
+    }
+    List<DeclaredId> kept = new ArrayList<>();
+    for (IdClaim claim : List.copyOf(own.values())) {
+      if (!declared.contains(claim.id) && !claim.lingering) {
+        relinquish(now, claim);
+        if (claim.lingering && runLive) {
+          kept.add(claim.id);
+        }
+      }
+    }
+    if (own.isEmpty()) {
+      byPath.remove(path);
+    }
+    return kept;
+  }
+
+  private void relinquish(long now, IdClaim claim) {
+    if (claim.inEffect == null || (settleRemoved == 0 && !runLive)) {
+      remove(claim);
+    } else {
+      claim.lingering = true;
+      claim.lingersUntil = now + settleRemoved;
+      claim.keptUntil = runLive ? now + MAX_KEPT : now;
+    }
+  }
+
+  /**
+   * Records whether a Puppet run is in progress. When the run ends, it keeps nothing in effect any
+   * more.
+   */
+  void run(long now, boolean live) {
+    runLive = live;
+    for (IdClaim claim : bySequence.values()) {
+      if (!live && claim.lingering) {
+        claim.keptUntil = now;
+      }
+    }
+  }
+
+  /** Whether a removed definition is in effect only because a Puppet run is in progress. */
+  boolean keepsForRun(long now) {
+    for (IdClaim claim : bySequence.values()) {
+      if (claim.lingering && now - claim.keptUntil < 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Drops removed definitions whose time is over, and puts every definition in effect whose ids are
+   * free.
+   */
+  void resolve(long now) {
+    for (IdClaim claim : List.copyOf(bySequence.values())) {
+      if (claim.lingering && now - claim.lingersUntil >= 0 && now - claim.keptUntil >= 0) {
+        remove(claim);
+      }
+    }
+    // Each round puts at least one more claim in effect permanently, so the loop terminates.
+    boolean progress = true;
+    while (progress) {
+      progress = false;
+      for (IdClaim claim : List.copyOf(bySequence.values())) {
+        if (!claim.lingering && !claim.satisfied() && conflict(claim) == null) {
+          activate(claim);
+          progress = true;
+        }
+      }
+    }
+  }
+
+  private @Nullable Conflict conflict(IdClaim claim) {
+    for (DeclaredId id : claim.wanted.ids()) {
+      IdClaim holder = holders.get(id);
+      if (holder != null && holder != claim && !holder.lingering) {
+        return new Conflict(claim, id, holder.path);
+      }
+    }
+    return null;
+  }
+
+  private void activate(IdClaim claim) {
+    release(claim);
+    claim.inEffect = claim.wanted;
+    changed = true;
+    for (DeclaredId id : claim.wanted.ids()) {
+      IdClaim holder = holders.get(id);
+      if (holder != null) {
+        yieldTo(holder, id);
+      }
+      holders.put(id, claim);
+    }
+  }
+
+  /**
+   * A lingering claim gives up an id that another definition declares: its own id, or that of a
+   * check inside it.
+   */
+  private void yieldTo(IdClaim lingering, DeclaredId id) {
+    if (lingering.inEffect instanceof IdClaim.ServiceItem service && !lingering.id.equals(id)) {
+      lingering.inEffect = service.without(id);
+    } else {
+      remove(lingering);
+    }
+  }
+
+  private void remove(IdClaim claim) {
+    release(claim);
+    claim.inEffect = null;
+    bySequence.remove(claim.sequence);
+    Map<DeclaredId, IdClaim> own = byPath.get(claim.path);
+    if (own != null) {
+      own.remove(claim.id);
+      if (own.isEmpty()) {
+        byPath.remove(claim.path);
+      }
+    }
+  }
+
+  private void release(IdClaim claim) {
+    if (claim.inEffect != null) {
+      changed = true;
+      for (DeclaredId id : claim.inEffect.ids()) {
+        holders.remove(id, claim);
+      }
+    }
+  }
+
+  /** All claims that wait for an id, the earliest first. */
+  List<Conflict> conflicts() {
+    List<Conflict> conflicts = new ArrayList<>();
+    for (IdClaim claim : bySequence.values()) {
+      Conflict conflict = claim.lingering || claim.satisfied() ? null : conflict(claim);
+      if (conflict != null) {
+        conflicts.add(conflict);
+      }
+    }
+    return conflicts;
+  }
+
+  /** Whether any definition of this file is in effect. */
+  boolean holdsAny(String path) {
+    for (IdClaim claim : byPath.getOrDefault(path, Map.of()).values()) {
+      if (claim.inEffect != null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether the definitions in effect may have changed since the last call. */
+  boolean takeChanged() {
+    boolean was = changed;
+    changed = false;
+    return was;
+  }
+
+  /** The definitions in effect, by path. */
+  SortedMap<String, Declaration> inEffect() {
+    SortedMap<String, List<ServiceDefinition>> services = new TreeMap<>();
+    SortedMap<String, List<CheckDefinition>> checks = new TreeMap<>();
+    for (IdClaim claim : bySequence.values()) {
+      switch (claim.inEffect) {
+        case null -> {}
+        case IdClaim.ServiceItem item ->
+            services.computeIfAbsent(claim.path, path -> new ArrayList<>()).add(item.definition());
+        case IdClaim.CheckItem item ->
+            checks.computeIfAbsent(claim.path, path -> new ArrayList<>()).add(item.definition());
+      }
+    }
+    SortedMap<String, Declaration> inEffect = new TreeMap<>();
+    services.forEach(
+        (path, own) ->
+            inEffect.put(path, new Declaration(own, checks.getOrDefault(path, List.of()))));
+    checks.forEach((path, own) -> inEffect.putIfAbsent(path, new Declaration(List.of(), own)));
+    return Collections.unmodifiableSortedMap(inEffect);
+  }
+
+  /** When the next lingering claim expires; {@link Long#MAX_VALUE} for never. */
+  long wakeAt() {
+    long earliest = Long.MAX_VALUE;
+    for (IdClaim claim : bySequence.values()) {
+      if (claim.lingering) {
+        earliest = Math.min(earliest, Math.max(claim.lingersUntil, claim.keptUntil));
+      }
+    }
+    return earliest;
+  }
+}

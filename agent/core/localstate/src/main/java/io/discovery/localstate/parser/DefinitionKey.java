@@ -1,0 +1,112 @@
+package io.discovery.localstate.parser;
+
+import io.discovery.document.Fields;
+import io.discovery.document.SecretFields;
+import io.discovery.document.Value;
+import io.discovery.document.secret.Secret;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * One key of a definition. The parser reads values through it, so the schema and the manual always
+ * match the parser.
+ *
+ * @param name the usual spelling; case and underscores are ignored
+ * @param defaultValue the default, for the manual; empty if it needs no mention
+ * @param description one sentence for the schema and the manual
+ * @param others aliases of the key
+ */
+record DefinitionKey(
+    String name, ValueForm form, String defaultValue, String description, List<String> others) {
+  /** Maximum length of a text without a lower limit, in characters. */
+  private static final int LONGEST = 4096;
+
+  static DefinitionKey of(
+      String name, ValueForm form, String defaultValue, String description, String... others) {
+    return new DefinitionKey(name, form, defaultValue, description, List.of(others));
+  }
+
+  static DefinitionKey text(String name, String description) {
+    return text(name, LONGEST, description);
+  }
+
+  static DefinitionKey text(String name, int longest, String description) {
+    return of(name, new ValueForm.Text(longest, ValueForm.Shape.ANY), "", description);
+  }
+
+  static DefinitionKey text(String name, ValueForm.Shape shape, String description) {
+    return of(name, new ValueForm.Text(LONGEST, shape), "", description);
+  }
+
+  static DefinitionKey bool(String name, String description) {
+    return of(name, new ValueForm.Bool(), "false", description);
+  }
+
+  static DefinitionKey time(String name, String defaultValue, String description) {
+    return of(name, new ValueForm.Time(false), defaultValue, description);
+  }
+
+  static DefinitionKey whole(
+      String name, long least, long most, String defaultValue, String description) {
+    return of(name, new ValueForm.Int(least, most), defaultValue, description);
+  }
+
+  /**
+   * Whether the key has a value that is not empty. Clients send empty values for keys that they do
+   * not use.
+   */
+  boolean given(Fields fields) {
+    return switch (fields.raw(name)) {
+      case null -> false;
+      case Value.Text text -> !text.text().isEmpty();
+      case Value.Arr list -> !list.items().isEmpty();
+      case Value.Bool bool -> bool.value();
+      case Value other -> true;
+    };
+  }
+
+  /** The text; empty if it is absent or refused. */
+  String text(Fields fields) {
+    return validated(fields, fields.text(name, ""));
+  }
+
+  private String validated(Fields fields, String text) {
+    if (text.isEmpty() || !(form instanceof ValueForm.Text(int longest, ValueForm.Shape shape))) {
+      return text;
+    }
+    if (text.length() > longest) {
+      refuse(fields, "is longer than " + longest + " characters", "shorten it");
+      return "";
+    }
+    if (!shape.fits(text)) {
+      refuse(fields, shape.reason(), shape.remedy());
+      return "";
+    }
+    return text;
+  }
+
+  /** Like {@link #text}, for a text that may hold a secret. */
+  Secret secret(Fields fields) {
+    return Secret.of(validated(fields, SecretFields.text(fields, name).reveal()));
+  }
+
+  /** Whether the key is set to true. */
+  boolean bool(Fields fields) {
+    return fields.bool(name, false);
+  }
+
+  /** The duration, or zero if it is absent. */
+  Duration time(Fields fields) {
+    return fields.duration(name, Duration.ZERO);
+  }
+
+  /** The number, or the fallback. */
+  int whole(Fields fields, int fallback) {
+    ValueForm.Int whole = (ValueForm.Int) form;
+    return (int) fields.integer(name, fallback, whole.min(), whole.max());
+  }
+
+  void refuse(Fields fields, String reason, String remedy) {
+    fields.refuse(name, reason, remedy);
+  }
+}

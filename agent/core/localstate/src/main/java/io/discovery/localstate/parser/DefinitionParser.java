@@ -1,0 +1,130 @@
+package io.discovery.localstate.parser;
+
+import io.discovery.document.DocumentException;
+import io.discovery.document.Documents;
+import io.discovery.document.Fields;
+import io.discovery.document.JsonDocument;
+import io.discovery.document.Problems;
+import io.discovery.document.Value;
+import io.discovery.localstate.definition.CheckDefinition;
+import io.discovery.localstate.definition.Declaration;
+import io.discovery.localstate.definition.Declared;
+import io.discovery.localstate.definition.DefinitionPermissions;
+import io.discovery.localstate.definition.ServiceDefinition;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/**
+ * Reads definitions of services and checks in the shapes of Consul 1.8: files ({@code service},
+ * {@code services}, {@code check}, {@code checks}) and the bodies of {@code
+ * /v1/agent/service/register} and {@code /v1/agent/check/register}. Pure; any thread.
+ */
+public final class DefinitionParser {
+  private DefinitionParser() {}
+
+  /**
+   * Reads a definition file.
+   *
+   * @param source name of the file for messages; its extension selects the format
+   * @param configKeys keys of the agent's configuration, which the same file may contain; they are
+   *     not validated here
+   */
+  public static ParseResult<Declared> file(
+      String source, byte[] bytes, Collection<String> configKeys) {
+    return file(source, bytes, configKeys, DefinitionPermissions.FULL);
+  }
+
+  /**
+   * Reads a definition file that may have restricted permissions.
+   *
+   * @param trust what the file may make the agent do
+   */
+  public static ParseResult<Declared> file(
+      String source, byte[] bytes, Collection<String> configKeys, DefinitionPermissions trust) {
+    try {
+      return file(source, Documents.readObject(source, bytes), configKeys, trust);
+    } catch (DocumentException e) {
+      return new ParseResult.Refused<>(List.of(e.problem()));
+    }
+  }
+
+  /** Reads a definition file with full permissions from its parsed document. */
+  public static ParseResult<Declared> file(
+      String source, Value.Obj top, Collection<String> configKeys) {
+    return file(source, top, configKeys, DefinitionPermissions.FULL);
+  }
+
+  private static ParseResult<Declared> file(
+      String source, Value.Obj top, Collection<String> configKeys, DefinitionPermissions trust) {
+    if (SourceKind.classify(top, configKeys) == SourceKind.CONFIG) {
+      return new ParseResult.Accepted<>(Declared.NOTHING, List.of());
+    }
+    Problems problems = new Problems(source);
+    Fields fields = Fields.of(top, problems);
+    DeclaredIds ids = new DeclaredIds(problems);
+    List<ServiceDefinition> services = new ArrayList<>();
+    for (Fields service : singularAndPlural(fields, "service", "services")) {
+      services.add(ServiceReader.read(service, ids, trust, false));
+    }
+    List<CheckDefinition> checks = new ArrayList<>();
+    for (Fields check : singularAndPlural(fields, "check", "checks")) {
+      checks.add(CheckReader.readStandalone(check, ids, trust));
+    }
+    fields.known(configKeys).finish();
+    Declared declared = new Declared(new Declaration(services, checks), ids.locations());
+    return problems.none()
+        ? new ParseResult.Accepted<>(declared, problems.notices())
+        : new ParseResult.Refused<>(
+            problems.all(), PartialDefinitions.of(declared, problems.all()));
+  }
+
+  /**
+   * Reads the body of {@code PUT /v1/agent/service/register}. Unknown keys are ignored with a
+   * notice: the client may be newer than this agent.
+   *
+   * @param scriptChecks whether checks may contain commands
+   */
+  public static ParseResult<ServiceDefinition> service(
+      String source, byte[] body, boolean scriptChecks) {
+    DefinitionPermissions trust = DefinitionPermissions.overApi(scriptChecks);
+    return request(source, body, (fields, ids) -> ServiceReader.read(fields, ids, trust, true));
+  }
+
+  /**
+   * Reads the body of {@code PUT /v1/agent/check/register}. Unknown keys are ignored with a notice.
+   *
+   * @param scriptChecks whether the check may contain a command
+   */
+  public static ParseResult<CheckDefinition> check(
+      String source, byte[] body, boolean scriptChecks) {
+    DefinitionPermissions trust = DefinitionPermissions.overApi(scriptChecks);
+    return request(source, body, (fields, ids) -> CheckReader.readStandalone(fields, ids, trust));
+  }
+
+  private static <T> ParseResult<T> request(
+      String source, byte[] body, BiFunction<Fields, DeclaredIds, T> reader) {
+    try {
+      Problems problems = new Problems(source);
+      Fields fields = Fields.of(JsonDocument.readObject(source, body), problems);
+      T value = reader.apply(fields, new DeclaredIds(problems));
+      fields.finishLeniently();
+      return problems.none()
+          ? new ParseResult.Accepted<>(value, problems.notices())
+          : new ParseResult.Refused<>(problems.all());
+    } catch (DocumentException e) {
+      return new ParseResult.Refused<>(List.of(e.problem()));
+    }
+  }
+
+  private static List<Fields> singularAndPlural(Fields fields, String one, String many) {
+    List<Fields> all = new ArrayList<>();
+    Fields single = fields.child(one);
+    if (single != null) {
+      all.add(single);
+    }
+    all.addAll(fields.children(many));
+    return all;
+  }
+}

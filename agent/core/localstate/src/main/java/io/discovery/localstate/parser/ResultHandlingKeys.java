@@ -1,0 +1,163 @@
+package io.discovery.localstate.parser;
+
+import io.discovery.document.Fields;
+import io.discovery.localstate.definition.ResultHandling;
+import java.time.Duration;
+import java.util.List;
+
+/** The keys that control how results change the status of a check. */
+final class ResultHandlingKeys {
+  /**
+   * Maximum number of consecutive results that can be required: more than a day at one result per
+   * minute.
+   */
+  private static final int MAX_RESULTS = 10_000;
+
+  /**
+   * Minimum time before a service is deregistered, as in Consul. A shorter time would deregister
+   * services that are only restarting.
+   */
+  private static final Duration MIN_DEREGISTER_AFTER = Duration.ofMinutes(1);
+
+  private static final DefinitionKey SUCCESSES =
+      DefinitionKey.whole(
+          "success_before_passing",
+          0,
+          MAX_RESULTS,
+          "0",
+          "How many consecutive passing or warning results a critical check needs to recover.");
+
+  private static final DefinitionKey WARNING =
+      DefinitionKey.whole(
+          "failures_before_warning",
+          0,
+          MAX_RESULTS,
+          "`failures_before_critical`",
+          "How many consecutive critical results set the check to warning.");
+
+  private static final DefinitionKey FAILURES =
+      DefinitionKey.whole(
+          "failures_before_critical",
+          0,
+          MAX_RESULTS,
+          "0",
+          "How many consecutive critical results set the check to critical.");
+
+  private static final DefinitionKey RETRY =
+      DefinitionKey.time(
+          "retry_interval",
+          "`interval`",
+          "The interval between runs until enough consecutive results confirm a change.");
+
+  private static final DefinitionKey DEREGISTER =
+      DefinitionKey.time(
+          "deregister_critical_service_after",
+          "never",
+          "How long the check may be critical before its service is deregistered; at least `1m`.");
+
+  private static final DefinitionKey OUTPUT =
+      DefinitionKey.whole(
+          "output_max_size",
+          0,
+          Integer.MAX_VALUE,
+          "4096",
+          "How many bytes of the output are kept, at most 4096.");
+
+  private static final DefinitionKey LOW_FLAPS =
+      DefinitionKey.whole(
+          "low_flap_threshold",
+          0,
+          100,
+          "20",
+          "The percent state change at which the check stops flapping.");
+
+  private static final DefinitionKey HIGH_FLAPS =
+      DefinitionKey.whole(
+          "high_flap_threshold",
+          0,
+          100,
+          "30",
+          "The percent state change at which the check starts flapping.");
+
+  private static final DefinitionKey HOLD =
+      DefinitionKey.bool(
+          "hold_while_flapping", "Whether the check keeps its worst status while it is flapping.");
+
+  static final List<DefinitionKey> ALL =
+      List.of(SUCCESSES, WARNING, FAILURES, RETRY, DEREGISTER, OUTPUT, LOW_FLAPS, HIGH_FLAPS, HOLD);
+
+  private ResultHandlingKeys() {}
+
+  static ResultHandling read(Fields fields, String serviceId) {
+    int critical = FAILURES.whole(fields, 0);
+    int warning = WARNING.whole(fields, critical);
+    if (warning > critical) {
+      WARNING.refuse(
+          fields,
+          "is more than failures_before_critical, which is " + critical,
+          "write at most " + critical);
+    }
+    int output = OUTPUT.whole(fields, 0);
+    if (output > ResultHandling.MAX_OUTPUT) {
+      fields.notice(
+          OUTPUT.name(), "is more than the maximum, so 4096 bytes are kept", "no change is needed");
+    }
+    return new ResultHandling(
+        SUCCESSES.whole(fields, 0),
+        warning,
+        critical,
+        RETRY.time(fields),
+        end(fields, serviceId),
+        output == 0 ? ResultHandling.MAX_OUTPUT : Math.min(output, ResultHandling.MAX_OUTPUT),
+        flaps(fields));
+  }
+
+  /** 0 means the default threshold, as in Nagios. Clients send 0 for keys that they do not use. */
+  private static ResultHandling.Flaps flaps(Fields fields) {
+    int low = LOW_FLAPS.whole(fields, 0);
+    int high = HIGH_FLAPS.whole(fields, 0);
+    high = high == 0 ? ResultHandling.Flaps.DEFAULT.high() : high;
+    if (low > high) {
+      LOW_FLAPS.refuse(
+          fields, "is more than high_flap_threshold, which is " + high, "write at most " + high);
+    }
+    low = low == 0 ? Math.min(high, ResultHandling.Flaps.DEFAULT.low()) : low;
+    return new ResultHandling.Flaps(low, high, HOLD.bool(fields));
+  }
+
+  /**
+   * Adds notices for keys without effect: a status that a client reports, or that follows from
+   * other checks, needs no confirmation.
+   */
+  static void noticeUncounted(Fields fields, String kind) {
+    for (DefinitionKey key : List.of(SUCCESSES, WARNING, FAILURES)) {
+      if (key.whole(fields, 0) > 1) {
+        String reason =
+            "has no effect on a check of the kind " + kind + ", which does not count results";
+        fields.notice(key.name(), reason, "no change is needed");
+      }
+    }
+    if (kind.equals(AliasKeys.KIND.name()) && HOLD.bool(fields)) {
+      String reason = "has no effect on an alias check, which follows other checks";
+      fields.notice(HOLD.name(), reason, "set it on those checks");
+    }
+  }
+
+  private static Duration end(Fields fields, String serviceId) {
+    Duration end = DEREGISTER.time(fields);
+    if (end.isZero()) {
+      return end;
+    }
+    if (serviceId.isEmpty()) {
+      fields.notice(
+          DEREGISTER.name(), "has no effect on a check without a service", "no change is needed");
+      return Duration.ZERO;
+    }
+    if (end.compareTo(MIN_DEREGISTER_AFTER) < 0) {
+      fields.notice(
+          DEREGISTER.name(), "is less than the minimum and is raised to 1m", "write 1m or more");
+      return MIN_DEREGISTER_AFTER;
+    }
+    return end;
+  }
+}

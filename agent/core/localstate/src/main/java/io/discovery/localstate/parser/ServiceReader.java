@@ -1,0 +1,333 @@
+package io.discovery.localstate.parser;
+
+import static io.discovery.localstate.parser.ServiceKeys.ADDRESS;
+import static io.discovery.localstate.parser.ServiceKeys.META;
+import static io.discovery.localstate.parser.ServiceKeys.NAME;
+import static io.discovery.localstate.parser.ServiceKeys.TAGS;
+
+import io.discovery.catalog.Addresses;
+import io.discovery.catalog.Contacts;
+import io.discovery.catalog.InstanceSelection;
+import io.discovery.catalog.Service;
+import io.discovery.catalog.ServiceAddress;
+import io.discovery.catalog.Weights;
+import io.discovery.document.Fields;
+import io.discovery.document.Value;
+import io.discovery.localstate.definition.AnnouncePolicy;
+import io.discovery.localstate.definition.CheckDefinition;
+import io.discovery.localstate.definition.DeclaredId;
+import io.discovery.localstate.definition.DefinitionPermissions;
+import io.discovery.localstate.definition.ServiceDefinition;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reads one service definition. */
+final class ServiceReader {
+  private static final String RESERVED_META = "consul-";
+
+  private ServiceReader() {}
+
+  /**
+   * Reads a service.
+   *
+   * @param overApi whether an API client declares the service, not a file
+   */
+  static ServiceDefinition read(
+      Fields fields, DeclaredIds ids, DefinitionPermissions trust, boolean overApi) {
+    refuseMesh(fields);
+    String name = fields.text(NAME.name(), "");
+    if (name.isEmpty()
+        && (!fields.has(NAME.name()) || fields.raw(NAME.name()) instanceof Value.Text)) {
+      NAME.refuse(fields, "a service needs a name", "write \"name\": \"web\"");
+    }
+    NameRules.validate(fields, NAME.name(), name);
+    NameRules.noticeUnlessDnsLabel(fields, NAME.name(), name);
+    String given = fields.text(ServiceKeys.ID.name(), "");
+    NameRules.validate(fields, ServiceKeys.ID.name(), given);
+    String id = given.isEmpty() ? name : given;
+    ids.claim(DeclaredId.service(id), fields);
+    CheckReader.noticeWithoutEffect(
+        fields, ServiceKeys.TOKEN.name(), "tokens have no effect in this version");
+    List<String> tags = tags(fields);
+    String address = address(fields);
+    int port = port(fields, overApi);
+    Service service =
+        new Service(
+            id,
+            name,
+            tags,
+            address,
+            port,
+            taggedAddresses(fields, new ServiceAddress(address, port)),
+            meta(fields),
+            weights(fields),
+            ServiceKeys.ENABLE_TAG_OVERRIDE.bool(fields));
+    AnnouncePolicy announce = announce(fields, overApi);
+    return new ServiceDefinition(service, checks(fields, service, ids, trust, overApi), announce);
+  }
+
+  private static AnnouncePolicy announce(Fields fields, boolean overApi) {
+    String given = fields.text(ServiceKeys.ANNOUNCE.name(), "");
+    AnnouncePolicy announce =
+        given.isEmpty() ? AnnouncePolicy.AT_ONCE : AnnouncePolicy.parse(given).orElse(null);
+    if (announce == null) {
+      ServiceKeys.ANNOUNCE.refuse(fields, "is not a known value", "write at_once or after_run");
+      return AnnouncePolicy.AT_ONCE;
+    }
+    if (overApi && announce != AnnouncePolicy.AT_ONCE) {
+      ServiceKeys.ANNOUNCE.refuse(
+          fields,
+          "is accepted only in definition files",
+          "remove it, and register the service once it listens");
+    }
+    return announce;
+  }
+
+  private static void refuseMesh(Fields fields) {
+    for (DefinitionKey mesh : ServiceKeys.MESH) {
+      String key = mesh.name();
+      if (fields.raw(key) instanceof Value.Obj object && object.members().isEmpty()) {
+        continue;
+      }
+      if (fields.has(key)) {
+        fields.refuse(key, "service mesh is not supported", "remove it");
+      }
+    }
+    if (!fields.text("kind", "").isEmpty()) {
+      fields.refuse("kind", "service mesh is not supported", "remove it");
+    }
+    CheckReader.refuseTenancy(fields);
+    CheckReader.noticeWithoutEffect(
+        fields,
+        ServiceKeys.SOCKET_PATH.name(),
+        "has no effect: only proxies of a service mesh connect to it");
+    CheckReader.noticeWithoutEffect(
+        fields,
+        ServiceKeys.LOCALITY.name(),
+        "has no effect: answers do not prefer a region or zone");
+  }
+
+  /** The value of {@code port}, or the default one of {@code ports}. */
+  private static int port(Fields fields, boolean overApi) {
+    int single = ServiceKeys.PORT.whole(fields, 0);
+    List<Fields> named = fields.children(ServiceKeys.PORTS.name());
+    // Clients of the API may send both; port is then what they expect of an older Consul.
+    if (named.isEmpty() || (overApi && single != 0)) {
+      return single;
+    }
+    List<Integer> defaults = new ArrayList<>();
+    for (Fields each : named) {
+      each.known(List.of(ServiceKeys.PORT_NAME.name()));
+      int port = ServiceKeys.PORT.whole(each, 0);
+      if (ServiceKeys.PORT_DEFAULT.bool(each)) {
+        defaults.add(port);
+      }
+    }
+    if (single != 0) {
+      ServiceKeys.PORTS.refuse(fields, "cannot be combined with port", "remove one of the two");
+    } else if (defaults.size() != 1) {
+      ServiceKeys.PORTS.refuse(
+          fields,
+          "has " + defaults.size() + " default ports",
+          "write \"default\": true in exactly one");
+    } else if (named.size() > 1) {
+      fields.notice(
+          ServiceKeys.PORTS.name(),
+          "only the default port is registered",
+          "declare a service for each other port that clients look up");
+    }
+    return defaults.isEmpty() ? single : defaults.getFirst();
+  }
+
+  private static List<String> tags(Fields fields) {
+    Set<String> tags = new LinkedHashSet<>();
+    for (String tag : fields.textList(TAGS.name())) {
+      if (tag.length() > ServiceKeys.MAX_TAG) {
+        TAGS.refuse(
+            fields, "has a tag longer than " + ServiceKeys.MAX_TAG + " characters", "shorten it");
+      } else if (tag.isBlank()) {
+        fields.notice(TAGS.name(), "contains an empty tag, which is ignored", "remove it");
+      } else {
+        tags.add(tag);
+      }
+    }
+    if (tags.size() > ServiceKeys.MAX_TAGS) {
+      TAGS.refuse(fields, "has " + tags.size() + " tags", "write at most " + ServiceKeys.MAX_TAGS);
+    }
+    return List.copyOf(tags);
+  }
+
+  private static String address(Fields fields) {
+    String address = fields.text(ADDRESS.name(), "");
+    switch (address) {
+      case "0.0.0.0", "::", "[::]" ->
+          ADDRESS.refuse(
+              fields,
+              "is a wildcard address, to which clients cannot connect",
+              "write the address of the service, or remove the key to use the address of the node");
+      default -> validateAddress(fields, address);
+    }
+    return address;
+  }
+
+  private static void validateAddress(Fields fields, String address) {
+    if (address.length() > ServiceKeys.MAX_ADDRESS) {
+      ADDRESS.refuse(
+          fields,
+          "is longer than " + ServiceKeys.MAX_ADDRESS + " characters",
+          "write an IP address or a host name");
+      return;
+    }
+    for (int i = 0; i < address.length(); i++) {
+      char c = address.charAt(i);
+      if (Character.isISOControl(c) || Character.isWhitespace(c) || c == '/') {
+        ADDRESS.refuse(fields, "is not an address", "write only an IP address or a host name");
+        return;
+      }
+    }
+  }
+
+  private static SortedMap<String, ServiceAddress> taggedAddresses(
+      Fields fields, ServiceAddress own) {
+    SortedMap<String, ServiceAddress> addresses = new TreeMap<>();
+    // As in Consul, an IP address is the default of the two roles of its family.
+    if (Addresses.literal(own.address()) != null) {
+      String family = own.address().contains(":") ? "ipv6" : "ipv4";
+      addresses.put("lan_" + family, own);
+      addresses.put("wan_" + family, own);
+    }
+    fields
+        .childrenByName(ServiceKeys.TAGGED_ADDRESSES.name())
+        .forEach(
+            (role, one) -> {
+              String address = address(one);
+              addresses.put(role, new ServiceAddress(address, ServiceKeys.PORT.whole(one, 0)));
+              if (address.isEmpty()) {
+                one.refuse(ADDRESS.name(), "a tagged address needs an address", "add an address");
+              }
+            });
+    return addresses;
+  }
+
+  private static SortedMap<String, String> meta(Fields fields) {
+    SortedMap<String, String> meta = new TreeMap<>(fields.textMap(META.name()));
+    DefinitionKey threshold = ServiceKeys.PROTECT_THRESHOLD;
+    if (fields.has(threshold.name())) {
+      // The threshold is stored as metadata, which catalogs of every version and all clients
+      // support.
+      meta.put(
+          threshold.name(),
+          Long.toString(fields.integer(threshold.name(), 0, 0, ServiceKeys.PERCENT)));
+    }
+    addContacts(fields, meta);
+    if (meta.size() > ServiceKeys.MAX_META) {
+      META.refuse(fields, "has " + meta.size() + " pairs", "write at most " + ServiceKeys.MAX_META);
+    }
+    meta.forEach((key, value) -> validateMeta(fields, key, value));
+    return meta;
+  }
+
+  /** Like the threshold, contacts are stored as metadata. */
+  private static void addContacts(Fields fields, SortedMap<String, String> meta) {
+    String key = ServiceKeys.CONTACT.name();
+    List<String> contacts = fields.textList(key);
+    if (contacts.size() > ServiceKeys.MAX_CONTACTS) {
+      fields.refuse(
+          key, "has " + contacts.size() + " entries", "write at most " + ServiceKeys.MAX_CONTACTS);
+    } else if (!contacts.stream().allMatch(each -> each.matches(Contacts.ANY))) {
+      fields.refuse(
+          key,
+          "has an entry that is neither a mail address nor the name of a channel",
+          "write a list such as [\"ops@example.lan\"]");
+    } else if (!contacts.isEmpty()) {
+      meta.put(Contacts.META, String.join(",", contacts));
+    }
+  }
+
+  private static void validateMeta(Fields fields, String key, String value) {
+    if (!isMetaKey(key)) {
+      META.refuse(
+          fields,
+          "has a key that is not 1 to " + ServiceKeys.MAX_META_KEY + " letters, digits, - or _",
+          "rename it");
+    } else if (key.startsWith(RESERVED_META)) {
+      META.refuse(
+          fields, "has a key beginning with " + RESERVED_META + ", which is reserved", "rename it");
+    } else if (value.length() > ServiceKeys.MAX_META_VALUE) {
+      META.refuse(
+          fields,
+          "has a value longer than " + ServiceKeys.MAX_META_VALUE + " characters under " + key,
+          "shorten it");
+    } else if (key.equals(InstanceSelection.THRESHOLD)) {
+      validateThreshold(fields, value);
+    }
+  }
+
+  /** An invalid threshold would otherwise be noticed only when it is needed. */
+  private static void validateThreshold(Fields fields, String value) {
+    if (!value.matches("[0-9]{1,2}|100")) {
+      fields.refuse(
+          "meta",
+          "has a " + InstanceSelection.THRESHOLD + " that is not a whole number from 0 to 100",
+          "write \"" + InstanceSelection.THRESHOLD + "\": 50 in the service itself");
+    }
+  }
+
+  private static boolean isMetaKey(String key) {
+    for (int i = 0; i < key.length(); i++) {
+      char c = key.charAt(i);
+      boolean plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
+      if (!plain && c != '-' && c != '_') {
+        return false;
+      }
+    }
+    return !key.isEmpty() && key.length() <= ServiceKeys.MAX_META_KEY;
+  }
+
+  private static Weights weights(Fields fields) {
+    Fields weights = fields.child(ServiceKeys.WEIGHTS.name());
+    if (weights == null) {
+      return Weights.DEFAULT;
+    }
+    return new Weights(
+        ServiceKeys.PASSING.whole(weights, 1), ServiceKeys.WARNING.whole(weights, 1));
+  }
+
+  private static List<CheckDefinition> checks(
+      Fields fields,
+      Service service,
+      DeclaredIds ids,
+      DefinitionPermissions trust,
+      boolean overApi) {
+    List<Fields> all = new ArrayList<>();
+    Fields single = fields.child(ServiceKeys.CHECK.name());
+    if (single != null && !(overApi && isEmptyCheck(fields, single))) {
+      all.add(single);
+    }
+    all.addAll(fields.children(ServiceKeys.CHECKS.name()));
+    List<CheckDefinition> checks = new ArrayList<>();
+    for (int i = 0; i < all.size(); i++) {
+      int ordinal = all.size() == 1 ? 0 : i + 1;
+      checks.add(CheckReader.readEmbedded(all.get(i), service, ordinal, ids, trust));
+    }
+    return checks;
+  }
+
+  /**
+   * Whether the check has only empty values. Clients send such a structure when they want no check,
+   * and Consul ignores it. An empty duration does not count as such a value, because it is usually
+   * the result of an unset variable.
+   */
+  private static boolean isEmptyCheck(Fields fields, Fields check) {
+    return fields.raw(ServiceKeys.CHECK.name()) instanceof Value.Obj given
+        && given.members().values().stream()
+            .allMatch(member -> CheckReader.isEmptyOrZero(member.value()))
+        && Stream.of("ttl", "interval", "timeout")
+            .noneMatch(time -> check.raw(time) instanceof Value.Text text && text.text().isEmpty());
+  }
+}

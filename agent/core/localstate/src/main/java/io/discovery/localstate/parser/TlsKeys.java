@@ -1,0 +1,42 @@
+package io.discovery.localstate.parser;
+
+import io.discovery.document.Fields;
+import io.discovery.localstate.definition.CheckKind;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The keys of all checks that use TLS. */
+final class TlsKeys {
+  private static final DefinitionKey SKIP_VERIFY =
+      DefinitionKey.bool("tls_skip_verify", "Whether any certificate is accepted.");
+
+  private static final DefinitionKey SERVER_NAME =
+      DefinitionKey.of(
+          "tls_server_name",
+          new ValueForm.Text(
+              253,
+              ValueForm.Shape.of(
+                  "[^\\s/:]+", "is not the name of a server", "write one such as www.example.com")),
+          "the host that it connects to",
+          "The name that is sent to the server (SNI) and that the certificate must contain.");
+
+  private static final DefinitionKey EXPIRY_WARNING =
+      DefinitionKey.time(
+          "tls_expiry_warning",
+          "never",
+          "How long before the certificate expires the check starts to warn: `336h` is two weeks.");
+
+  static final List<DefinitionKey> ALL = List.of(SERVER_NAME, SKIP_VERIFY, EXPIRY_WARNING);
+
+  private TlsKeys() {}
+
+  static CheckKind.Tls read(Fields fields) {
+    return new CheckKind.Tls(
+        SKIP_VERIFY.bool(fields), SERVER_NAME.text(fields), EXPIRY_WARNING.time(fields));
+  }
+
+  /** The keys of a kind and those of TLS. */
+  static List<DefinitionKey> with(DefinitionKey... own) {
+    return Stream.concat(Stream.of(own), ALL.stream()).toList();
+  }
+}
