@@ -177,7 +177,15 @@ class HttpChecksAndCurlTest {
     try {
       request =
           HttpCheck.request(
-              new CheckKind.Http(HttpUrl.of(url), "GET", Headers.NONE, Secret.EMPTY, false));
+              new CheckKind.Http(
+                  HttpUrl.of(url),
+                  "GET",
+                  Headers.NONE,
+                  Secret.EMPTY,
+                  true,
+                  List.of(),
+                  "",
+                  CheckKind.Tls.DEFAULT));
     } catch (URISyntaxException e) {
       return "refused";
     }

@@ -133,7 +133,15 @@ class NetworkChecksTest {
   }
 
   private static CheckKind.Http get(String url) {
-    return new CheckKind.Http(HttpUrl.create(url), "GET", Headers.NONE, Secret.EMPTY, false);
+    return new CheckKind.Http(
+        HttpUrl.create(url),
+        "GET",
+        Headers.NONE,
+        Secret.EMPTY,
+        true,
+        List.of(),
+        "",
+        CheckKind.Tls.DEFAULT);
   }
 
   @Test
@@ -232,7 +240,14 @@ class NetworkChecksTest {
     CheckResult result =
         run(
             new CheckKind.Http(
-                HttpUrl.create(url), "POST", Headers.of(header), Secret.of("hello"), false));
+                HttpUrl.create(url),
+                "POST",
+                Headers.of(header),
+                Secret.of("hello"),
+                true,
+                List.of(),
+                "",
+                CheckKind.Tls.DEFAULT));
     assertEquals(CheckStatus.PASSING, result.status());
     String sent = "POST other.example:81 web <hidden> hello";
     assertTrue(result.output().endsWith(sent), result.output());
@@ -247,7 +262,10 @@ class NetworkChecksTest {
                   "POST",
                   Headers.of(Map.of("X-Key", List.of("s3cr3t3"))),
                   Secret.of("{\"password\": \"s3cr3t4\"}"),
-                  false))
+                  true,
+                  List.of(),
+                  "",
+                  CheckKind.Tls.DEFAULT))
               .output();
       assertTrue(path.equals("/round") || output.contains(Secret.HIDDEN), output);
       assertFalse(output.contains("s3cr3t") || output.contains("bWU6czNjcjN0Mg"), output);
@@ -260,7 +278,16 @@ class NetworkChecksTest {
     assertEquals(
         CheckResult.critical(
             "Get \"" + url("/") + "\": a header has a character that HTTP does not allow"),
-        run(new CheckKind.Http(HttpUrl.create(url("/")), "GET", header, Secret.EMPTY, false)));
+        run(
+            new CheckKind.Http(
+                HttpUrl.create(url("/")),
+                "GET",
+                header,
+                Secret.EMPTY,
+                true,
+                List.of(),
+                "",
+                CheckKind.Tls.DEFAULT)));
   }
 
   @Test

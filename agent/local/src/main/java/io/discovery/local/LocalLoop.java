@@ -100,26 +100,21 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
 
   /** Reads the stored registrations; completes when they are in effect. */
   public CompletionStage<@Nullable Void> start() {
-    CompletableFuture<@Nullable Void> started = new CompletableFuture<>();
-    var _ =
-        store
-            .read()
-            .thenAccept(
-                stored -> {
-                  stored.unreadable().forEach(text -> LOG.log(Level.WARNING, text));
-                  onLoop(
-                      () -> {
-                        step(stored.at(System.currentTimeMillis()));
-                        started.complete(null);
-                      });
-                })
-            .whenComplete(
-                (_, e) -> {
-                  if (e != null) {
-                    started.completeExceptionally(e);
-                  }
-                });
-    return started;
+    return store
+        .read()
+        .thenCompose(
+            stored -> {
+              stored.unreadable().forEach(text -> LOG.log(Level.WARNING, text));
+              return processed(stored.at(System.currentTimeMillis()));
+            });
+  }
+
+  /** Completes when the local state has processed the input. */
+  private CompletionStage<@Nullable Void> processed(Input input) {
+    CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
+    submitInput(input);
+    onLoop(() -> done.complete(null));
+    return done;
   }
 
   /**
@@ -128,10 +123,7 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
    */
   public CompletionStage<@Nullable Void> definitionsInEffect(
       SortedMap<String, Declaration> byPath) {
-    CompletableFuture<@Nullable Void> processed = new CompletableFuture<>();
-    submitInput(new Input.FilesInEffect(byPath));
-    onLoop(() -> processed.complete(null));
-    return processed;
+    return processed(new Input.FilesInEffect(byPath));
   }
 
   /** Sets the number of agents and servers; in a larger cluster anti-entropy runs less often. */
@@ -222,13 +214,7 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
 
   /** Called at a reload: removed services and checks that files declare are in effect again. */
   public CompletionStage<@Nullable Void> reloaded() {
-    CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
-    onLoop(
-        () -> {
-          step(new Input.Reloaded());
-          done.complete(null);
-        });
-    return done;
+    return processed(new Input.Reloaded());
   }
 
   /**

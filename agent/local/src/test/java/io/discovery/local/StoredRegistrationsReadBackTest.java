@@ -96,7 +96,10 @@ class StoredRegistrationsReadBackTest {
                         "PUT",
                         Headers.of(header),
                         Secret.of("body"),
-                        true))));
+                        true,
+                        List.of(),
+                        "",
+                        new CheckKind.Tls(true, "", Duration.ZERO)))));
     assertEquals(
         new Declaration(List.of(definition), List.of()),
         read(DefinitionWriter.service(definition)));
@@ -114,7 +117,14 @@ class StoredRegistrationsReadBackTest {
               "http",
               service,
               new CheckKind.Http(
-                  HttpUrl.create("http://h/"), "GET", Headers.NONE, Secret.EMPTY, false));
+                  HttpUrl.create("http://h/"),
+                  "GET",
+                  Headers.NONE,
+                  Secret.EMPTY,
+                  true,
+                  List.of(),
+                  "",
+                  CheckKind.Tls.DEFAULT));
       assertEquals(new Declaration(List.of(), List.of(http)), read(DefinitionWriter.check(http)));
       CheckDefinition puppet =
           check("puppet", service, new CheckKind.Puppet(Duration.ofMinutes(90), "/srv/p"));

@@ -37,7 +37,8 @@ class ConfirmedResultsTest {
   }
 
   private static ResultHandling rows(int successes, int warning, int critical) {
-    return new ResultHandling(successes, warning, critical, Duration.ZERO, NEVER, 4096);
+    return new ResultHandling(
+        successes, warning, critical, Duration.ZERO, NEVER, 4096, ResultHandling.Flaps.DEFAULT);
   }
 
   private void declare(ResultHandling handling) {
@@ -106,7 +107,9 @@ class ConfirmedResultsTest {
 
   @Test
   void anUnconfirmedResultIsCheckedAgainAtTheRetryInterval() {
-    declare(new ResultHandling(0, 3, 3, Duration.ofSeconds(1), NEVER, 4096));
+    declare(
+        new ResultHandling(
+            0, 3, 3, Duration.ofSeconds(1), NEVER, 4096, ResultHandling.Flaps.DEFAULT));
     then(CheckStatus.PASSING);
     then(CheckStatus.CRITICAL);
     machine.pass(SimulatedMachine.SECOND);
@@ -118,7 +121,9 @@ class ConfirmedResultsTest {
 
   @Test
   void aServiceThatIsCriticalForTooLongIsDeregisteredUntilItsFileChanges() {
-    declare(new ResultHandling(0, 0, 0, Duration.ZERO, Duration.ofMinutes(2), 4096));
+    declare(
+        new ResultHandling(
+            0, 0, 0, Duration.ZERO, Duration.ofMinutes(2), 4096, ResultHandling.Flaps.DEFAULT));
     then(CheckStatus.PASSING);
     then(CheckStatus.CRITICAL);
     machine.pass(60 * SimulatedMachine.SECOND);
@@ -141,7 +146,8 @@ class ConfirmedResultsTest {
   @Test
   void aServiceOfTheApiIsDeletedAfterTheCriticalTime() {
     ResultHandling handling =
-        new ResultHandling(0, 0, 0, Duration.ZERO, Duration.ofMinutes(1), 4096);
+        new ResultHandling(
+            0, 0, 0, Duration.ZERO, Duration.ofMinutes(1), 4096, ResultHandling.Flaps.DEFAULT);
     CheckDefinition check = with(SimulatedMachine.ttl("port", "web"), handling);
     machine.take(
         new Input.Register(machine.ticket(), SimulatedMachine.service("web", check), false));
@@ -154,7 +160,7 @@ class ConfirmedResultsTest {
 
   @Test
   void outputsAreCutAtTheConfiguredSize() {
-    declare(new ResultHandling(0, 0, 0, Duration.ZERO, NEVER, 10));
+    declare(new ResultHandling(0, 0, 0, Duration.ZERO, NEVER, 10, ResultHandling.Flaps.DEFAULT));
     machine.finds("port", CheckStatus.PASSING, "0123456789abcdef");
     assertEquals("0123456789 ... (16 bytes)", output());
   }

@@ -91,19 +91,6 @@ public sealed interface CheckKind {
     public Http {
       expectStatus = List.copyOf(expectStatus);
     }
-
-    /** A request with the default expectations. */
-    public Http(HttpUrl url, String method, Headers header, Secret body, boolean tlsSkipVerify) {
-      this(
-          url,
-          method,
-          header,
-          body,
-          true,
-          List.of(),
-          "",
-          new Tls(tlsSkipVerify, "", Duration.ZERO));
-    }
   }
 
   /** Queries a systemd unit; passes while the unit is active. */

@@ -30,25 +30,7 @@ public record ResultHandling(
 
   /** Every result takes effect at once. */
   public static final ResultHandling DEFAULT =
-      new ResultHandling(0, 0, 0, Duration.ZERO, Duration.ZERO, MAX_OUTPUT);
-
-  /** With the default {@link Flaps}. */
-  public ResultHandling(
-      int successBeforePassing,
-      int failuresBeforeWarning,
-      int failuresBeforeCritical,
-      Duration retryInterval,
-      Duration deregisterAfter,
-      int outputMaxSize) {
-    this(
-        successBeforePassing,
-        failuresBeforeWarning,
-        failuresBeforeCritical,
-        retryInterval,
-        deregisterAfter,
-        outputMaxSize,
-        Flaps.DEFAULT);
-  }
+      new ResultHandling(0, 0, 0, Duration.ZERO, Duration.ZERO, MAX_OUTPUT, Flaps.DEFAULT);
 
   /**
    * When a check is flapping, and what happens to its status then.

@@ -8,18 +8,15 @@ import java.util.List;
 /** The keys of an alias check, which mirrors the health of a service or of a node. */
 final class AliasKeys {
   private static final DefinitionKey SERVICE =
-      DefinitionKey.text(
-          "alias_service",
-          NameRules.LONGEST,
-          "The id of the service whose health this check mirrors.");
+      DefinitionKey.text("alias_service", NameRules.LONGEST)
+          .doc("The id of the service whose health this check mirrors.");
 
   private static final DefinitionKey NODE =
-      DefinitionKey.of(
-          "alias_node",
-          new ValueForm.Text(NameRules.LONGEST, ValueForm.Shape.ANY),
-          "this machine",
-          "The node of that service; without `alias_service`, the check mirrors the health of the"
-              + " node.");
+      DefinitionKey.text("alias_node", NameRules.LONGEST)
+          .byDefault("this machine")
+          .doc(
+              "The node of that service; without `alias_service`, the check mirrors the health of"
+                  + " the node.");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema("alias", List.of(SERVICE, NODE), List.of(), false, AliasKeys::read);

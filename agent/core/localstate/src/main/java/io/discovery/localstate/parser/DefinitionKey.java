@@ -21,34 +21,52 @@ record DefinitionKey(
   /** Maximum length of a text without a lower limit, in characters. */
   private static final int LONGEST = 4096;
 
-  static DefinitionKey of(
-      String name, ValueForm form, String defaultValue, String description, String... others) {
-    return new DefinitionKey(name, form, defaultValue, description, List.of(others));
+  static DefinitionKey of(String name, ValueForm form) {
+    return new DefinitionKey(name, form, "", "", List.of());
   }
 
-  static DefinitionKey text(String name, String description) {
-    return text(name, LONGEST, description);
+  static DefinitionKey text(String name) {
+    return text(name, LONGEST);
   }
 
-  static DefinitionKey text(String name, int longest, String description) {
-    return of(name, new ValueForm.Text(longest, ValueForm.Shape.ANY), "", description);
+  static DefinitionKey text(String name, int longest) {
+    return text(name, longest, ValueForm.Shape.ANY);
   }
 
-  static DefinitionKey text(String name, ValueForm.Shape shape, String description) {
-    return of(name, new ValueForm.Text(LONGEST, shape), "", description);
+  static DefinitionKey text(String name, ValueForm.Shape shape) {
+    return text(name, LONGEST, shape);
   }
 
-  static DefinitionKey bool(String name, String description) {
-    return of(name, new ValueForm.Bool(), "false", description);
+  static DefinitionKey text(String name, int longest, ValueForm.Shape shape) {
+    return of(name, new ValueForm.Text(longest, shape));
   }
 
-  static DefinitionKey time(String name, String defaultValue, String description) {
-    return of(name, new ValueForm.Time(false), defaultValue, description);
+  static DefinitionKey oneOf(String name, String... words) {
+    return of(name, new ValueForm.OneOf(List.of(words)));
   }
 
-  static DefinitionKey whole(
-      String name, long least, long most, String defaultValue, String description) {
-    return of(name, new ValueForm.Int(least, most), defaultValue, description);
+  static DefinitionKey bool(String name) {
+    return of(name, new ValueForm.Bool()).byDefault("false");
+  }
+
+  static DefinitionKey time(String name) {
+    return of(name, new ValueForm.Time(false));
+  }
+
+  static DefinitionKey whole(String name, long least, long most) {
+    return of(name, new ValueForm.Int(least, most));
+  }
+
+  DefinitionKey alias(String other) {
+    return new DefinitionKey(name, form, defaultValue, description, List.of(other));
+  }
+
+  DefinitionKey byDefault(String text) {
+    return new DefinitionKey(name, form, text, description, others);
+  }
+
+  DefinitionKey doc(String sentence) {
+    return new DefinitionKey(name, form, defaultValue, sentence, others);
   }
 
   /**

@@ -9,15 +9,15 @@ import java.util.List;
 final class DockerKeys {
   private static final DefinitionKey CONTAINER =
       DefinitionKey.text(
-          "docker_container_id",
-          ValueForm.Shape.of(
-              "[A-Za-z0-9][A-Za-z0-9_.-]*",
-              "is not the id or the name of a container",
-              "write an id or a name that docker ps shows"),
-          "The id or the name of the container in which `args` runs.");
+              "docker_container_id",
+              ValueForm.Shape.of(
+                  "[A-Za-z0-9][A-Za-z0-9_.-]*",
+                  "is not the id or the name of a container",
+                  "write an id or a name that docker ps shows"))
+          .doc("The id or the name of the container in which `args` runs.");
 
   private static final DefinitionKey SHELL =
-      DefinitionKey.text("shell", "The shell that runs `script`; `/bin/sh` if it is not set.");
+      DefinitionKey.text("shell").doc("The shell that runs `script`; `/bin/sh` if it is not set.");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema(

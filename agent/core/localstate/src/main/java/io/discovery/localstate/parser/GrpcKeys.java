@@ -9,15 +9,15 @@ import java.util.List;
 final class GrpcKeys {
   private static final DefinitionKey GRPC =
       DefinitionKey.text(
-          "grpc",
-          ValueForm.Shape.of(
-              Target.PATTERN + "(/[^\\s]*)?",
-              "is not host:port or host:port/service",
-              "write localhost:50051 or localhost:50051/my.Service"),
-          "`host:port`, or `host:port/service` for one service of the server.");
+              "grpc",
+              ValueForm.Shape.of(
+                  Target.PATTERN + "(/[^\\s]*)?",
+                  "is not host:port or host:port/service",
+                  "write localhost:50051 or localhost:50051/my.Service"))
+          .doc("`host:port`, or `host:port/service` for one service of the server.");
 
   private static final DefinitionKey USE_TLS =
-      DefinitionKey.bool("grpc_use_tls", "Whether the connection uses TLS.");
+      DefinitionKey.bool("grpc_use_tls").doc("Whether the connection uses TLS.");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema("grpc", List.of(GRPC), TlsKeys.with(USE_TLS), true, GrpcKeys::read);

@@ -8,15 +8,15 @@ import java.util.List;
 /** The keys of a check that sends an HTTP/2 ping. */
 final class H2PingKeys {
   private static final DefinitionKey H2PING =
-      DefinitionKey.text("h2ping", Target.SHAPE, "`host:port`; an IPv6 address needs brackets.");
+      DefinitionKey.text("h2ping", Target.SHAPE)
+          .doc("`host:port`; an IPv6 address needs brackets.");
 
   private static final DefinitionKey USE_TLS =
-      DefinitionKey.of(
-          "h2ping_use_tls",
-          new ValueForm.Bool(),
-          "true",
-          "Whether the connection uses TLS; without it, the server must accept HTTP/2 without an"
-              + " upgrade (h2c).");
+      DefinitionKey.bool("h2ping_use_tls")
+          .byDefault("true")
+          .doc(
+              "Whether the connection uses TLS; without it, the server must accept HTTP/2 without"
+                  + " an upgrade (h2c).");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema("h2ping", List.of(H2PING), TlsKeys.with(USE_TLS), true, H2PingKeys::read);

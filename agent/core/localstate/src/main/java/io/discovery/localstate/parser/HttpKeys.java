@@ -16,49 +16,43 @@ final class HttpKeys {
 
   private static final DefinitionKey HTTP =
       DefinitionKey.text(
-          "http",
-          ValueForm.Shape.of(
-              " *[hH][tT][tT][pP][sS]?://[^\\s/?#][^\\u0000-\\u001f\\u007f]*",
-              "is not an http or https URL",
-              "write " + EXAMPLE),
-          "The URL to request, as for curl.");
+              "http",
+              ValueForm.Shape.of(
+                  " *[hH][tT][tT][pP][sS]?://[^\\s/?#][^\\u0000-\\u001f\\u007f]*",
+                  "is not an http or https URL",
+                  "write " + EXAMPLE))
+          .doc("The URL to request, as for curl.");
 
   private static final DefinitionKey METHOD =
-      DefinitionKey.of(
-          "method",
-          new ValueForm.Text(
+      DefinitionKey.text(
+              "method",
               32,
               ValueForm.Shape.of(
                   SecretFields.HTTP_TOKEN,
                   "is not an HTTP method",
-                  "write GET, HEAD, POST or another")),
-          "GET",
-          "The request method.");
+                  "write GET, HEAD, POST or another"))
+          .byDefault("GET")
+          .doc("The request method.");
 
   private static final DefinitionKey HEADER =
-      DefinitionKey.of(
-          "header",
-          new ValueForm.Lists(),
-          "",
-          "The request headers: a list of values for each name.");
+      DefinitionKey.of("header", new ValueForm.Lists())
+          .doc("The request headers: a list of values for each name.");
 
   private static final DefinitionKey BODY =
-      DefinitionKey.text("body", 1 << 20, "The request body.");
+      DefinitionKey.text("body", 1 << 20).doc("The request body.");
 
   private static final DefinitionKey DISABLE_REDIRECTS =
-      DefinitionKey.bool(
-          "disable_redirects", "Whether the check evaluates a redirect instead of following it.");
+      DefinitionKey.bool("disable_redirects")
+          .doc("Whether the check evaluates a redirect instead of following it.");
 
   private static final DefinitionKey EXPECT_STATUS =
-      DefinitionKey.of(
-          "expect_status",
-          new ValueForm.IntList(100, 599),
-          "200 to 299",
-          "The HTTP statuses that pass; every other status is critical, including 429.");
+      DefinitionKey.of("expect_status", new ValueForm.IntList(100, 599))
+          .byDefault("200 to 299")
+          .doc("The HTTP statuses that pass; every other status is critical, including 429.");
 
   private static final DefinitionKey EXPECT_BODY =
-      DefinitionKey.text(
-          "expect_body", 1024, "Text that the first 64 KiB of the response body must contain.");
+      DefinitionKey.text("expect_body", 1024)
+          .doc("Text that the first 64 KiB of the response body must contain.");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema(

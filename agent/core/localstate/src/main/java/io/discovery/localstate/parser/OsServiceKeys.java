@@ -12,10 +12,8 @@ final class OsServiceKeys {
           "write a name that systemctl list-units shows");
 
   private static final DefinitionKey UNIT =
-      DefinitionKey.text(
-          "os_service",
-          UNIT_NAME,
-          "The systemd unit that must be active: `nginx`, `backup.timer`.");
+      DefinitionKey.text("os_service", UNIT_NAME)
+          .doc("The systemd unit that must be active: `nginx`, `backup.timer`.");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema(

@@ -12,25 +12,22 @@ final class PuppetKeys {
   private static final Duration DEFAULT_MAX_AGE = Duration.ofHours(1);
 
   private static final DefinitionKey MAX_AGE =
-      DefinitionKey.of(
-          "max_age", new ValueForm.Time(true), "1h", "The maximum age of the last run.");
+      DefinitionKey.of("max_age", new ValueForm.Time(true))
+          .byDefault("1h")
+          .doc("The maximum age of the last run.");
 
   private static final DefinitionKey STATE_DIR =
-      DefinitionKey.of(
-          "state_dir",
-          new ValueForm.Text(
+      DefinitionKey.text(
+              "state_dir",
               4096,
               ValueForm.Shape.of(
-                  "/[^\\u0000]*", "is not an absolute path", "write \"/run/discovery/puppet\"")),
-          "the agent's `puppet_state_dir`",
-          "The directory with the state of the last run.");
+                  "/[^\\u0000]*", "is not an absolute path", "write \"/run/discovery/puppet\""))
+          .byDefault("the agent's `puppet_state_dir`")
+          .doc("The directory with the state of the last run.");
 
   private static final DefinitionKey PUPPET =
-      DefinitionKey.of(
-          "puppet",
-          new ValueForm.Part(List.of(MAX_AGE, STATE_DIR)),
-          "",
-          "The requirements for the last Puppet run; `{}` uses the defaults.");
+      DefinitionKey.of("puppet", new ValueForm.Part(List.of(MAX_AGE, STATE_DIR)))
+          .doc("The requirements for the last Puppet run; `{}` uses the defaults.");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema("puppet", List.of(PUPPET), List.of(), true, PuppetKeys::read);

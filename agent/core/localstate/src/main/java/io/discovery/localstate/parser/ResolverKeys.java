@@ -8,38 +8,36 @@ import java.util.List;
 /** The keys of a check of the machine's resolver: {@code "resolver": {"unit": "dnsmasq"}}. */
 final class ResolverKeys {
   private static final DefinitionKey DOMAIN =
-      DefinitionKey.of(
-          "domain",
-          new ValueForm.Text(
+      DefinitionKey.text(
+              "domain",
               200,
               ValueForm.Shape.of(
-                  "[A-Za-z0-9_][A-Za-z0-9_.-]*", "is not a domain", "write \"discovery\"")),
-          "the agent's `domain`",
-          "The domain that the resolver must forward.");
+                  "[A-Za-z0-9_][A-Za-z0-9_.-]*", "is not a domain", "write \"discovery\""))
+          .byDefault("the agent's `domain`")
+          .doc("The domain that the resolver must forward.");
 
   private static final DefinitionKey FILE =
       DefinitionKey.text(
-          "file",
-          ValueForm.Shape.of(
-              "/[^\\u0000]*", "is not an absolute path", "write \"/etc/dnsmasq.d/discovery.conf\""),
-          "The file that configures the forwarding.");
+              "file",
+              ValueForm.Shape.of(
+                  "/[^\\u0000]*",
+                  "is not an absolute path",
+                  "write \"/etc/dnsmasq.d/discovery.conf\""))
+          .doc("The file that configures the forwarding.");
 
   private static final DefinitionKey SHA256 =
       DefinitionKey.text(
-          "sha256",
-          ValueForm.Shape.of(
-              "[0-9a-f]{64}", "is not a SHA-256 digest", "write what sha256sum prints"),
-          "The digest of that file when it is correct.");
+              "sha256",
+              ValueForm.Shape.of(
+                  "[0-9a-f]{64}", "is not a SHA-256 digest", "write what sha256sum prints"))
+          .doc("The digest of that file when it is correct.");
 
   private static final DefinitionKey UNIT =
-      DefinitionKey.text("unit", OsServiceKeys.UNIT_NAME, "The systemd unit of the resolver.");
+      DefinitionKey.text("unit", OsServiceKeys.UNIT_NAME).doc("The systemd unit of the resolver.");
 
   private static final DefinitionKey RESOLVER =
-      DefinitionKey.of(
-          "resolver",
-          new ValueForm.Part(List.of(DOMAIN, FILE, SHA256, UNIT)),
-          "",
-          "How the machine forwards the domain; `{}` only tests that it does.");
+      DefinitionKey.of("resolver", new ValueForm.Part(List.of(DOMAIN, FILE, SHA256, UNIT)))
+          .doc("How the machine forwards the domain; `{}` only tests that it does.");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema("resolver", List.of(RESOLVER), List.of(), true, ResolverKeys::read);

@@ -20,68 +20,51 @@ final class ResultHandlingKeys {
   private static final Duration MIN_DEREGISTER_AFTER = Duration.ofMinutes(1);
 
   private static final DefinitionKey SUCCESSES =
-      DefinitionKey.whole(
-          "success_before_passing",
-          0,
-          MAX_RESULTS,
-          "0",
-          "How many consecutive passing or warning results a critical check needs to recover.");
+      DefinitionKey.whole("success_before_passing", 0, MAX_RESULTS)
+          .byDefault("0")
+          .doc(
+              "How many consecutive passing or warning results a critical check needs to recover.");
 
   private static final DefinitionKey WARNING =
-      DefinitionKey.whole(
-          "failures_before_warning",
-          0,
-          MAX_RESULTS,
-          "`failures_before_critical`",
-          "How many consecutive critical results set the check to warning.");
+      DefinitionKey.whole("failures_before_warning", 0, MAX_RESULTS)
+          .byDefault("`failures_before_critical`")
+          .doc("How many consecutive critical results set the check to warning.");
 
   private static final DefinitionKey FAILURES =
-      DefinitionKey.whole(
-          "failures_before_critical",
-          0,
-          MAX_RESULTS,
-          "0",
-          "How many consecutive critical results set the check to critical.");
+      DefinitionKey.whole("failures_before_critical", 0, MAX_RESULTS)
+          .byDefault("0")
+          .doc("How many consecutive critical results set the check to critical.");
 
   private static final DefinitionKey RETRY =
-      DefinitionKey.time(
-          "retry_interval",
-          "`interval`",
-          "The interval between runs until enough consecutive results confirm a change.");
+      DefinitionKey.time("retry_interval")
+          .byDefault("`interval`")
+          .doc("The interval between runs until enough consecutive results confirm a change.");
 
   private static final DefinitionKey DEREGISTER =
-      DefinitionKey.time(
-          "deregister_critical_service_after",
-          "never",
-          "How long the check may be critical before its service is deregistered; at least `1m`.");
+      DefinitionKey.time("deregister_critical_service_after")
+          .byDefault("never")
+          .doc(
+              "How long the check may be critical before its service is deregistered; at least"
+                  + " `1m`.");
 
   private static final DefinitionKey OUTPUT =
-      DefinitionKey.whole(
-          "output_max_size",
-          0,
-          Integer.MAX_VALUE,
-          "4096",
-          "How many bytes of the output are kept, at most 4096.");
+      DefinitionKey.whole("output_max_size", 0, Integer.MAX_VALUE)
+          .byDefault("4096")
+          .doc("How many bytes of the output are kept, at most 4096.");
 
   private static final DefinitionKey LOW_FLAPS =
-      DefinitionKey.whole(
-          "low_flap_threshold",
-          0,
-          100,
-          "20",
-          "The percent state change at which the check stops flapping.");
+      DefinitionKey.whole("low_flap_threshold", 0, 100)
+          .byDefault("20")
+          .doc("The percent state change at which the check stops flapping.");
 
   private static final DefinitionKey HIGH_FLAPS =
-      DefinitionKey.whole(
-          "high_flap_threshold",
-          0,
-          100,
-          "30",
-          "The percent state change at which the check starts flapping.");
+      DefinitionKey.whole("high_flap_threshold", 0, 100)
+          .byDefault("30")
+          .doc("The percent state change at which the check starts flapping.");
 
   private static final DefinitionKey HOLD =
-      DefinitionKey.bool(
-          "hold_while_flapping", "Whether the check keeps its worst status while it is flapping.");
+      DefinitionKey.bool("hold_while_flapping")
+          .doc("Whether the check keeps its worst status while it is flapping.");
 
   static final List<DefinitionKey> ALL =
       List.of(SUCCESSES, WARNING, FAILURES, RETRY, DEREGISTER, OUTPUT, LOW_FLAPS, HIGH_FLAPS, HOLD);

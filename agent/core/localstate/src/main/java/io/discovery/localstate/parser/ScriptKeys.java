@@ -11,18 +11,15 @@ import java.util.List;
 /** The key of a check that runs a program. */
 final class ScriptKeys {
   static final DefinitionKey ARGS =
-      DefinitionKey.of(
-          "args",
-          new ValueForm.Texts(Fields.MAX_ENTRIES, JsonDocument.MAX_BYTES),
-          "",
-          "The program and its arguments, each as a separate string; they are not passed to a"
-              + " shell.",
-          "script_args");
+      DefinitionKey.of("args", new ValueForm.Texts(Fields.MAX_ENTRIES, JsonDocument.MAX_BYTES))
+          .alias("script_args")
+          .doc(
+              "The program and its arguments, each as a separate string; they are not passed to a"
+                  + " shell.");
 
   static final DefinitionKey SCRIPT =
-      DefinitionKey.text(
-          "script",
-          "A command line for the shell, as Consul before 1.1 accepts it; instead of `args`.");
+      DefinitionKey.text("script")
+          .doc("A command line for the shell, as Consul before 1.1 accepts it; instead of `args`.");
 
   /** The keys of which a check with a command has one. */
   static final List<DefinitionKey> COMMAND = List.of(ARGS, SCRIPT);

@@ -8,10 +8,10 @@ import java.util.List;
 /** The keys of a check that opens a TCP connection. */
 final class TcpKeys {
   private static final DefinitionKey TCP =
-      DefinitionKey.text("tcp", Target.SHAPE, "`host:port`; an IPv6 address needs brackets.");
+      DefinitionKey.text("tcp", Target.SHAPE).doc("`host:port`; an IPv6 address needs brackets.");
 
   private static final DefinitionKey USE_TLS =
-      DefinitionKey.bool("tcp_use_tls", "Whether the TLS handshake must succeed, too.");
+      DefinitionKey.bool("tcp_use_tls").doc("Whether the TLS handshake must succeed, too.");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema("tcp", List.of(TCP), TlsKeys.with(USE_TLS), true, TcpKeys::read);

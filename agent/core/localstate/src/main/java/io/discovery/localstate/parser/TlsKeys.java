@@ -8,23 +8,23 @@ import java.util.stream.Stream;
 /** The keys of all checks that use TLS. */
 final class TlsKeys {
   private static final DefinitionKey SKIP_VERIFY =
-      DefinitionKey.bool("tls_skip_verify", "Whether any certificate is accepted.");
+      DefinitionKey.bool("tls_skip_verify").doc("Whether any certificate is accepted.");
 
   private static final DefinitionKey SERVER_NAME =
-      DefinitionKey.of(
-          "tls_server_name",
-          new ValueForm.Text(
+      DefinitionKey.text(
+              "tls_server_name",
               253,
               ValueForm.Shape.of(
-                  "[^\\s/:]+", "is not the name of a server", "write one such as www.example.com")),
-          "the host that it connects to",
-          "The name that is sent to the server (SNI) and that the certificate must contain.");
+                  "[^\\s/:]+", "is not the name of a server", "write one such as www.example.com"))
+          .byDefault("the host that it connects to")
+          .doc("The name that is sent to the server (SNI) and that the certificate must contain.");
 
   private static final DefinitionKey EXPIRY_WARNING =
-      DefinitionKey.time(
-          "tls_expiry_warning",
-          "never",
-          "How long before the certificate expires the check starts to warn: `336h` is two weeks.");
+      DefinitionKey.time("tls_expiry_warning")
+          .byDefault("never")
+          .doc(
+              "How long before the certificate expires the check starts to warn: `336h` is two"
+                  + " weeks.");
 
   static final List<DefinitionKey> ALL = List.of(SERVER_NAME, SKIP_VERIFY, EXPIRY_WARNING);
 

@@ -10,11 +10,8 @@ import java.util.Optional;
 /** The key of a check whose status a client reports. */
 final class TtlKeys {
   private static final DefinitionKey TTL =
-      DefinitionKey.of(
-          "ttl",
-          new ValueForm.Time(true),
-          "",
-          "How long a report is valid; without a newer one the check then becomes critical.");
+      DefinitionKey.of("ttl", new ValueForm.Time(true))
+          .doc("How long a report is valid; without a newer one the check then becomes critical.");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema("ttl", List.of(TTL), List.of(), false, TtlKeys::read);

@@ -35,12 +35,8 @@ sealed interface ValueForm {
     }
   }
 
-  /**
-   * One of some words.
-   *
-   * @param reason why any other word is refused
-   */
-  record OneOf(List<String> words, String reason) implements ValueForm {}
+  /** One of some words. */
+  record OneOf(List<String> words) implements ValueForm {}
 
   /** A whole number between two others, as a number or in a string. */
   record Int(long min, long max) implements ValueForm {}

@@ -87,7 +87,14 @@ final class ExplanationFixture {
       case "script" -> new CheckKind.Script(CommandLine.of("/usr/lib/check", "-x"));
       case "http" ->
           new CheckKind.Http(
-              HttpUrl.create("http://a_b/?q={1}&r=x|y"), "GET", Headers.NONE, Secret.EMPTY, false);
+              HttpUrl.create("http://a_b/?q={1}&r=x|y"),
+              "GET",
+              Headers.NONE,
+              Secret.EMPTY,
+              true,
+              List.of(),
+              "",
+              CheckKind.Tls.DEFAULT);
       case "ttl" -> new CheckKind.Ttl(java.time.Duration.ofSeconds(30));
       default -> null;
     };

@@ -147,7 +147,10 @@ class DefinitionParserTest {
             "POST",
             Headers.of(Map.of("X", List.of("a", "b"))),
             Secret.of("{}"),
-            true),
+            true,
+            List.of(),
+            "",
+            new CheckKind.Tls(true, "", Duration.ZERO)),
         checks.get(1).kind());
     assertEquals(Duration.ofSeconds(1), checks.get(1).timeout());
     assertEquals(new CheckKind.Tcp("::1", 22), checks.get(2).kind());
