@@ -111,7 +111,7 @@ final class DurableLogModel {
   void started(RestoredState found, Configuration initial) {
     checkHardState(found.hardState());
     long last = found.snapshotIndex() + found.entries().size();
-    long floor = floor();
+    long floor = Math.min(floor(), installing);
     boolean lostTail = mayHaveLostTail && found.hardState().tailCut();
     Violation.unless(
         last >= floor || lostTail,
@@ -138,9 +138,9 @@ final class DurableLogModel {
     mayHaveLostTail = false;
   }
 
-  /** The last durable entry that no pending request replaces. */
+  /** The last durable entry that no pending write replaces. */
   private long floor() {
-    long floor = Math.min(durable.last(), installing);
+    long floor = durable.last();
     for (Persist each : inFlight) {
       if (!each.entries().isEmpty()) {
         floor = Math.min(floor, each.entries().getFirst().index() - 1);

@@ -106,8 +106,9 @@ final class ProcessChecker implements ConsensusObserver, Transport {
         }
       }
       case Input.ChunkNotStored _ -> {
-        storing.remove();
-        model.notInstalled();
+        if (storing.remove().last()) {
+          model.notInstalled();
+        }
       }
       case Input.SnapshotTaken _ -> server.coverage().add(Coverage.Counter.SNAPSHOTS);
       default -> {}

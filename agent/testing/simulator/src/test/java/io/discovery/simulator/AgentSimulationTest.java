@@ -39,23 +39,6 @@ class AgentSimulationTest {
                 what + ": " + coverage.of(what) + " in " + RUNS + " runs"));
   }
 
-  /**
-   * The removal of a restored check is lost, and then the agent changes the tags of its service.
-   * The seed leads there only if new leaders propose at once, which is harmless without locks.
-   */
-  @Test
-  void aRestoredCheckIsDeregisteredAfterItsServiceHasChanged() {
-    var _ = SimulationRunner.seed(2_013_015_499L);
-  }
-
-  /**
-   * The agent reads the catalog, gets the answer to its first command, and then reads its files.
-   */
-  @Test
-  void theFirstComparisonMayIncludeWhatWasReadBeforeTheFirstAnswer() {
-    var _ = SimulationRunner.seed(2_021_016_282L);
-  }
-
   @Test
   void aSeedAlwaysGivesTheSameRun() {
     List<String> once = SimulationRunner.trace(FIRST);

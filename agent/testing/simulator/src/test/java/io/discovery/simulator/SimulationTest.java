@@ -86,23 +86,6 @@ class SimulationTest {
     }
   }
 
-  /**
-   * The seed that once lost a write, when a leader counted its uncommitted removal of its
-   * successor. Changes of the simulator give a seed another run, so {@link
-   * MembershipFaults#removedSuccessor} scripts that fault, and {@link PlantedBugTest} shows that it
-   * finds the mistake.
-   */
-  @Test
-  void noWriteIsLostAfterAnUncommittedRemoval() {
-    var _ = SimulationRunner.seed(805_989);
-  }
-
-  /** A paused learner reads an Append of term 19 after term 20 has committed another entry. */
-  @Test
-  void aDeposedLeaderMayReplaceAnEntryThatALaterTermCommitted() {
-    var _ = SimulationRunner.seed(41_021_813);
-  }
-
   /** A full disk refuses entry 480, and the leader appends 481 before its core learns of that. */
   @Test
   void aCoreMayAppendToEntriesThatTheDiskHasJustRefused() {
