@@ -44,6 +44,8 @@
     <module>features/snapshots</module>
     <module>features/datacenters</module>
     <module>features/migration</module>
+    <module>features/queries</module>
+    <module>features/web</module>
     <module>agent</module>
     <module>cli</module>
     <module>testing/history</module>

@@ -17,7 +17,31 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-api</artifactId>
+      <artifactId>discovery-git</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-migration</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-notify</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-queries</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-snapshots</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-watches</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-web</artifactId>
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
@@ -45,6 +69,12 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>io.discovery</groupId>
+          <artifactId>discovery-api</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>io.discovery</groupId>
           <artifactId>discovery-serf</artifactId>

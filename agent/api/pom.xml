@@ -18,18 +18,6 @@
   <dependencies>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-git</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-notify</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-migration</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
       <artifactId>discovery-server</artifactId>
     </dependency>
     <dependency>
@@ -42,10 +30,6 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-snapshots</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
       <artifactId>discovery-freeports</artifactId>
       <scope>test</scope>
     </dependency>
@@ -53,46 +37,14 @@
 
   <build>
     <plugins>
-      <!-- The files of libraries that the web page loads. WebPageTest checks their digests. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
+        <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <phase>generate-resources</phase>
             <goals>
-              <goal>unpack</goal>
+              <goal>test-jar</goal>
             </goals>
-            <configuration>
-              <outputDirectory>${project.build.outputDirectory}/io/discovery/api/page/vendor</outputDirectory>
-              <overWriteReleases>true</overWriteReleases>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>preact</artifactId>
-                  <includes>**/dist/preact.umd.js,**/hooks/dist/hooks.umd.js</includes>
-                  <fileMappers>
-                    <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.FlattenFileMapper"/>
-                  </fileMappers>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.mvnpm</groupId>
-                  <artifactId>htm</artifactId>
-                  <includes>**/dist/htm.module.js</includes>
-                  <fileMappers>
-                    <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.FlattenFileMapper"/>
-                  </fileMappers>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>uplot</artifactId>
-                  <includes>**/uPlot.esm.js,**/uPlot.min.css</includes>
-                  <fileMappers>
-                    <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.FlattenFileMapper"/>
-                  </fileMappers>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
           </execution>
         </executions>
       </plugin>

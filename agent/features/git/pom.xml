@@ -14,15 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-config</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-document</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-backend</artifactId>
+      <artifactId>discovery-api</artifactId>
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>

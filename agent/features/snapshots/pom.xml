@@ -14,15 +14,12 @@
   <dependencies>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-config</artifactId>
+      <artifactId>discovery-api</artifactId>
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-document</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-backend</artifactId>
+      <artifactId>discovery-freeports</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
@@ -43,6 +40,18 @@
         <dependency>
           <groupId>io.discovery</groupId>
           <artifactId>discovery-command</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.discovery</groupId>
+          <artifactId>discovery-api</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.discovery</groupId>
+          <artifactId>discovery-serf</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

@@ -2,23 +2,15 @@ package io.discovery.agent;
 
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.api.HttpApi;
-import io.discovery.api.ServerView;
-import io.discovery.backend.CatalogAccess;
-import io.discovery.backend.Datacenters;
-import io.discovery.backend.access.AccessControl;
-import io.discovery.backend.forwarding.RequestForwarder;
-import io.discovery.backend.sessions.Renewals;
+import io.discovery.api.parts.AgentParts;
+import io.discovery.api.parts.Feature;
 import io.discovery.catalog.Node;
 import io.discovery.config.schema.FollowedValues;
-import io.discovery.git.GitSync;
 import io.discovery.localstate.definition.Declaration;
-import io.discovery.notify.Notifications;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.serf.Gossip;
-import io.discovery.snapshots.AutomaticSnapshots;
 import io.discovery.telemetry.metrics.MetricsCollector;
 import io.discovery.tls.Tls;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
@@ -28,14 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The catalog behind an agent: a replicated log on a server, connections to the servers on a client
  * agent.
  */
-interface AgentBackend {
-  CatalogAccess catalog();
-
-  /** The other datacenters. */
-  Datacenters datacenters();
-
-  /** Who may do what on this agent. */
-  AccessControl access();
+interface AgentBackend extends AgentParts.Backend {
 
   /** The catalog in which DNS looks up names. */
   DnsCatalog names();
@@ -46,9 +31,6 @@ interface AgentBackend {
   /** UUID of this agent, kept in its data directory. */
   String id();
 
-  /** The servers of the cluster, for the HTTP API. */
-  ServerView servers();
-
   /**
    * Removes this agent from the cluster permanently. Fails with {@link
    * io.discovery.backend.CommandFailure} if the remaining servers would lose their quorum.
@@ -57,26 +39,11 @@ interface AgentBackend {
    */
   CompletionStage<?> leave(boolean force);
 
-  /** Renews the sessions of this agent's clients. */
-  Renewals renewals(Vertx vertx) throws IOException;
-
   /** Adds the metrics of the backend. */
   void addTo(MetricsCollector metrics);
 
-  /** Forwards requests to a server; null on a server, which answers all requests itself. */
-  @Nullable RequestForwarder serverForwarder();
-
-  /** Forwards requests that only the agent of another node can answer. */
-  RequestForwarder agentForwarder();
-
-  /** Starts automatic snapshots; null if this agent makes none. */
-  @Nullable AutomaticSnapshots startSnapshots() throws IOException;
-
-  /** The Git sources of the key/value store; null on a client agent. */
-  @Nullable GitSync git();
-
-  /** The notifications about failures; null on a client agent. */
-  @Nullable Notifications notifications();
+  /** What features know of a server; null on a client agent. */
+  Feature.@Nullable Server server();
 
   /** Takes the keys of the configuration that only servers use. Called by one thread. */
   void use(FollowedValues keys);

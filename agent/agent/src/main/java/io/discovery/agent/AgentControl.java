@@ -1,6 +1,6 @@
 package io.discovery.agent;
 
-import io.discovery.api.Lifecycle;
+import io.discovery.api.parts.Lifecycle;
 import io.discovery.backend.CommandFailure;
 import io.discovery.config.files.ConfigDirectories;
 import io.discovery.document.Problem;

@@ -4,6 +4,8 @@ import io.discovery.agent.dns.DnsServer;
 import io.discovery.agent.info.MemberInfo;
 import io.discovery.agent.info.SelfInfo;
 import io.discovery.api.HttpApi;
+import io.discovery.api.parts.AgentParts;
+import io.discovery.api.parts.Feature;
 import io.discovery.catalog.Node;
 import io.discovery.checks.CheckRunners;
 import io.discovery.config.AgentConfig;
@@ -15,25 +17,20 @@ import io.discovery.config.keys.DnsKeys;
 import io.discovery.config.keys.ListenerKeys;
 import io.discovery.config.keys.NetworkKeys;
 import io.discovery.config.keys.NodeKeys;
-import io.discovery.config.keys.ServerKeys;
 import io.discovery.local.LocalLoop;
 import io.discovery.local.RegistrationStore;
 import io.discovery.local.puppet.PuppetRuns;
 import io.discovery.local.why.ServiceExplainer;
 import io.discovery.localstate.Settings;
-import io.discovery.notify.Notifications;
 import io.discovery.os.HeapTrimmer;
 import io.discovery.os.PidFile;
 import io.discovery.os.TemporaryDirectory;
 import io.discovery.runtime.Threads;
 import io.discovery.serf.Gossip;
-import io.discovery.snapshots.AutomaticSnapshots;
 import io.discovery.telemetry.metrics.MetricsCollector;
 import io.discovery.telemetry.metrics.ProcessMetrics;
 import io.discovery.tls.RevocationPoller;
 import io.discovery.tls.Tls;
-import io.discovery.watches.WatchKeys;
-import io.discovery.watches.Watches;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +39,6 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -69,6 +65,7 @@ final class AgentStartup implements AutoCloseable {
   private final ProcessExit exit;
   private final ShutdownStack parts = new ShutdownStack();
   private final MetricsCollector metrics = new MetricsCollector();
+  private final Features features = new Features();
   private final PidFile pid;
   private volatile @Nullable StatusReport report;
 
@@ -118,24 +115,29 @@ final class AgentStartup implements AutoCloseable {
     CompletableFuture<?> restored = startLocal(local, backend);
     StatusReport status = new StatusReport(backend.catalog(), local, config);
     report = status;
-    Watches watches = new Watches(runners, config.nodeName());
+
     FirstDefinitions first = new FirstDefinitions(local);
-    ConfigDirectories definitions = followDefinitions(backend, first, watches, status, puppetRuns);
+    ConfigDirectories definitions = followDefinitions(backend, first, status, puppetRuns);
 
     // The datacenter's members, and the ports for clients and other agents.
     Gossip members = gossip(backend, tls, node, data, local);
     AgentControl control = new AgentControl(backend, local, definitions, members, reloading, exit);
-    HttpApi api = api(vertx, backend, node, local, definitions, first, members, control);
+    AgentParts agent = parts(backend, node, local, definitions, first, members, control);
+    List<Feature.Running> running =
+        features.open(
+            new Feature.Host(config, data, agent, backend.server(), vertx, runners), parts);
+    HttpApi api = new HttpApi(vertx, agent, running, config.get(ListenerKeys.MAX_CONNECTIONS));
+    parts.started(() -> ShutdownStack.await(api.close()));
+    metrics.add(api);
     // The first response must contain the services that were registered before the restart.
     restored.join();
-    listen(vertx, backend, api, tls, members);
+    Feature.Serving serving = listen(vertx, backend, api, tls, members);
     first.listening();
     // A second agent fails to bind the ports above, and so leaves the first one's file unchanged.
     pid.write();
     DatacenterMembership.join(members, config);
     followKeysAndRevocations(backend, members, tls.servers(), revocations, data);
-    startWatches(watches, api);
-    startNotifications(backend.notifications(), vertx, runners, api);
+    running.forEach(each -> each.start(serving));
     beforeReady.accept(control);
     status.serving(first.loaded());
     LOG.log(
@@ -182,11 +184,7 @@ final class AgentStartup implements AutoCloseable {
 
   /** Reads the definition files and watches them for changes. */
   private ConfigDirectories followDefinitions(
-      AgentBackend backend,
-      FirstDefinitions local,
-      Watches watches,
-      StatusReport status,
-      PuppetRuns puppetRuns)
+      AgentBackend backend, FirstDefinitions local, StatusReport status, PuppetRuns puppetRuns)
       throws IOException {
 
     // If the configuration is refused, its last good files also provide definitions and watches.
@@ -206,7 +204,7 @@ final class AgentStartup implements AutoCloseable {
             puppetRuns::live,
             definitions -> {
               local.inEffect(definitions.inEffect());
-              watches.use(definitions.get(WatchKeys.WATCHES));
+              features.use(definitions.followed());
               policies.use(definitions.policies());
               queries.use(definitions);
               backend.use(definitions.followed());
@@ -255,31 +253,14 @@ final class AgentStartup implements AutoCloseable {
     }
   }
 
-  private void startNotifications(
-      @Nullable Notifications notifications, Vertx vertx, CheckRunners runners, HttpApi api)
-      throws IOException {
-    if (notifications != null) {
-      parts.started(notifications::close);
-      notifications.start(vertx, runners, api);
-    }
-  }
-
-  private void startWatches(Watches watches, HttpApi api) throws IOException {
-    parts.started(watches::close);
-    metrics.add(watches);
-    watches.start(api);
-  }
-
-  private HttpApi api(
-      Vertx vertx,
+  private AgentParts parts(
       AgentBackend backend,
       Node node,
       LocalLoop local,
       ConfigDirectories definitions,
       FirstDefinitions first,
       Gossip members,
-      AgentControl control)
-      throws IOException {
+      AgentControl control) {
     SelfInfo self =
         new SelfInfo(
             config,
@@ -290,44 +271,19 @@ final class AgentStartup implements AutoCloseable {
             local,
             definitions::definitions,
             new SelfInfo.Loading(first.loaded(), first.loadedOrOverdue()));
-    AutomaticSnapshots snapshots = backend.startSnapshots();
-    Optional.ofNullable(snapshots).ifPresent(metrics::add);
-    HttpApi.Dependencies dependencies =
-        new HttpApi.Dependencies(
-            config.datacenter(),
-            backend.catalog(),
-            backend.datacenters(),
-            local,
-            self,
-            control,
-            ServiceExplainer.of(
-                config,
-                backend.catalog(),
-                local,
-                () -> definitions.definitions().quarantined(),
-                () -> snapshots == null ? "" : snapshots.whyOverdue()),
-            new MemberInfo(self, members),
-            backend.servers(),
-            members,
-            backend.renewals(vertx),
-            config.get(ServerKeys.SESSION_TTL_MIN),
-            config.get(NodeKeys.SCRIPT_CHECKS_OVER_HTTP),
-            backend.serverForwarder(),
-            backend.agentForwarder(),
-            snapshots,
-            backend.git(),
-            backend.notifications(),
-            config.puppetStateDirectory(),
-            metrics,
-            backend.access(),
-            ClientListeners.hostNames(config),
-            ClientListeners.page(config));
-    HttpApi api = new HttpApi(vertx, dependencies, config.get(ListenerKeys.MAX_CONNECTIONS));
-    parts.started(() -> ShutdownStack.await(api.close()));
-    List.of(new ProcessMetrics(), self, local, members, api, backend.access())
-        .forEach(metrics::add);
+    List.of(new ProcessMetrics(), self, local, members, backend.access()).forEach(metrics::add);
     backend.addTo(metrics);
-    return api;
+    return new AgentParts(
+        ClientListeners.apiSettings(config),
+        backend,
+        self,
+        new MemberInfo(self, members),
+        members,
+        local,
+        ServiceExplainer.of(
+            config, backend.catalog(), local, () -> definitions.definitions().quarantined()),
+        control,
+        metrics);
   }
 
   private Settings settings(Node node, AgentBackend backend) {
@@ -340,7 +296,7 @@ final class AgentStartup implements AutoCloseable {
         node.name().hashCode());
   }
 
-  private void listen(
+  private Feature.Serving listen(
       Vertx vertx, AgentBackend backend, HttpApi api, ListenerTls tls, Gossip members)
       throws IOException {
     ClientListeners.http(api, config, tls.https());
@@ -349,10 +305,8 @@ final class AgentStartup implements AutoCloseable {
       parts.started(dns::close);
       metrics.add(dns);
     }
-    if (config.server()) {
-      api.startRecording(dns);
-    }
     backend.listen(api, members);
+    return new Feature.Serving(api, api.loop(), api::reads, dns == null ? _ -> {} : dns);
   }
 
   private Path dataDirectory() throws IOException {

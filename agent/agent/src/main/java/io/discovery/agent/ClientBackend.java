@@ -4,7 +4,8 @@ import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.info.RemoteServerInfo;
 import io.discovery.agent.members.KeyFollower;
 import io.discovery.api.HttpApi;
-import io.discovery.api.ServerView;
+import io.discovery.api.parts.Feature;
+import io.discovery.api.parts.ServerView;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.Datacenters;
@@ -21,14 +22,11 @@ import io.discovery.config.keys.DnsKeys;
 import io.discovery.config.keys.MemberKeys;
 import io.discovery.config.schema.FollowedValues;
 import io.discovery.datacenters.ClientDatacenters;
-import io.discovery.git.GitSync;
 import io.discovery.localstate.definition.Declaration;
-import io.discovery.notify.Notifications;
 import io.discovery.raft.log.DataDirectory;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.PeerIdentity;
 import io.discovery.serf.Gossip;
-import io.discovery.snapshots.AutomaticSnapshots;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricsCollector;
 import io.discovery.tls.Tls;
@@ -210,7 +208,7 @@ final class ClientBackend implements AgentBackend {
 
   /** Never used: a client agent forwards session requests to a server. */
   @Override
-  public Renewals renewals(Vertx vertx) {
+  public Renewals renewals() {
     return _ ->
         CompletableFuture.failedStage(
             new CommandFailure(CommandFailure.Kind.REFUSED, "only servers renew sessions"));
@@ -235,19 +233,8 @@ final class ClientBackend implements AgentBackend {
     return catalog;
   }
 
-  /** Only servers make snapshots. */
   @Override
-  public @Nullable AutomaticSnapshots startSnapshots() {
-    return null;
-  }
-
-  @Override
-  public @Nullable GitSync git() {
-    return null;
-  }
-
-  @Override
-  public @Nullable Notifications notifications() {
+  public Feature.@Nullable Server server() {
     return null;
   }
 

@@ -8,7 +8,8 @@ import io.discovery.agent.dns.QueryDnsCatalog;
 import io.discovery.agent.dns.ZoneTransfers;
 import io.discovery.agent.info.SelfInfo;
 import io.discovery.api.HttpApi;
-import io.discovery.api.PageSettings;
+import io.discovery.api.parts.AgentParts;
+import io.discovery.api.parts.PageSettings;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.clientrpc.ClientRpcHandler;
 import io.discovery.config.AgentConfig;
@@ -16,6 +17,7 @@ import io.discovery.config.keys.DnsKeys;
 import io.discovery.config.keys.ListenerKeys;
 import io.discovery.config.keys.MemberKeys;
 import io.discovery.config.keys.NetworkKeys;
+import io.discovery.config.keys.NodeKeys;
 import io.discovery.config.keys.ServerKeys;
 import io.discovery.config.keys.TlsKeys;
 import io.discovery.dns.DnsSettings;
@@ -115,11 +117,18 @@ final class ClientListeners {
     LOG.log(System.Logger.Level.INFO, scheme + " listening on=" + on);
   }
 
-  static PageSettings page(AgentConfig config) {
-    return new PageSettings(
-        config.get(ListenerKeys.UI),
-        config.get(ListenerKeys.UI_SHOWS_VALUES),
-        config.get(DnsKeys.ONLY_PASSING));
+  static AgentParts.Settings apiSettings(AgentConfig config) {
+    PageSettings page =
+        new PageSettings(
+            config.get(ListenerKeys.UI),
+            config.get(ListenerKeys.UI_SHOWS_VALUES),
+            config.get(DnsKeys.ONLY_PASSING));
+    return new AgentParts.Settings(
+        config.get(ServerKeys.SESSION_TTL_MIN),
+        config.get(NodeKeys.SCRIPT_CHECKS_OVER_HTTP),
+        config.puppetStateDirectory(),
+        hostNames(config),
+        page);
   }
 
   /** The names under which clients may reach HTTP without {@code access.allowed_hosts}. */

@@ -7,7 +7,8 @@ import io.discovery.agent.members.KeyDistributor;
 import io.discovery.agent.members.KeyRotationLoop;
 import io.discovery.agent.members.Reconciler;
 import io.discovery.api.HttpApi;
-import io.discovery.api.ServerView;
+import io.discovery.api.parts.Feature;
+import io.discovery.api.parts.ServerView;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.LeaderRetry;
 import io.discovery.backend.LeaderTask;
@@ -34,15 +35,8 @@ import io.discovery.config.keys.ServerKeys;
 import io.discovery.config.schema.FollowedValues;
 import io.discovery.datacenters.DatacenterKeys;
 import io.discovery.datacenters.ServerDatacenters;
-import io.discovery.git.GitKeys;
-import io.discovery.git.GitLibrary;
-import io.discovery.git.GitSync;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.ServiceDefinition;
-import io.discovery.migration.ConsulMirror;
-import io.discovery.migration.MirrorKeys;
-import io.discovery.notify.Notifications;
-import io.discovery.notify.NotifyKeys;
 import io.discovery.raft.Timing;
 import io.discovery.raft.log.DataDirectory;
 import io.discovery.rpc.PeerConnections;
@@ -58,8 +52,6 @@ import io.discovery.server.ServerStatusReporter;
 import io.discovery.server.SessionRenewals;
 import io.discovery.server.replica.Applier;
 import io.discovery.server.replica.ReplicatedCatalog;
-import io.discovery.snapshots.AutomaticSnapshots;
-import io.discovery.snapshots.SnapshotKeys;
 import io.discovery.telemetry.metrics.MetricsCollector;
 import io.discovery.tls.Tls;
 import io.vertx.core.Vertx;
@@ -93,9 +85,8 @@ final class ServerBackend implements AgentBackend {
   private final PeerInfo peers;
   private final ClientAuthorization authorization;
   private final ServerDatacenters datacenters;
-  private final GitSync git;
-  private final ConsulMirror mirror;
-  private final Notifications notifications;
+  private final SessionKeeper sessions;
+  private final Renewals renewals;
 
   /** Whether no reachable server has a lower address. */
   private volatile boolean firstReachable = true;
@@ -127,17 +118,9 @@ final class ServerBackend implements AgentBackend {
     authorization = new ClientAuthorization(access.control(identities), identities, catalog);
     datacenters =
         cluster.federate(datacenterSettings(config, tls, data), catalog, authorization.access());
-    notifications =
-        new Notifications(
-            new Notifications.Server(
-                config.nodeName(),
-                config.datacenter(),
-                catalog,
-                leadership,
-                () -> !peers.cluster().isEmpty(),
-                () -> firstReachable));
-    git = new GitSync(catalog, leadership, new GitLibrary(), data.resolve("git"));
-    mirror = new ConsulMirror(catalog, leadership, config.datacenter());
+    sessions = new SessionKeeper(Scheduler.SYSTEM, catalog, leadership);
+    renewals =
+        new SessionRenewals(cluster.leader(), catalog, sessions, new LeaderRetry(Scheduler.SYSTEM));
   }
 
   /**
@@ -153,10 +136,12 @@ final class ServerBackend implements AgentBackend {
     ServerBackend opened = new ServerBackend(config, parts, cluster, access, tls, data);
     parts.started(opened.catalog::close);
     parts.started(cluster.leader()::handOver);
-    parts.started(opened.git::close);
-    parts.started(opened.mirror::close);
+
     parts.started(opened.datacenters::close);
     cluster.start(opened.catalog);
+    cluster.renewWith(opened.sessions);
+    opened.sessions.start();
+    parts.started(() -> ShutdownStack.await(opened.sessions.stop()));
     AccessConfig.Acl acl = config.access().acl();
     if (acl.enabled() && !acl.initialManagement().isEmpty()) {
       LeaderTask token =
@@ -267,13 +252,8 @@ final class ServerBackend implements AgentBackend {
   }
 
   @Override
-  public Renewals renewals(Vertx vertx) throws IOException {
-    SessionKeeper sessions = new SessionKeeper(Scheduler.SYSTEM, catalog, leadership);
-    cluster.renewWith(sessions);
-    sessions.start();
-    parts.started(() -> ShutdownStack.await(sessions.stop()));
-    return new SessionRenewals(
-        cluster.leader(), catalog, sessions, new LeaderRetry(Scheduler.SYSTEM));
+  public Renewals renewals() {
+    return renewals;
   }
 
   @Override
@@ -281,9 +261,6 @@ final class ServerBackend implements AgentBackend {
     metrics.add(cluster);
     metrics.add(catalog);
     metrics.add(datacenters);
-    metrics.add(git);
-    metrics.add(mirror);
-    metrics.add(notifications);
   }
 
   @Override
@@ -297,40 +274,14 @@ final class ServerBackend implements AgentBackend {
   }
 
   @Override
-  public @Nullable AutomaticSnapshots startSnapshots() throws IOException {
-    Path directory = config.get(SnapshotKeys.DIRECTORY).orElse(null);
-    if (directory == null) {
-      return null;
-    }
-    AutomaticSnapshots snapshots =
-        new AutomaticSnapshots(
-            config.get(SnapshotKeys.EVERY),
-            config.get(SnapshotKeys.KEEP),
-            directory,
-            catalog,
-            () -> new AutomaticSnapshots.Cluster(peers.cluster(), peers.voters()),
-            System::currentTimeMillis);
-    parts.started(snapshots::close);
-    snapshots.start();
-    return snapshots;
-  }
-
-  @Override
-  public GitSync git() {
-    return git;
-  }
-
-  @Override
-  public Notifications notifications() {
-    return notifications;
+  public Feature.Server server() {
+    return new Feature.Server(leadership, () -> firstReachable);
   }
 
   @Override
   public void use(FollowedValues keys) {
-    mirror.use(keys.get(MirrorKeys.SETTINGS).only());
-    git.use(keys.get(GitKeys.SOURCES).all());
+
     datacenters.declare(keys.get(DatacenterKeys.DECLARED).all());
-    notifications.use(keys.get(NotifyKeys.SETTINGS).only());
   }
 
   /** A server registers itself as a service, so that clients find it through DNS. */

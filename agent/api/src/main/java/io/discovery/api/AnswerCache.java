@@ -1,6 +1,8 @@
 package io.discovery.api;
 
 import io.discovery.acl.Permissions;
+import io.discovery.api.http.HttpLimits;
+import io.discovery.api.http.ResponseContent;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;

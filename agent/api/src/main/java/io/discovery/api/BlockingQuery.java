@@ -1,5 +1,8 @@
 package io.discovery.api;
 
+import io.discovery.api.http.CatalogRead;
+import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.ReadOptions;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.Topic;

@@ -3,6 +3,14 @@ package io.discovery.api;
 import io.discovery.acl.Grant;
 import io.discovery.acl.Permissions;
 import io.discovery.acl.Requirement;
+import io.discovery.api.http.CatalogRead;
+import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpLimits;
+import io.discovery.api.http.HttpProblem;
+import io.discovery.api.http.ReadOptions;
+import io.discovery.api.http.Request;
+import io.discovery.api.http.ResponseContent;
+import io.discovery.api.http.ResponseWriter;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.FilteredState;
@@ -11,7 +19,6 @@ import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -22,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  * change of the data (blocking queries). Belongs to one event loop.
  */
 final class CatalogReadHandler {
-  static final String NO_LEADER = "No cluster leader";
 
   private final CatalogAccess catalog;
   private final Context loop;
@@ -63,7 +69,7 @@ final class CatalogReadHandler {
    * confirmed first, answers later, and runs {@code fallback} if the cached answer is not valid
    * then. Returns false if the request has no valid cached answer; the caller must then answer it.
    */
-  boolean serveCached(HttpExchange exchange, HttpExchange.Step fallback) {
+  boolean serveCached(HttpExchange exchange, Runnable fallback) {
     EncodedAnswer answer = cache.find(exchange.request().uri(), exchange.grant().permitted());
     if (answer == null) {
       return false;
@@ -120,7 +126,7 @@ final class CatalogReadHandler {
    * Answers the read once the published state is as new as the client requires and, for a blocking
    * query, once the index exceeds the client's.
    */
-  void serve(HttpExchange exchange, CatalogRead read) throws IOException {
+  void serve(HttpExchange exchange, CatalogRead read) {
     ReadOptions options = ReadOptions.of(exchange.query());
     authorize(exchange, read);
     if (exchange.isConfirmed() || isCurrent(options.consistency())) {
@@ -131,8 +137,7 @@ final class CatalogReadHandler {
     }
   }
 
-  private void serve(HttpExchange exchange, CatalogRead read, ReadOptions options)
-      throws IOException {
+  private void serve(HttpExchange exchange, CatalogRead read, ReadOptions options) {
     if (catalog.published(read.topics()) == null) {
       exchange.after(
           catalog.fetch(read.topics()),
@@ -161,8 +166,7 @@ final class CatalogReadHandler {
   }
 
   private void answerOrBlock(
-      HttpExchange exchange, CatalogRead read, ReadOptions options, boolean cached)
-      throws IOException {
+      HttpExchange exchange, CatalogRead read, ReadOptions options, boolean cached) {
     PublishedState published = published(read);
     if (options.index() > 0 && read.index(published.snapshot()) <= options.index()) {
       requireAnswerable(published, options);
@@ -189,8 +193,7 @@ final class CatalogReadHandler {
    *
    * @param cached whether the data was on this agent before the client asked for it
    */
-  void answer(HttpExchange exchange, CatalogRead read, ReadOptions options, boolean cached)
-      throws IOException {
+  void answer(HttpExchange exchange, CatalogRead read, ReadOptions options, boolean cached) {
     PublishedState published = published(read);
     requireAnswerable(published, options);
     authorize(exchange, read);
@@ -228,8 +231,7 @@ final class CatalogReadHandler {
       long age = catalog.ageMillis().orElseGet(catalog::lastContactMillis);
       ResponseWriter.describeCached(request.response(), cached, age);
     }
-    Future<Void> received =
-        ResponseWriter.send(request, answer, published, catalog.lastContactMillis());
+    Future<Void> received = answer.send(request, published, catalog.lastContactMillis());
     if (size > HttpLimits.UNCOUNTED_ANSWER) {
       bytesInFlight += size;
       received.onComplete(ignored -> bytesInFlight -= size);
@@ -237,15 +239,14 @@ final class CatalogReadHandler {
   }
 
   private static EncodedAnswer encode(
-      HttpExchange exchange, CatalogRead read, ReadOptions options, PublishedState published)
-      throws IOException {
+      HttpExchange exchange, CatalogRead read, ReadOptions options, PublishedState published) {
     Permissions permissions = exchange.grant().effective();
     List<Requirement> unfiltered = read.unfiltered(keyList(exchange));
     FilteredState visible =
         permissions.allowsAll(unfiltered)
             ? new FilteredState(published.snapshot(), false)
             : read.visible(published.snapshot(), permissions);
-    ResponseContent content = read.body().of(visible.snapshot(), new JsonText(options.pretty()));
+    ResponseContent content = read.content(visible.snapshot(), options.pretty());
     return new EncodedAnswer(
         content,
         read.index(published.snapshot()),
@@ -259,7 +260,7 @@ final class CatalogReadHandler {
 
   private void requireAnswerable(PublishedState published, ReadOptions options) {
     if (!mayAnswer(published, options.consistency())) {
-      throw new HttpProblem(500, NO_LEADER);
+      throw HttpProblem.noLeader();
     }
   }
 

@@ -1,5 +1,7 @@
 package io.discovery.api;
 
+import io.discovery.api.http.ClientConnection;
+import io.discovery.api.http.HttpLimits;
 import io.discovery.backend.access.AccessControl;
 import io.discovery.os.ConnectionLimit;
 import io.discovery.os.ConnectionLimit.Use;

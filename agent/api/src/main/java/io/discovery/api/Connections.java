@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import io.discovery.api.http.HttpLimits;
 import io.discovery.os.AcceptLimit;
 import io.discovery.os.ConnectionLimit;
 import io.discovery.os.RefusalLog;

@@ -1,5 +1,9 @@
 package io.discovery.api;
 
+import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpProblem;
+import io.discovery.api.http.Route;
+import io.discovery.api.parts.AgentInfo;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
@@ -20,20 +24,19 @@ final class DefinitionsWait {
    * Lets a route of the agent wait for the files. If they are overdue, only the routes that would
    * answer with too little are refused, so that an operator can still inspect and stop the agent.
    */
-  Route.Handler around(String method, String pattern, Route.Handler handler) {
-    if (!pattern.startsWith("/v1/agent/")) {
-      return handler;
+  void run(Route row, HttpExchange exchange, Route.Handler handler) {
+    if (info.definitionsLoaded() || !row.pattern().startsWith("/v1/agent/")) {
+      handler.handle(exchange);
+      return;
     }
-    boolean lists = LISTS.matcher(method + " " + pattern).matches();
-    return exchange ->
-        exchange.afterPaused(
-            over,
-            _ -> {
-              if (lists && !info.definitionsLoaded()) {
-                throw new HttpProblem(
-                    503, "the agent is still reading its definition files; retry");
-              }
-              handler.handle(exchange);
-            });
+    exchange.afterPaused(
+        over,
+        _ -> {
+          if (!info.definitionsLoaded()
+              && LISTS.matcher(row.method() + " " + row.pattern()).matches()) {
+            throw new HttpProblem(503, "the agent is still reading its definition files; retry");
+          }
+          handler.handle(exchange);
+        });
   }
 }

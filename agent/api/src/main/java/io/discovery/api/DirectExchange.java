@@ -1,6 +1,10 @@
 package io.discovery.api;
 
 import io.discovery.acl.Caller;
+import io.discovery.api.http.ClientConnection;
+import io.discovery.api.http.Request;
+import io.discovery.api.http.RequestLog;
+import io.discovery.api.http.Response;
 import io.discovery.checks.CheckRunners;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

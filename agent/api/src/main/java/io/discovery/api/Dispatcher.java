@@ -1,9 +1,24 @@
 package io.discovery.api;
 
+import io.discovery.api.http.Authentication;
+import io.discovery.api.http.BodyProblems;
+import io.discovery.api.http.BrowserGuard;
+import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpProblem;
+import io.discovery.api.http.NearSort;
+import io.discovery.api.http.PercentEncoding;
+import io.discovery.api.http.Query;
+import io.discovery.api.http.Request;
+import io.discovery.api.http.RequestBodies;
+import io.discovery.api.http.ResponseContent;
+import io.discovery.api.http.Route;
+import io.discovery.api.parts.AgentParts;
+import io.discovery.api.parts.NodeCoordinates;
+import io.discovery.backend.access.AccessControl;
 import io.vertx.core.Context;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
-import java.io.IOException;
+import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +35,11 @@ final class Dispatcher {
 
   private static final String GET = "GET";
 
-  private final String datacenter;
+  private final AgentParts agent;
   private final RouteMatcher table;
   private final CatalogReadHandler reads;
-  private final NodeCoordinates coordinates;
-  private final String node;
-  private final @Nullable RequestForwarding forwarding;
+  private final DefinitionsWait definitions;
+  private final RequestForwarding forwarding;
   private final OtherDatacenters others;
   private final Connections connections;
   private final HttpCounters counters;
@@ -34,35 +48,26 @@ final class Dispatcher {
   private final RouteGuard routeGuard;
   private final RequestBodies bodies = new RequestBodies();
 
-  /**
-   * @param coordinates network coordinates of the nodes
-   * @param node name of this agent's node
-   * @param forwarding forwards requests that this agent cannot answer; null if it can answer all
-   */
   Dispatcher(
-      String datacenter,
+      AgentParts agent,
       RouteMatcher table,
-      CatalogReadHandler reads,
-      NodeCoordinates coordinates,
-      String node,
-      @Nullable RequestForwarding forwarding,
-      OtherDatacenters others,
       Connections connections,
       HttpCounters counters,
-      Context loop,
-      Authentication authentication) {
-    this.authentication = authentication;
-    this.routeGuard = new RouteGuard(authentication);
-    this.datacenter = datacenter;
+      Context loop) {
+    this.agent = agent;
     this.table = table;
-    this.reads = reads;
-    this.coordinates = coordinates;
-    this.node = node;
-    this.forwarding = forwarding;
-    this.others = others;
     this.connections = connections;
     this.counters = counters;
     this.loop = loop;
+    AccessControl access = agent.backend().access();
+    authentication =
+        new Authentication(
+            access, new BrowserGuard(access, agent.settings().hostNames()), agent.node());
+    routeGuard = new RouteGuard(authentication);
+    reads = new CatalogReadHandler(agent.catalog(), loop, new Random());
+    definitions = new DefinitionsWait(agent.info());
+    forwarding = new RequestForwarding(agent);
+    others = new OtherDatacenters(agent, forwarding, loop);
   }
 
   /** Answers a request of a client of this agent. */
@@ -120,7 +125,7 @@ final class Dispatcher {
     return arrived;
   }
 
-  private void route(Request request, HttpExchange bare) throws IOException {
+  private void route(Request request, HttpExchange bare) {
     String raw = request.path();
     String path = raw == null ? "" : PercentEncoding.decodePath(raw);
     if (!PercentEncoding.isPrintable(path)) {
@@ -147,7 +152,7 @@ final class Dispatcher {
     exchange.guarded(() -> admit(row, exchange));
   }
 
-  private void admit(Route row, HttpExchange exchange) throws IOException {
+  private void admit(Route row, HttpExchange exchange) {
     String other = others.target(row, exchange);
     if (other == null) {
       routeGuard.admit(row, exchange, () -> perform(row, exchange));
@@ -156,14 +161,14 @@ final class Dispatcher {
     }
   }
 
-  private void perform(Route row, HttpExchange exchange) throws IOException {
+  private void perform(Route row, HttpExchange exchange) {
     if (exchange.request().isFromRemoteAgent() && row.scope() != Route.Scope.ANY_AGENT) {
       throw new HttpProblem(
           403,
           "request refused: it cannot be forwarded to another node; send it directly to the agent"
               + " of that node");
     }
-    if (forwarding != null && forwarding.mustForward(row, exchange)) {
+    if (forwarding.mustForward(row, exchange)) {
       forwarding.serve(row, exchange);
       return;
     }
@@ -171,13 +176,13 @@ final class Dispatcher {
       case Route.Action.Absent absent -> throw new HttpProblem(absent.status(), absent.why());
       case Route.Action.Read read -> {
         checkScope(row.scope(), exchange);
-        exchange.setListFilter(ListFilter.of(exchange.query(), row.elements()));
+        exchange.useFilterOf(row);
         withNearSort(exchange, () -> reads.serve(exchange, read.reading().of(exchange)));
       }
       case Route.Action.Call call -> {
         checkScope(row.scope(), exchange);
-        exchange.setListFilter(ListFilter.of(exchange.query(), row.elements()));
-        call.handler().handle(exchange);
+        exchange.useFilterOf(row);
+        definitions.run(row, exchange, call.handler());
       }
     }
   }
@@ -185,17 +190,17 @@ final class Dispatcher {
   /**
    * Runs the step. If the client sorts by {@code near}, obtains the coordinates of the nodes first.
    */
-  private void withNearSort(HttpExchange exchange, HttpExchange.Step then) throws IOException {
+  private void withNearSort(HttpExchange exchange, Runnable then) {
     String near = exchange.query().text("near");
     if (near.isEmpty()) {
       then.run();
       return;
     }
     String origin = exchange.request().originNode();
-    String from = near.equals(NearSort.AGENT) ? (origin == null ? node : origin) : near;
+    String from = near.equals(NearSort.AGENT) ? (origin == null ? agent.node() : origin) : near;
     exchange.after(
         // Without gossip the coordinates are unknown: the list is answered in its usual order.
-        coordinates.known().exceptionally(_ -> new TreeMap<>()),
+        new NodeCoordinates(agent).known().exceptionally(_ -> new TreeMap<>()),
         known -> {
           exchange.setNearSort(new NearSort(from, known));
           then.run();
@@ -210,19 +215,7 @@ final class Dispatcher {
       throw HttpProblem.bad(NO_NAMESPACES);
     }
     if (scope.ofDatacenter()) {
-      requireDatacenter(query.text("dc"), datacenter);
-    }
-  }
-
-  /** Refuses any datacenter but this one. */
-  static void requireDatacenter(String requested, String ours) {
-    if (!requested.isEmpty() && !requested.equalsIgnoreCase(ours)) {
-      throw HttpProblem.bad(
-          "No path to datacenter \""
-              + requested
-              + "\": write \""
-              + ours
-              + "\" or none; another datacenter must be known, and named by ?dc=");
+      BodyProblems.requireDatacenter(query.text("dc"), agent.datacenter());
     }
   }
 

@@ -2,9 +2,20 @@ package io.discovery.api;
 
 import io.discovery.acl.Permissions;
 import io.discovery.acl.Requirement;
+import io.discovery.api.http.CatalogRead;
+import io.discovery.api.http.HttpDate;
+import io.discovery.api.http.ReadOptions;
+import io.discovery.api.http.Request;
+import io.discovery.api.http.Response;
+import io.discovery.api.http.ResponseContent;
+import io.discovery.api.http.ResponseWriter;
+import io.discovery.backend.PublishedState;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -72,10 +83,6 @@ final class EncodedAnswer {
     return visibleToChecked;
   }
 
-  String index() {
-    return index;
-  }
-
   ReadOptions.Consistency consistency() {
     return consistency;
   }
@@ -85,32 +92,53 @@ final class EncodedAnswer {
     return topics;
   }
 
-  CatalogRead.Part part() {
-    return part;
-  }
-
   /** Whether the snapshot still has the object that this answer was made from. */
   @SuppressWarnings("ReferenceEquality") // comparing the contents would take too long
   boolean isValidFor(Snapshot snapshot) {
     return part.in(snapshot) == source;
   }
 
-  SharedHeaders headers() {
-    return headers;
-  }
-
-  Buffer plain() {
-    return plain;
-  }
-
   /** The compressed bytes; compressed on the first request for them. */
-  Buffer gzipped() {
+  private Buffer gzipped() {
     Buffer known = gzipped;
     if (known == null) {
       known = ResponseWriter.wrapped(ResponseWriter.compressed(content.bytes()));
       gzipped = known;
     }
     return known;
+  }
+
+  /**
+   * Sends it with the headers of the state that it was made from. Completes once the client has
+   * received it or disconnected.
+   */
+  Future<Void> send(Request request, PublishedState published, long lastContactMillis) {
+    Response response = request.response();
+    if (response.isOver()) {
+      return Future.succeededFuture();
+    }
+    boolean gzip = content.bytes().length > 0 && ResponseWriter.wantsGzip(request);
+    Buffer body = gzip ? gzipped() : plain;
+    var inputs =
+        new SharedHeaders.Inputs(HttpDate.now(), published.knownLeader(), lastContactMillis, gzip);
+    MultiMap empty = response.emptyHeaders();
+    if (empty != null && headers.copyTo(empty, inputs)) {
+      response.setStatusCode(content.status());
+      return response.end(body);
+    }
+    response.putHeader(ResponseWriter.INDEX, index);
+    ResponseWriter.describe(response, published, lastContactMillis);
+    if (part == CatalogRead.Part.REGISTRY) {
+      response.putHeader(ResponseWriter.CONSISTENCY, consistency.text());
+    }
+    ResponseWriter.describe(response, content);
+    if (gzip) {
+      response.putHeader(HttpHeaders.CONTENT_ENCODING, ResponseWriter.GZIP);
+    }
+    if (empty != null) {
+      headers.sent(empty, inputs, body.length());
+    }
+    return response.end(body);
   }
 
   /** Upper bound of the memory that the answer uses, bytes. */

@@ -2,6 +2,9 @@ package io.discovery.api;
 
 import io.discovery.acl.Caller;
 import io.discovery.acl.Credential;
+import io.discovery.api.http.Request;
+import io.discovery.api.http.Response;
+import io.discovery.api.http.ResponseWriter;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.ResponsePart;

@@ -1,21 +1,41 @@
 package io.discovery.api;
 
-import io.discovery.backend.CatalogAccess;
-import io.discovery.backend.Datacenters;
-import io.discovery.backend.access.AccessControl;
+import io.discovery.api.acl.AclReads;
+import io.discovery.api.acl.AclWrites;
+import io.discovery.api.agent.AgentCheckEndpoints;
+import io.discovery.api.agent.AgentEndpoints;
+import io.discovery.api.agent.AgentMetricsEndpoint;
+import io.discovery.api.agent.AgentServiceEndpoints;
+import io.discovery.api.agent.AgentTokenEndpoint;
+import io.discovery.api.agent.ClusterSummaryEndpoint;
+import io.discovery.api.agent.InterventionEndpoints;
+import io.discovery.api.agent.MembershipEndpoints;
+import io.discovery.api.agent.MonitorEndpoint;
+import io.discovery.api.agent.PuppetRunEndpoint;
+import io.discovery.api.agent.WhyEndpoint;
+import io.discovery.api.catalog.CatalogListEndpoints;
+import io.discovery.api.catalog.CatalogWrites;
+import io.discovery.api.catalog.HealthEndpoints;
+import io.discovery.api.catalog.KvEndpoints;
+import io.discovery.api.catalog.SessionEndpoints;
+import io.discovery.api.catalog.TransactionEndpoint;
+import io.discovery.api.cluster.AutopilotEndpoints;
+import io.discovery.api.cluster.CoordinateEndpoints;
+import io.discovery.api.cluster.DatacenterEndpoints;
+import io.discovery.api.cluster.EventEndpoints;
+import io.discovery.api.cluster.KeyringEndpoint;
+import io.discovery.api.cluster.OperatorEndpoints;
+import io.discovery.api.cluster.StatusEndpoints;
+import io.discovery.api.http.Endpoints;
+import io.discovery.api.http.HttpLimits;
+import io.discovery.api.http.Route;
+import io.discovery.api.http.Routes;
+import io.discovery.api.parts.AgentParts;
+import io.discovery.api.parts.Feature;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
-import io.discovery.backend.sessions.Renewals;
-import io.discovery.git.GitSync;
-import io.discovery.local.LocalAgent;
-import io.discovery.local.why.ServiceExplainer;
-import io.discovery.notify.Notifications;
-import io.discovery.serf.Gossip;
-import io.discovery.snapshots.AutomaticSnapshots;
-import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
-import io.discovery.telemetry.metrics.MetricsCollector;
 import io.discovery.tls.Tls;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -25,17 +45,13 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -48,21 +64,16 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
   /** Connections that the kernel queues until the agent accepts them. */
   private static final int BACKLOG = 1024;
 
-  /** Delay of the first recording, ms, so that it does not slow down the start. */
-  private static final long RECORD_AFTER_MILLIS = 10_000;
-
   /** Most connections of one address to the read-only port: forty browsers behind one proxy. */
   private static final int READ_ONLY_CONNECTIONS = 240;
 
   private final Context loop;
-  private final Dependencies dependencies;
+  private final AgentParts agent;
   private final RouteMatcher table;
   private final Dispatcher dispatcher;
   private final Connections connections;
   private final HttpCounters counters = new HttpCounters();
   private final List<HttpServer> servers = new ArrayList<>();
-  private @Nullable HistoryRecorder recorder;
-  private volatile MetricValues.@Nullable Source dns;
 
   /**
    * What answers on a port.
@@ -76,49 +87,13 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
       Handler<HttpServerRequest> handler) {}
 
   /**
-   * The components that the API shows and controls.
-   *
-   * @param datacenter datacenter of this agent
-   * @param shortestTtl shortest TTL of a session
-   * @param scriptChecks whether checks that are registered over HTTP may run programs
-   * @param forwarder answers requests that this agent cannot; null if it has the whole catalog
-   * @param agents answers requests that only the agent of another node can
-   * @param snapshots the snapshots that this server takes automatically; null if it takes none
-   * @param hostNames names under which clients reach this agent, in lower case; {@code *.} stands
-   *     for a whole domain
-   */
-  public record Dependencies(
-      String datacenter,
-      CatalogAccess catalog,
-      Datacenters datacenters,
-      LocalAgent local,
-      AgentInfo info,
-      Lifecycle lifecycle,
-      ServiceExplainer explainer,
-      MemberView members,
-      ServerView servers,
-      Gossip gossip,
-      Renewals renewals,
-      Duration shortestTtl,
-      boolean scriptChecks,
-      @Nullable RequestForwarder forwarder,
-      RequestForwarder agents,
-      @Nullable AutomaticSnapshots snapshots,
-      @Nullable GitSync git,
-      @Nullable Notifications notifications,
-      Path puppetState,
-      MetricsCollector metrics,
-      AccessControl access,
-      Set<String> hostNames,
-      PageSettings page) {}
-
-  /**
    * Creates the server; it does not listen yet.
    *
    * @param connectionsPerClient most connections of one client address
    */
-  public HttpApi(Vertx vertx, Dependencies dependencies, int connectionsPerClient) {
-    this(vertx, dependencies, System::nanoTime, HttpLimits.SWEEP, connectionsPerClient);
+  public HttpApi(
+      Vertx vertx, AgentParts agent, List<Feature.Running> features, int connectionsPerClient) {
+    this(vertx, agent, features, System::nanoTime, HttpLimits.SWEEP, connectionsPerClient);
   }
 
   /**
@@ -129,37 +104,64 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
    */
   HttpApi(
       Vertx vertx,
-      Dependencies dependencies,
+      AgentParts agent,
+      List<Feature.Running> features,
       LongSupplier clock,
       Duration sweep,
       int connectionsPerClient) {
-    ContextInternal context = ((VertxInternal) vertx).createEventLoopContext();
-    this.loop = context;
-    this.connections = new Connections(context, clock, sweep, connectionsPerClient, counters);
-    CatalogReadHandler reads =
-        new CatalogReadHandler(dependencies.catalog(), context, new Random());
-    this.dependencies = dependencies;
-    this.table = new RouteMatcher(Routes.table(dependencies, this::recorder));
-    RequestForwarder forwarder = dependencies.forwarder();
-    String node = dependencies.info().identity().nodeName();
-    RequestForwarding forwarding =
-        forwarder == null ? null : new RequestForwarding(forwarder, dependencies.catalog(), node);
-    this.dispatcher =
-        new Dispatcher(
-            dependencies.datacenter(),
-            table,
-            reads,
-            new NodeCoordinates(dependencies.gossip(), dependencies.catalog()),
-            node,
-            forwarding,
-            new OtherDatacenters(dependencies, context),
-            connections,
-            counters,
-            context,
-            new Authentication(
-                dependencies.access(),
-                new BrowserGuard(dependencies.access(), dependencies.hostNames()),
-                node));
+    // The public API gives a context of its own only to a verticle, and deploys that later.
+    loop = ((VertxInternal) vertx).createEventLoopContext();
+    this.agent = agent;
+    connections = new Connections(loop, clock, sweep, connectionsPerClient, counters);
+    table = new RouteMatcher(routes(agent, features));
+    dispatcher = new Dispatcher(agent, table, connections, counters, loop);
+  }
+
+  /** The table of all routes. */
+  public static List<Route> routes(AgentParts agent, List<Feature.Running> features) {
+    CatalogWrites writes = new CatalogWrites(agent);
+    List<Endpoints> groups =
+        new ArrayList<>(
+            List.of(
+                new StatusEndpoints(agent),
+                new AgentEndpoints(agent),
+                new ClusterSummaryEndpoint(agent, System.nanoTime()),
+                new AgentMetricsEndpoint(agent.metrics()),
+                new MonitorEndpoint(),
+                new AgentTokenEndpoint(),
+                new MembershipEndpoints(agent),
+                new PuppetRunEndpoint(agent),
+                new AgentServiceEndpoints(agent),
+                new AgentCheckEndpoints(agent),
+                new InterventionEndpoints(agent.local()),
+                new WhyEndpoint(agent, features),
+                new CatalogListEndpoints(agent.datacenter()),
+                writes,
+                new HealthEndpoints(agent.datacenter()),
+                new KvEndpoints(agent.catalog()),
+                new TransactionEndpoint(writes, agent.datacenter()),
+                new SessionEndpoints(agent),
+                new OperatorEndpoints(agent),
+                new AutopilotEndpoints(agent),
+                new DatacenterEndpoints(agent),
+                new KeyringEndpoint(agent),
+                new EventEndpoints(agent.gossip()),
+                new CoordinateEndpoints(agent),
+                new AclReads(agent.catalog()),
+                new AclWrites(agent.catalog()),
+                new AbsentEndpoints()));
+    groups.addAll(features);
+    return Routes.of(groups);
+  }
+
+  /** The event loop on which all handlers run. */
+  public Context loop() {
+    return loop;
+  }
+
+  /** Number of GET requests so far. On {@link #loop}. */
+  public long reads() {
+    return counters.reads();
   }
 
   /**
@@ -179,8 +181,7 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
   public Future<List<SocketAddress>> startReadOnly(List<SocketAddress> addresses) {
     Connections own =
         new Connections(loop, System::nanoTime, HttpLimits.SWEEP, READ_ONLY_CONNECTIONS, counters);
-    ReadOnlyListener listener =
-        new ReadOnlyListener(table, dispatcher, own, counters, dependencies);
+    ReadOnlyListener listener = new ReadOnlyListener(table, dispatcher, own, counters, agent);
     return listen(addresses, new Port("ui", null, own, listener::handle));
   }
 
@@ -188,39 +189,6 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
     Promise<List<SocketAddress>> started = Promise.promise();
     loop.runOnContext(ignored -> bindNext(addresses, port, new ArrayList<>(), started));
     return started.future();
-  }
-
-  /**
-   * Records the activity of this server and the changes of health, beginning a few seconds from
-   * now. Any thread.
-   *
-   * @param dnsMetrics null if DNS is off
-   */
-  public void startRecording(MetricValues.@Nullable Source dnsMetrics) {
-    dns = dnsMetrics;
-    loop.runOnContext(_ -> loop.owner().setTimer(RECORD_AFTER_MILLIS, _ -> recorder().start(loop)));
-  }
-
-  private HistoryRecorder recorder() {
-    if (recorder == null) {
-      recorder =
-          new HistoryRecorder(
-              dependencies.catalog(), System::currentTimeMillis, counters::reads, this::dnsAnswers);
-    }
-    return recorder;
-  }
-
-  private long dnsAnswers() {
-    MetricValues values = new MetricValues();
-    MetricValues.Source source = dns;
-    if (source != null) {
-      source.collect(values);
-    }
-    long sum = 0;
-    for (MetricValues.Value each : values.of(Metric.DNS_ANSWERS)) {
-      sum += (long) each.value();
-    }
-    return sum;
   }
 
   private void bindNext(

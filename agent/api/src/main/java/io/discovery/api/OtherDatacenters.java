@@ -3,6 +3,16 @@ package io.discovery.api;
 import io.discovery.acl.Caller;
 import io.discovery.acl.Permissions;
 import io.discovery.acl.Requirement;
+import io.discovery.api.catalog.CatalogListEndpoints;
+import io.discovery.api.catalog.HealthEndpoints;
+import io.discovery.api.http.Authentication;
+import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpProblem;
+import io.discovery.api.http.Query;
+import io.discovery.api.http.Request;
+import io.discovery.api.http.Route;
+import io.discovery.api.http.Routes;
+import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.AclRule;
@@ -11,13 +21,10 @@ import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.datacenters.ServerDatacenters;
 import io.vertx.core.Context;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,25 +39,15 @@ final class OtherDatacenters {
   private record Copy(
       CatalogAccess catalog, CatalogReadHandler reads, Map<String, Route.Reading> byPattern) {}
 
-  private final HttpApi.Dependencies of;
+  private final AgentParts of;
   private final RequestForwarding forwarding;
   private final Context loop;
   private final Map<String, Copy> copies = new HashMap<>();
 
-  OtherDatacenters(HttpApi.Dependencies of, Context loop) {
+  OtherDatacenters(AgentParts of, RequestForwarding forwarding, Context loop) {
     this.of = of;
+    this.forwarding = forwarding;
     this.loop = loop;
-    RequestForwarder servers = of.forwarder();
-    forwarding =
-        new RequestForwarding(
-            servers != null
-                ? servers
-                : _ ->
-                    CompletableFuture.failedFuture(
-                        new IllegalStateException(
-                            "only a client agent forwards requests to a server")),
-            of.catalog(),
-            of.info().identity().nodeName());
   }
 
   /**
@@ -94,8 +91,7 @@ final class OtherDatacenters {
       HttpExchange exchange,
       String datacenter,
       RouteGuard guard,
-      Authentication authentication)
-      throws IOException {
+      Authentication authentication) {
     Copy copy = mayUseCopy(exchange) ? copy(datacenter) : null;
     Route.Reading reading =
         copy == null || !row.method().equals("GET") ? null : copy.byPattern().get(row.pattern());
@@ -104,7 +100,7 @@ final class OtherDatacenters {
           row,
           exchange,
           () -> {
-            exchange.setListFilter(ListFilter.of(exchange.query(), row.elements()));
+            exchange.useFilterOf(row);
             copy.reads().serve(exchange, reading.of(exchange));
           });
       return;
@@ -130,21 +126,15 @@ final class OtherDatacenters {
       return catalog == null ? null : known;
     }
     copies.keySet().removeIf(each -> of.datacenters().reach(each) == null);
-    CatalogListEndpoints list = new CatalogListEndpoints(datacenter);
-    HealthEndpoints health = new HealthEndpoints(datacenter);
-    Copy made =
-        new Copy(
-            catalog,
-            new CatalogReadHandler(catalog, loop, new Random()),
-            Map.of(
-                "/v1/catalog/nodes", list::nodes,
-                "/v1/catalog/services", list::services,
-                "/v1/catalog/service/", list::service,
-                "/v1/catalog/node/", list::node,
-                "/v1/catalog/node-services/", list::nodeServices,
-                "/v1/health/node/", health::node,
-                "/v1/health/checks/", health::checks,
-                "/v1/health/service/", health::service));
+    Map<String, Route.Reading> byPattern = new HashMap<>();
+    for (Route row :
+        Routes.of(List.of(new CatalogListEndpoints(datacenter), new HealthEndpoints(datacenter)))) {
+      // A copy has single services and nodes, never all checks.
+      if (row.action() instanceof Route.Action.Read read && !row.pattern().endsWith("/state/")) {
+        byPattern.put(row.pattern(), read.reading());
+      }
+    }
+    Copy made = new Copy(catalog, new CatalogReadHandler(catalog, loop, new Random()), byPattern);
     copies.put(datacenter, made);
     return made;
   }
@@ -152,12 +142,7 @@ final class OtherDatacenters {
   private void forward(Route row, HttpExchange exchange, String datacenter) {
     String secret = Authentication.clientSecret(exchange);
     if (!(of.datacenters() instanceof ServerDatacenters server)) {
-      forwarding.serve(
-          row,
-          exchange,
-          Objects.requireNonNull(of.forwarder()),
-          exchange.request().caller(),
-          secret);
+      forwarding.serve(row, exchange, forwarding.servers(), exchange.request().caller(), secret);
       return;
     }
     RequestForwarder other = server.forwarder(datacenter);

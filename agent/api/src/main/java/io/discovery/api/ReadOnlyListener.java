@@ -1,6 +1,15 @@
 package io.discovery.api;
 
 import io.discovery.acl.Caller;
+import io.discovery.api.http.BrowserGuard;
+import io.discovery.api.http.ClientConnection;
+import io.discovery.api.http.HttpProblem;
+import io.discovery.api.http.PercentEncoding;
+import io.discovery.api.http.Query;
+import io.discovery.api.http.Request;
+import io.discovery.api.http.ResponseContent;
+import io.discovery.api.http.ResponseWriter;
+import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.access.AccessControl;
 import io.discovery.document.LogText;
 import io.netty.channel.Channel;
@@ -17,11 +26,11 @@ import java.util.Set;
  * These limits hold whatever the mode of access control and the client's token. Belongs to one
  * event loop.
  */
-final class ReadOnlyListener {
+public final class ReadOnlyListener {
   private static final String KEYS = "/v1/kv/";
 
   /** Patterns of routes. A new route is closed here until it is added. */
-  static final Set<String> OPEN =
+  public static final Set<String> OPEN =
       Set.of(
           "/",
           "/ui/",
@@ -44,7 +53,7 @@ final class ReadOnlyListener {
           "/v1/status/leader");
 
   /** Routes whose answers contain values of keys, or may quote them in an error. */
-  static final Set<String> WITH_VALUES = Set.of(KEYS, "/v1/git/history/", "/v1/git/status");
+  public static final Set<String> WITH_VALUES = Set.of(KEYS, "/v1/git/history/", "/v1/git/status");
 
   /** Characters of a header that are repeated to the client: a DNS name with a port. */
   private static final int MAX_SHOWN = 260;
@@ -65,14 +74,14 @@ final class ReadOnlyListener {
       Dispatcher dispatcher,
       Connections connections,
       HttpCounters counters,
-      HttpApi.Dependencies of) {
+      AgentParts of) {
     this.table = table;
     this.dispatcher = dispatcher;
     this.connections = connections;
     this.counters = counters;
-    access = of.access();
-    browsers = new BrowserGuard(access, of.hostNames());
-    showValues = of.page().showValues();
+    access = of.backend().access();
+    browsers = new BrowserGuard(access, of.settings().hostNames());
+    showValues = of.settings().page().showValues();
   }
 
   void handle(HttpServerRequest request) {

@@ -1,14 +1,23 @@
 package io.discovery.api;
 
 import io.discovery.acl.Caller;
-import io.discovery.backend.CatalogAccess;
+import io.discovery.api.http.Authentication;
+import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpLimits;
+import io.discovery.api.http.HttpProblem;
+import io.discovery.api.http.Permission;
+import io.discovery.api.http.ReadOptions;
+import io.discovery.api.http.Request;
+import io.discovery.api.http.Response;
+import io.discovery.api.http.ResponseWriter;
+import io.discovery.api.http.Route;
+import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.access.AccessControl;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.forwarding.ResponsePart;
 import io.vertx.core.Future;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -22,43 +31,28 @@ import java.util.stream.Stream;
 final class RequestForwarding {
   /** Headers that can influence the answer; all others concern only the client and this agent. */
   private static final List<String> HEADERS =
-      Stream.concat(
-              Stream.of(
-                  "Accept",
-                  "Accept-Encoding",
-                  "Cache-Control",
-                  "Content-Type",
-                  "X-Consul-Namespace"),
-              WebhookSecret.HEADERS.stream())
-          .toList();
+      List.of("Accept", "Accept-Encoding", "Cache-Control", "Content-Type", "X-Consul-Namespace");
 
   private static final byte[] NOTHING = {};
 
-  private final RequestForwarder forwarder;
-  private final CatalogAccess catalog;
-  private final String node;
+  private final AgentParts agent;
 
   /** Bytes that the clients have not received yet. */
   private long bytesInFlight;
 
-  /**
-   * @param catalog the part of the catalog that this agent caches
-   * @param node name of this agent's node
-   */
-  RequestForwarding(RequestForwarder forwarder, CatalogAccess catalog, String node) {
-    this.forwarder = forwarder;
-    this.catalog = catalog;
-    this.node = node;
+  RequestForwarding(AgentParts agent) {
+    this.agent = agent;
   }
 
   /**
    * Whether this agent cannot answer the request; refuses requests that are invalid on any agent.
    */
-  boolean mustForward(Route row, HttpExchange exchange) throws IOException {
+  boolean mustForward(Route row, HttpExchange exchange) {
     return switch (row.scope()) {
       case AGENT, AGENT_OBJECTS, ANY_AGENT, CLUSTER_BY_COMMANDS -> false;
       case CLUSTER, CLUSTER_OBJECTS ->
-          !(row.action() instanceof Route.Action.Read read && isCached(read, exchange));
+          agent.backend().serverForwarder() != null
+              && !(row.action() instanceof Route.Action.Read read && isCached(read, exchange));
     };
   }
 
@@ -72,7 +66,7 @@ final class RequestForwarding {
       return false;
     }
     return switch (ReadOptions.of(exchange.query()).consistency()) {
-      case STALE, CACHED -> catalog.canHold(read.reading().of(exchange).topics());
+      case STALE, CACHED -> agent.catalog().canHold(read.reading().of(exchange).topics());
       case LEADER, CONSISTENT -> false;
     };
   }
@@ -83,7 +77,12 @@ final class RequestForwarding {
     serve(
         row,
         exchange,
-        new Destination(forwarder, exchange.request().caller(), exchange.secret(), ofAgent));
+        new Destination(servers(), exchange.request().caller(), exchange.secret(), ofAgent));
+  }
+
+  /** The servers of this client agent. */
+  RequestForwarder servers() {
+    return Objects.requireNonNull(agent.backend().serverForwarder());
   }
 
   /** Forwards a request for another datacenter, as that caller and with that token. */
@@ -103,16 +102,16 @@ final class RequestForwarding {
           row.permission() == Permission.KEY_WRITE || row.permission() == Permission.TRANSACTION
               ? HttpLimits.KV_BODY
               : HttpLimits.BODY;
-      exchange.body(limit, body -> ask(exchange, body, to));
+      exchange.body(limit, body -> ask(row, exchange, body, to));
     } else {
-      ask(exchange, NOTHING, to);
+      ask(row, exchange, NOTHING, to);
     }
   }
 
-  private void ask(HttpExchange exchange, byte[] body, Destination to) {
+  private void ask(Route row, HttpExchange exchange, byte[] body, Destination to) {
     Request request = exchange.request();
     List<ForwardedRequest.Header> headers = new ArrayList<>();
-    for (String name : HEADERS) {
+    for (String name : Stream.concat(HEADERS.stream(), row.headers().stream()).toList()) {
       String value = request.getHeader(name);
       if (value != null) {
         headers.add(new ForwardedRequest.Header(name, value));
@@ -133,7 +132,7 @@ final class RequestForwarding {
                     request.uri(),
                     headers,
                     body,
-                    Objects.requireNonNullElse(request.originNode(), node),
+                    Objects.requireNonNullElse(request.originNode(), agent.node()),
                     "",
                     to.caller(),
                     null));

@@ -1,13 +1,16 @@
 package io.discovery.api;
 
 import io.discovery.acl.Requirement;
-import java.io.IOException;
+import io.discovery.api.catalog.HealthEndpoints;
+import io.discovery.api.http.Authentication;
+import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpProblem;
+import io.discovery.api.http.Permission;
+import io.discovery.api.http.Route;
 import java.util.List;
 
 /** Checks the permission of a route before it runs. Belongs to one event loop. */
 final class RouteGuard {
-  /** Consul's words: from them, clients conclude that they need no token. */
-  static final String NO_ACL = "ACL support disabled";
 
   private final Authentication authentication;
 
@@ -16,13 +19,13 @@ final class RouteGuard {
   }
 
   /** Runs the step if the client may use the route. */
-  void admit(Route row, HttpExchange exchange, HttpExchange.Step then) throws IOException {
+  void admit(Route row, HttpExchange exchange, Runnable then) {
     boolean ofAcls =
         row.pattern().startsWith("/v1/acl/") || row.pattern().startsWith("/v1/agent/token/");
     // Policies for certificates exist without ACLs.
     boolean ofPolicies = row.pattern().startsWith("/v1/acl/polic") && !row.method().equals("PUT");
     if (ofAcls && !ofPolicies && !authentication.access().settings().acls()) {
-      throw new HttpProblem(401, NO_ACL);
+      throw new HttpProblem(401, HttpProblem.NO_ACL);
     }
     if (row.permission() == Permission.NONE && !ofAcls) {
       then.run();

@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import io.discovery.api.http.Route;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

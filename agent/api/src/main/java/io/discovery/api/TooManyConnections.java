@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import io.discovery.api.http.HttpLimits;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

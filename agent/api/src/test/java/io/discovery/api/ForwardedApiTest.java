@@ -52,9 +52,6 @@ class ForwardedApiTest {
   @Nested
   class Sessions extends SessionEndpointsTest {}
 
-  @Nested
-  class Archives extends SnapshotEndpointsTest {}
-
   @Test
   void aSessionBelongsToTheNodeWhoseAgentReceivedTheRequest() throws Exception {
     try (RunningApi server = new RunningApi()) {

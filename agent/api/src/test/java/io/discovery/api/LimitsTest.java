@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.discovery.api.http.HttpLimits;
 import io.discovery.catalog.Command;
 import java.io.IOException;
 import java.io.InputStream;

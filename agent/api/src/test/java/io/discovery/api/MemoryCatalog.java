@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** The real catalog without a log: commands are applied at once, on the caller's thread. */
-final class MemoryCatalog implements CatalogAccess {
+public final class MemoryCatalog implements CatalogAccess {
   private volatile PublishedState published;
   private final List<RegisteredWatch> watches = new ArrayList<>();
   private CommandFailure.@Nullable Kind failing;
@@ -27,13 +27,13 @@ final class MemoryCatalog implements CatalogAccess {
    * The confirmation that reads wait for, unless they accept stale data; null if the published
    * state always counts as current.
    */
-  volatile @Nullable CompletionStage<@Nullable Void> current;
+  public volatile @Nullable CompletionStage<@Nullable Void> current;
 
   /** Time of the commands, ms; constant unless a test changes it. */
   final AtomicLong clusterTime = new AtomicLong(1_000_000);
 
   /** One permit for each registered watch: a test can wait until a query blocks. */
-  final Semaphore watched = new Semaphore(0);
+  public final Semaphore watched = new Semaphore(0);
 
   private final class RegisteredWatch implements Watch {
     private final Topic topic;
@@ -66,7 +66,7 @@ final class MemoryCatalog implements CatalogAccess {
   }
 
   /** Time since the last message of a leader, ms. */
-  volatile long lastContactMillis;
+  public volatile long lastContactMillis;
 
   @Override
   public long lastContactMillis() {
@@ -74,11 +74,11 @@ final class MemoryCatalog implements CatalogAccess {
   }
 
   /** All further commands fail with this kind. */
-  synchronized void failWith(CommandFailure.Kind kind) {
+  public synchronized void failWith(CommandFailure.Kind kind) {
     failing = kind;
   }
 
-  synchronized void lead(String leader) {
+  public synchronized void lead(String leader) {
     published = new PublishedState(published.snapshot(), published.term() + 1, leader);
   }
 

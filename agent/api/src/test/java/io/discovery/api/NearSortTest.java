@@ -2,6 +2,7 @@ package io.discovery.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.discovery.api.http.NearSort;
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Node;

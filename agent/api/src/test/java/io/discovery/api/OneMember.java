@@ -1,5 +1,7 @@
 package io.discovery.api;
 
+import io.discovery.api.model.AgentJson.MemberJson;
+import io.discovery.api.parts.MemberView;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -8,7 +10,7 @@ import java.util.TreeMap;
 /** The members of a datacenter with one server. */
 final class OneMember implements MemberView {
   @Override
-  public Member self() {
+  public MemberJson self() {
     SortedMap<String, String> tags =
         new TreeMap<>(
             Map.of(
@@ -28,18 +30,11 @@ final class OneMember implements MemberView {
             "vsn_max", "3",
             "vsn_min", "2",
             "wan_join_port", "28302"));
-    return new Member(
-        RunningApi.NODE,
-        "127.0.0.1",
-        28301,
-        tags,
-        Status.ALIVE,
-        new Versions(1, 5, 2),
-        new Versions(2, 5, 4));
+    return MemberJson.of(RunningApi.NODE, "127.0.0.1", 28301, tags, /* alive= */ true);
   }
 
   @Override
-  public List<Member> members() {
+  public List<MemberJson> members() {
     return List.of(self());
   }
 }

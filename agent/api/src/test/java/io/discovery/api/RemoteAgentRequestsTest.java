@@ -2,6 +2,8 @@ package io.discovery.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.discovery.api.json.Json;
+import io.discovery.api.model.ExplanationJson;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.LocalAgentHandler;
@@ -99,10 +101,12 @@ class RemoteAgentRequestsTest {
                     "heal it")));
     ExplanationRequest question = new ExplanationRequest("web", "", "", "");
     byte[] text =
-        ExplanationJson.write(
-                new JsonText(false), new Explanation(question, List.of(), List.of(chain)))
-            .finish();
+        Json.write(ExplanationJson.of(new Explanation(question, List.of(), List.of(chain))));
     assertEquals(
-        List.of(chain), ExplanationJson.chains(text), new String(text, StandardCharsets.UTF_8));
+        List.of(chain),
+        Json.read(text, ExplanationJson.class).instances().stream()
+            .map(ExplanationJson.Instance::parsed)
+            .toList(),
+        new String(text, StandardCharsets.UTF_8));
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import io.discovery.api.parts.Lifecycle;
 import io.discovery.backend.CommandFailure;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

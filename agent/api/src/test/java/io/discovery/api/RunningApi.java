@@ -1,6 +1,13 @@
 package io.discovery.api;
 
-import io.discovery.acl.Identity;
+import io.discovery.api.http.Route;
+import io.discovery.api.model.AgentJson.Identity;
+import io.discovery.api.parts.AgentInfo;
+import io.discovery.api.parts.AgentParts;
+import io.discovery.api.parts.Feature;
+import io.discovery.api.parts.PageSettings;
+import io.discovery.api.parts.ServerView;
+import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.Datacenters;
 import io.discovery.backend.access.AccessConfig;
 import io.discovery.backend.access.AccessControl;
@@ -11,6 +18,7 @@ import io.discovery.backend.access.ServerIdentities;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.forwarding.ResponsePart;
+import io.discovery.backend.sessions.Renewals;
 import io.discovery.backend.sessions.SessionKeeper;
 import io.discovery.catalog.Check;
 import io.discovery.catalog.CheckStatus;
@@ -24,7 +32,6 @@ import io.discovery.localstate.explanation.ExplanationInput;
 import io.discovery.runtime.Scheduler;
 import io.discovery.serf.Gossip;
 import io.discovery.serf.LoneMember;
-import io.discovery.snapshots.AutomaticSnapshots;
 import io.discovery.telemetry.metrics.MetricsCollector;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -45,20 +52,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** The real API on a free loopback port, over the real catalog in memory. */
-final class RunningApi implements AutoCloseable {
-  static final String NODE = "n1.example.lan";
+public final class RunningApi implements AutoCloseable {
+  public static final String NODE = "n1.example.lan";
   static final String NODE_ID = "133f49e8-a419-243c-98e1-76d3b060bafb";
-  static final String LEADER = "127.0.0.1:28300";
+  public static final String LEADER = "127.0.0.1:28300";
 
   /** Whether new instances have no catalog, and forward requests to an API that has it. */
-  static volatile boolean forwarding;
+  public static volatile boolean forwarding;
 
   /** Short, because tests wait for sweeps. */
   private static final Duration SWEEP = Duration.ofMillis(20);
@@ -68,7 +74,7 @@ final class RunningApi implements AutoCloseable {
 
   private static final int READ_TIMEOUT_MILLIS = 50_000;
 
-  static final AccessConfig ACCESS =
+  public static final AccessConfig ACCESS =
       new AccessConfig(
           true,
           Set.of(),
@@ -81,45 +87,28 @@ final class RunningApi implements AutoCloseable {
           null);
 
   final AccessControl access;
-  final MemoryCatalog catalog = new MemoryCatalog(LEADER);
+  public final MemoryCatalog catalog = new MemoryCatalog(LEADER);
   final FakeLocalAgent local = new FakeLocalAgent();
   final RequiredServer lifecycle = new RequiredServer();
 
   /** Clock for the timeouts of connections, ns; constant unless a test changes it. */
-  final AtomicLong clock = new AtomicLong();
+  public final AtomicLong clock = new AtomicLong();
 
   /**
    * Forwards requests to agents of other nodes. By default there is none, and the response is that
    * of a server.
    */
-  volatile RequestForwarder remoteAgents =
+  public volatile RequestForwarder remoteAgents =
       _ ->
           CompletableFuture.completedFuture(
               new ForwardedResponse(404, List.of(), ResponsePart.END, ""));
 
-  final ThreeServers servers = new ThreeServers();
-
-  /** Why this server takes no snapshots. */
-  volatile String serverProblem = "";
+  public final ThreeServers servers = new ThreeServers();
 
   /** The result of reading the definition files. */
   volatile boolean definitionsLoaded = true;
 
   volatile AgentInfo.Definitions definitions = new AgentInfo.Definitions(0, new TreeMap<>());
-
-  /** Time of the snapshots, ms since the epoch. */
-  final AtomicLong date = new AtomicLong(1_800_000_000_000L);
-
-  final Path kept = Path.of("target", "snapshots-" + UUID.randomUUID());
-
-  final AutomaticSnapshots snapshots =
-      new AutomaticSnapshots(
-          Duration.ofDays(1),
-          7,
-          kept,
-          catalog,
-          () -> new AutomaticSnapshots.Cluster(ThreeServers.CLUSTER, List.of(LEADER)),
-          date::get);
 
   private final HttpClient client = HttpClient.newHttpClient();
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2));
@@ -134,41 +123,58 @@ final class RunningApi implements AutoCloseable {
   /** The API with the catalog: the same as {@link #api}, or the one that it forwards to. */
   final HttpApi answering;
 
+  private final Features features;
   private final int port;
 
   private final int connectionsPerClient;
 
-  RunningApi() {
+  /** Opens the features that the API has besides its own routes. */
+  public interface Features {
+    List<Feature.Running> open(AgentParts parts, Vertx vertx);
+  }
+
+  public RunningApi() {
     this(CONNECTIONS_PER_CLIENT);
   }
 
   /**
    * @param connectionsPerClient most connections of one client address
    */
-  RunningApi(int connectionsPerClient) {
-    this(LoneMember.named(NODE, Path.of("target", "nothing"), ""), connectionsPerClient, ACCESS);
+  public RunningApi(int connectionsPerClient) {
+    this(
+        LoneMember.named(NODE, Path.of("target", "nothing"), ""),
+        connectionsPerClient,
+        ACCESS,
+        (_, _) -> List.of());
   }
 
   /**
    * @param gossip started or not
    */
-  RunningApi(Gossip gossip) {
-    this(gossip, CONNECTIONS_PER_CLIENT, ACCESS);
+  public RunningApi(Gossip gossip) {
+    this(gossip, CONNECTIONS_PER_CLIENT, ACCESS, (_, _) -> List.of());
   }
 
-  RunningApi(AccessConfig config) {
-    this(LoneMember.named(NODE, Path.of("target", "nothing"), ""), CONNECTIONS_PER_CLIENT, config);
+  public RunningApi(AccessConfig config) {
+    this(config, (_, _) -> List.of());
   }
 
-  private RunningApi(Gossip gossip, int connectionsPerClient, AccessConfig config) {
+  public RunningApi(AccessConfig config, Features features) {
+    this(
+        LoneMember.named(NODE, Path.of("target", "nothing"), ""),
+        CONNECTIONS_PER_CLIENT,
+        config,
+        features);
+  }
+
+  private RunningApi(
+      Gossip gossip, int connectionsPerClient, AccessConfig config, Features features) {
+    this.features = features;
     access = accessControl(config, catalog);
     this.gossip = gossip;
     this.connectionsPerClient = connectionsPerClient;
-    answering = new HttpApi(vertx, dependencies(null), clock::get, SWEEP, connectionsPerClient);
-    api =
-        forwarding
-            ? new HttpApi(vertx, dependencies(answering), clock::get, SWEEP, connectionsPerClient)
-            : answering;
+    answering = create(null);
+    api = forwarding ? create(answering) : answering;
     catalog.submit(ownNode());
     port =
         api.start(List.of(SocketAddress.inetSocketAddress(0, "127.0.0.1")), null)
@@ -195,55 +201,69 @@ final class RunningApi implements AutoCloseable {
     }
   }
 
-  HttpApi api() {
+  public HttpApi api() {
     return api;
   }
 
-  int port() {
+  public int port() {
     return port;
   }
 
   /** A second API over the same catalog, not started. */
   HttpApi another() {
-    return new HttpApi(vertx, dependencies(null), connectionsPerClient);
+    return create(null);
   }
 
-  List<Route> rows() {
-    return Routes.table(
-        dependencies(null), () -> new HistoryRecorder(catalog, date::get, () -> 0, () -> 0));
+  public List<Route> rows() {
+    AgentParts parts = parts(null);
+    return HttpApi.routes(parts, features.open(parts, vertx));
   }
 
-  private HttpApi.Dependencies dependencies(@Nullable RequestForwarder forwarder) {
-    return new HttpApi.Dependencies(
-        "home",
-        forwarder == null ? catalog : new RemoteOnlyCatalog(catalog),
-        Datacenters.NONE,
-        local,
+  private HttpApi create(@Nullable RequestForwarder forwarder) {
+    AgentParts parts = parts(forwarder);
+    return new HttpApi(
+        vertx, parts, features.open(parts, vertx), clock::get, SWEEP, connectionsPerClient);
+  }
+
+  private record Backend(
+      CatalogAccess catalog,
+      Datacenters datacenters,
+      AccessControl access,
+      ServerView servers,
+      Renewals renewals,
+      @Nullable RequestForwarder serverForwarder,
+      RequestForwarder agentForwarder)
+      implements AgentParts.Backend {}
+
+  private AgentParts parts(@Nullable RequestForwarder forwarder) {
+    return new AgentParts(
+        new AgentParts.Settings(
+            Session.MIN_TTL,
+            false,
+            Path.of("/nonexistent"),
+            Set.of(NODE, "*.consul"),
+            new PageSettings(true, false, false)),
+        new Backend(
+            forwarder == null ? catalog : new RemoteOnlyCatalog(catalog),
+            Datacenters.NONE,
+            access,
+            servers,
+            sessions,
+            forwarder,
+            request -> remoteAgents.ask(request)),
         new SelfInfo(),
-        lifecycle,
+        new OneMember(),
+        gossip,
+        local,
         new ServiceExplainer(
             new ExplanationInput.LocalNode(NODE, "127.0.0.1", "home", false),
             List.of("consul."),
             catalog,
             local,
             TreeMap::new,
-            new ServiceExplainer.ServerProblem("consul", () -> serverProblem)),
-        new OneMember(),
-        servers,
-        gossip,
-        sessions,
-        Session.MIN_TTL,
-        false,
-        forwarder,
-        request -> remoteAgents.ask(request),
-        snapshots,
-        null,
-        null,
-        Path.of("/nonexistent"),
-        new MetricsCollector(),
-        access,
-        Set.of(NODE, "*.consul"),
-        new PageSettings(true, false, false));
+            "consul"),
+        lifecycle,
+        new MetricsCollector());
   }
 
   @Override
@@ -253,19 +273,19 @@ final class RunningApi implements AutoCloseable {
     vertx.close().toCompletionStage().toCompletableFuture().orTimeout(50, TimeUnit.SECONDS).join();
   }
 
-  HttpResponse<String> get(String target) {
+  public HttpResponse<String> get(String target) {
     return send("GET", target, "");
   }
 
-  HttpResponse<String> put(String target, String body) {
+  public HttpResponse<String> put(String target, String body) {
     return send("PUT", target, body);
   }
 
-  HttpResponse<String> send(String method, String target, String body, String... headers) {
+  public HttpResponse<String> send(String method, String target, String body, String... headers) {
     return sendAsync(method, target, body, headers).orTimeout(50, TimeUnit.SECONDS).join();
   }
 
-  CompletableFuture<HttpResponse<String>> sendAsync(
+  public CompletableFuture<HttpResponse<String>> sendAsync(
       String method, String target, String body, String... headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + target))
@@ -282,14 +302,14 @@ final class RunningApi implements AutoCloseable {
   }
 
   /** A plain connection, for requests that an HTTP client would not send. */
-  Socket connect() throws IOException {
+  public Socket connect() throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setSoTimeout(READ_TIMEOUT_MILLIS);
     return socket;
   }
 
   /** Sends the text unchanged, and reads until the server closes the connection. */
-  String exchange(String text) throws IOException {
+  public String exchange(String text) throws IOException {
     try (Socket socket = connect()) {
       socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
       return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -359,31 +379,34 @@ final class RunningApi implements AutoCloseable {
 
     @Override
     public Identity identity() {
-      return new Identity(
-          "home", NODE, NODE_ID, true, "abc", "0.1.0", sorted(Map.of("rack", "r9")));
+      return new Identity("home", NODE, NODE_ID, "abc", true, "0.1.0");
     }
 
     @Override
-    public SortedMap<String, Setting> settings() {
-      SortedMap<String, Setting> settings = new TreeMap<>();
-      settings.put("ClientAddrs", new Setting.Texts(List.of("127.0.0.1")));
-      settings.put("DNSPort", new Setting.Int(8600));
-      settings.put("EnableDebug", new Setting.Flag(false));
-      settings.put("NodeName", new Setting.Text(NODE));
-      return settings;
+    public Map<String, String> meta() {
+      return Map.of("rack", "r9");
     }
 
     @Override
-    public SortedMap<String, SortedMap<String, String>> stats() {
-      SortedMap<String, SortedMap<String, String>> stats = new TreeMap<>();
+    public Map<String, Object> settings() {
+      return new TreeMap<>(
+          Map.of(
+              "ClientAddrs",
+              List.of("127.0.0.1"),
+              "DNSPort",
+              8600,
+              "EnableDebug",
+              false,
+              "NodeName",
+              NODE));
+    }
+
+    @Override
+    public Map<String, Map<String, String>> stats() {
+      Map<String, Map<String, String>> stats = new TreeMap<>();
       stats.put("agent", sorted(Map.of("checks", "0", "services", "0")));
       stats.put("raft", sorted(Map.of("state", "Leader", "term", "2")));
       return stats;
-    }
-
-    @Override
-    public List<String> serverPeers() {
-      return List.of(LEADER);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.discovery.api;
 
+import io.discovery.api.parts.ServerView;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
@@ -13,13 +14,13 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Three servers, the first of which is the leader. */
-final class ThreeServers implements ServerView {
-  static final String CLUSTER = "6b1c1d2e-0000-4000-8000-000000000001";
+public final class ThreeServers implements ServerView {
+  public static final String CLUSTER = "6b1c1d2e-0000-4000-8000-000000000001";
 
   final List<String> removed = new ArrayList<>();
 
   /** Answers the HTTP requests that are sent to a server. */
-  BiFunction<String, ForwardedRequest, CompletionStage<ForwardedResponse>> answers =
+  public BiFunction<String, ForwardedRequest, CompletionStage<ForwardedResponse>> answers =
       (_, _) ->
           CompletableFuture.failedStage(new CommandFailure(CommandFailure.Kind.BUSY, "no answer"));
 
@@ -45,6 +46,12 @@ final class ThreeServers implements ServerView {
   public CompletionStage<ForwardedResponse> ask(
       String address, ForwardedRequest request, Duration timeout) {
     return answers.apply(address, request);
+  }
+
+  /** As in the recorded answers of Consul. */
+  @Override
+  public List<String> voters() {
+    return List.of(RunningApi.LEADER);
   }
 
   @Override

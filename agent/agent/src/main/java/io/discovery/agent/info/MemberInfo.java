@@ -1,6 +1,9 @@
 package io.discovery.agent.info;
 
-import io.discovery.api.MemberView;
+import io.discovery.api.model.AgentJson.MemberJson;
+import io.discovery.api.parts.MemberView;
+import io.discovery.gossip.Member;
+import io.discovery.gossip.message.ProtocolVersions;
 import io.discovery.serf.Gossip;
 import java.util.List;
 import java.util.TreeMap;
@@ -19,8 +22,8 @@ public final class MemberInfo implements MemberView {
   }
 
   @Override
-  public Member self() {
-    Member self = servers.self();
+  public MemberJson self() {
+    MemberJson self = servers.self();
     return members().stream()
         .filter(each -> each.name().equals(self.name()))
         .findFirst()
@@ -28,26 +31,30 @@ public final class MemberInfo implements MemberView {
   }
 
   @Override
-  public List<Member> members() {
-    List<io.discovery.gossip.Member> known = gossip.members();
+  public List<MemberJson> members() {
+    List<Member> known = gossip.members();
     return known.isEmpty() ? servers.members() : known.stream().map(MemberInfo::shown).toList();
   }
 
-  private static Member shown(io.discovery.gossip.Member member) {
-    io.discovery.gossip.message.ProtocolVersions versions = member.versions();
-    return new Member(
+  private static MemberJson shown(Member member) {
+    ProtocolVersions versions = member.versions();
+    return new MemberJson(
         member.name(),
         member.endpoint().address().getHostAddress(),
         member.endpoint().port(),
         new TreeMap<>(member.tags()),
         switch (member.status()) {
-          case NONE -> Status.NONE;
-          case ALIVE -> Status.ALIVE;
-          case LEAVING -> Status.LEAVING;
-          case LEFT -> Status.LEFT;
-          case FAILED -> Status.FAILED;
+          case NONE -> 0;
+          case ALIVE -> MemberJson.ALIVE;
+          case LEAVING -> MemberJson.LEAVING;
+          case LEFT -> MemberJson.LEFT;
+          case FAILED -> MemberJson.FAILED;
         },
-        new Versions(versions.protocolMin(), versions.protocolMax(), versions.protocol()),
-        new Versions(versions.delegateMin(), versions.delegateMax(), versions.delegate()));
+        versions.protocolMin(),
+        versions.protocolMax(),
+        versions.protocol(),
+        versions.delegateMin(),
+        versions.delegateMax(),
+        versions.delegate());
   }
 }

@@ -1,6 +1,6 @@
 package io.discovery.agent.info;
 
-import io.discovery.api.ServerView;
+import io.discovery.api.parts.ServerView;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.forwarding.ForwardedRequest;
@@ -75,11 +75,6 @@ public final class PeerInfo implements ServerView {
   public CompletionStage<ForwardedResponse> ask(
       String address, ForwardedRequest asked, Duration timeout) {
     return cluster.agents().askServer(address, asked, timeout);
-  }
-
-  /** {@code ip:port} of every voter. */
-  public List<String> voters() {
-    return servers().stream().filter(Server::votes).map(Server::address).toList();
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.discovery.agent.info;
 
-import io.discovery.api.ServerView;
+import io.discovery.api.parts.ServerView;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;

@@ -1,9 +1,11 @@
 package io.discovery.agent.info;
 
 import io.discovery.agent.Version;
-import io.discovery.api.AgentInfo;
-import io.discovery.api.MemberView;
-import io.discovery.api.ServerView;
+import io.discovery.api.model.AgentJson.Identity;
+import io.discovery.api.model.AgentJson.MemberJson;
+import io.discovery.api.parts.AgentInfo;
+import io.discovery.api.parts.MemberView;
+import io.discovery.api.parts.ServerView;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
 import io.discovery.config.AgentConfig;
@@ -22,18 +24,14 @@ import io.discovery.telemetry.metrics.MetricValues;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** This agent's identity, settings and statistics, for the HTTP API and for metrics. */
 public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Source {
-  /** Versions of the Serf protocol: minimum, maximum and the one in use. */
-  private static final Versions PROTOCOL = new Versions(1, 5, 2);
-
-  private static final Versions DELEGATE = new Versions(2, 5, 4);
 
   /** Distinguishes runs of the agent, which may have the same process id. */
   private final Instant started = Instant.now();
@@ -81,24 +79,23 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
   @Override
   public Identity identity() {
     return new Identity(
-        config.datacenter(),
-        config.nodeName(),
-        nodeId,
-        config.server(),
-        "",
-        Version.OF_API,
-        new TreeMap<>(config.get(NodeKeys.META)));
+        config.datacenter(), config.nodeName(), nodeId, "", config.server(), Version.OF_API);
   }
 
   @Override
-  public SortedMap<String, Setting> settings() {
+  public Map<String, String> meta() {
+    return config.get(NodeKeys.META);
+  }
+
+  @Override
+  public Map<String, Object> settings() {
     return DebugConfig.of(config, nodeId);
   }
 
   @Override
-  public SortedMap<String, SortedMap<String, String>> stats() {
+  public Map<String, Map<String, String>> stats() {
     LocalView view = local.view();
-    SortedMap<String, SortedMap<String, String>> stats = new TreeMap<>();
+    Map<String, Map<String, String>> stats = new TreeMap<>();
     stats.put(
         "agent",
         statsOf(
@@ -122,7 +119,7 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
     return stats;
   }
 
-  private void addServerStats(SortedMap<String, SortedMap<String, String>> stats) {
+  private void addServerStats(Map<String, Map<String, String>> stats) {
     PublishedState published = catalog.published();
     boolean leads = published.leader().equals(serverAddress(config));
     // Read after the applied index, so that they are not behind it.
@@ -150,7 +147,7 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
             "last_log_index",
             log.last(),
             "num_peers",
-            Math.max(0, voters().count() - 1),
+            Math.max(0, servers.voters().size() - 1),
             "state",
             leads ? "Leader" : "Follower",
             "term",
@@ -217,27 +214,17 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
   }
 
   @Override
-  public List<String> serverPeers() {
-    return voters().map(ServerView.Server::address).toList();
-  }
-
-  private Stream<ServerView.Server> voters() {
-    return servers.servers().stream().filter(ServerView.Server::votes);
-  }
-
-  @Override
-  public Member self() {
+  public MemberJson self() {
     SortedMap<String, String> tags =
         config.server()
             ? serverTags(config.get(NetworkKeys.SERVER_PORT), nodeId)
             : tags("node", nodeId);
-    return member(config.nodeName(), config.advertiseAddress(), tags, MemberView.Status.ALIVE);
+    return member(config.nodeName(), config.advertiseAddress(), tags, /* alive= */ true);
   }
 
-  private Member member(
-      String name, String address, SortedMap<String, String> tags, MemberView.Status status) {
-    return new Member(
-        name, address, config.get(NetworkKeys.GOSSIP_PORT), tags, status, PROTOCOL, DELEGATE);
+  private MemberJson member(
+      String name, String address, SortedMap<String, String> tags, boolean alive) {
+    return MemberJson.of(name, address, config.get(NetworkKeys.GOSSIP_PORT), tags, alive);
   }
 
   private SortedMap<String, String> serverTags(int port, String id) {
@@ -257,7 +244,7 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
     tags.put("dc", config.datacenter());
     tags.put("id", id);
     tags.put("role", role);
-    tags.put("vsn", Integer.toString(PROTOCOL.current()));
+    tags.put("vsn", "2");
     return tags;
   }
 
@@ -265,8 +252,8 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
    * Returns this agent and the servers of the cluster: without gossip, no other members are known.
    */
   @Override
-  public List<Member> members() {
-    List<Member> members = new ArrayList<>();
+  public List<MemberJson> members() {
+    List<MemberJson> members = new ArrayList<>();
     members.add(self());
     for (ServerView.Server each : servers.servers()) {
       if (!each.id().equals(agentId)) {
@@ -276,12 +263,8 @@ public final class SelfInfo implements AgentInfo, MemberView, MetricValues.Sourc
     return members;
   }
 
-  private Member other(ServerView.Server server) {
+  private MemberJson other(ServerView.Server server) {
     HostPort at = HostPort.of(server.address());
-    return member(
-        server.node(),
-        at.host(),
-        serverTags(at.port(), server.id()),
-        server.alive() ? MemberView.Status.ALIVE : MemberView.Status.FAILED);
+    return member(server.node(), at.host(), serverTags(at.port(), server.id()), server.alive());
   }
 }

@@ -1,6 +1,6 @@
 package io.discovery.agent.members;
 
-import io.discovery.api.ServerView;
+import io.discovery.api.parts.ServerView;
 import io.discovery.catalog.Node;
 import io.discovery.catalog.leader.Reconciliation.Agent;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;

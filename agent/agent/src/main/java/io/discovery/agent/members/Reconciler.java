@@ -1,6 +1,6 @@
 package io.discovery.agent.members;
 
-import io.discovery.api.ServerView;
+import io.discovery.api.parts.ServerView;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.LeaderTask;
 import io.discovery.backend.Leadership;

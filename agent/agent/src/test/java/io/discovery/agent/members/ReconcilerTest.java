@@ -3,7 +3,7 @@ package io.discovery.agent.members;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.api.ServerView;
+import io.discovery.api.parts.ServerView;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Check;
 import io.discovery.catalog.Command;

@@ -1,10 +1,11 @@
 package io.discovery.api.filter;
 
+import io.discovery.api.json.Property;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** A parsed expression, as a tree; evaluated on a tree of {@link Json}. */
+/** A parsed expression, as a tree; evaluated on a record of the API. */
 sealed interface Condition {
   boolean holds(Object element);
 
@@ -52,8 +53,20 @@ sealed interface Condition {
       if (value instanceof List<?> list) {
         return list.stream().anyMatch(each -> holds(each, from));
       }
-      Object next = value instanceof Map<?, ?> members ? members.get(path.get(from)) : null;
-      return holds(next == null ? Json.NOTHING : next, from + 1);
+      return holds(member(value, path.get(from)), from + 1);
+    }
+
+    /** A missing value is an empty map, as in Consul. Numbers and flags are compared as texts. */
+    private static Object member(Object of, String name) {
+      Object found = of instanceof Map<?, ?> members ? members.get(name) : null;
+      if (of instanceof Record record) {
+        for (Property each : Property.of(record.getClass())) {
+          found = each.name().equals(name) ? each.valueIn(record) : found;
+        }
+      }
+      return found == null
+          ? Map.of()
+          : found instanceof Number || found instanceof Boolean ? found.toString() : found;
     }
   }
 }

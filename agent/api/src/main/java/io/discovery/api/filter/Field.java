@@ -1,16 +1,16 @@
 package io.discovery.api.filter;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.discovery.api.json.Json;
+import io.discovery.api.json.Property;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The type of a field in a list element; determines which operators an expression may use. */
-public sealed interface Field {
+sealed interface Field {
   /** The operators that are defined for this field. */
   List<Operator> operators();
 
@@ -33,39 +33,21 @@ public sealed interface Field {
     return text;
   }
 
-  /**
-   * Derives the type from a sample element that has all fields. In the sample, a member with an
-   * empty name stands for any key of a map, and the first element of a list stands for all
-   * elements.
-   */
-  static Field of(byte[] sample) {
-    try (JsonParser parser = Json.parser(sample)) {
-      return read(parser, parser.nextToken());
-    } catch (IOException e) {
-      throw new UncheckedIOException("the sample element is invalid JSON", e);
+  /** The field that holds values of a type that {@link Json} writes. */
+  static Field of(Type type) {
+    if (type instanceof ParameterizedType generic) {
+      Type[] arguments = generic.getActualTypeArguments();
+      Field each = of(arguments[arguments.length - 1]);
+      return generic.getRawType() == Map.class ? new Keys(each) : new Many(each);
     }
-  }
-
-  private static Field read(JsonParser parser, JsonToken token) throws IOException {
-    return switch (token) {
-      case START_OBJECT -> {
-        Map<String, Field> members = new LinkedHashMap<>();
-        while (parser.nextToken() != JsonToken.END_OBJECT) {
-          String name = parser.currentName();
-          members.put(name, read(parser, parser.nextToken()));
-        }
-        Field anyKey = members.get("");
-        yield anyKey == null ? new Members(members) : new Keys(anyKey);
+    if (type instanceof Class<?> record && record.isRecord()) {
+      Map<String, Field> members = new LinkedHashMap<>();
+      if (record != Json.Raw.class) {
+        Property.of(record).forEach(each -> members.put(each.name(), of(each.type())));
       }
-      case START_ARRAY -> {
-        Field each = read(parser, parser.nextToken());
-        parser.nextToken();
-        yield new Many(each);
-      }
-      case VALUE_NUMBER_INT -> Simple.NUMBER;
-      case VALUE_TRUE, VALUE_FALSE -> Simple.FLAG;
-      default -> Simple.TEXT;
-    };
+      return new Members(members);
+    }
+    return type == String.class ? Simple.TEXT : type == boolean.class ? Simple.FLAG : Simple.NUMBER;
   }
 
   /** A value without fields of its own. */

@@ -19,18 +19,14 @@ public final class Filter {
    * @throws FilterException if the expression is invalid, or refers to a field that elements do not
    *     have
    */
-  public static Filter of(String expression, Field elements, Runnable budget)
+  public static Filter of(String expression, Class<? extends Record> elements, Runnable budget)
       throws FilterException {
-    return new Filter(new FilterParser(expression, elements, budget).read(), budget);
+    return new Filter(new FilterParser(expression, Field.of(elements), budget).read(), budget);
   }
 
-  /**
-   * Whether an element matches.
-   *
-   * @param json the element in the form in which it is sent to the client
-   */
-  public boolean matches(byte[] json) {
+  /** Whether an element matches. */
+  public boolean matches(Record element) {
     budget.run();
-    return condition.holds(Json.tree(json));
+    return condition.holds(element);
   }
 }

@@ -27,7 +27,7 @@ enum Operator {
   }
 
   /**
-   * Creates the test for values of {@link Json}.
+   * Creates the test for texts, lists and maps.
    *
    * @param operand in the form of {@link Field#operand}
    * @param budget see {@link Filter#of}

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,34 +14,39 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The results were compared with those of Consul 1.8; only {@code matches} differs. */
 class FilterTest {
-  private static final Field ELEMENTS =
-      Field.of(
-          utf8(
-              """
-              {"Name": "", "Port": 0, "Down": true, "Tags": [""], "Meta": {"": ""},
-               "Addresses": {"": {"Port": 0}}, "Checks": [{"Status": "", "Tags": [""]}],
-               "Weights": {"Passing": 1}, "Proxy": {}}
-              """));
+  private record Element(
+      String name,
+      int port,
+      boolean down,
+      List<String> tags,
+      Map<String, String> meta,
+      @Nullable Map<String, Address> addresses,
+      List<Check> checks,
+      Weights weights) {}
 
-  private static final byte[] ELEMENT =
-      utf8(
-          """
-          {"Name": "web one", "Port": 80, "Down": false, "Tags": ["a", "b"],
-           "Meta": {"os": "linux", "my-key": "4"}, "Addresses": null,
-           "Checks": [{"Status": "passing", "Tags": []}, {"Status": "critical", "Tags": ["c"]}],
-           "Weights": {"Passing": 3}, "Proxy": {}}
-          """);
+  private record Address(int port) {}
 
-  private static byte[] utf8(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
-  }
+  private record Check(String status, List<String> tags) {}
+
+  private record Weights(int passing) {}
+
+  private static final Element ELEMENT =
+      new Element(
+          "web one",
+          80,
+          false,
+          List.of("a", "b"),
+          Map.of("os", "linux", "my-key", "4"),
+          null,
+          List.of(new Check("passing", List.of()), new Check("critical", List.of("c"))),
+          new Weights(3));
 
   private static boolean matches(String expression) throws FilterException {
     return filter(expression).matches(ELEMENT);
   }
 
   private static Filter filter(String expression) throws FilterException {
-    return Filter.of(expression, ELEMENTS, () -> {});
+    return Filter.of(expression, Element.class, () -> {});
   }
 
   @ParameterizedTest

@@ -89,6 +89,11 @@ public final class Fields {
     return raw(key) != null;
   }
 
+  /** Whether the key is present, even if it is {@code null}. */
+  public boolean mentions(String key) {
+    return object.members().keySet().stream().map(Keys::fold).anyMatch(Keys.fold(key)::equals);
+  }
+
   /** The value of the key, or null. */
   public @Nullable Value raw(String key) {
     return members.get(key);

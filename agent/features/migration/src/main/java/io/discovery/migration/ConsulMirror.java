@@ -1,10 +1,13 @@
 package io.discovery.migration;
 
+import io.discovery.api.http.Routes;
+import io.discovery.api.parts.Feature;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.LeaderTask;
 import io.discovery.backend.Leadership;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.mirror.Mirror;
+import io.discovery.config.schema.FollowedValues;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.time.Duration;
@@ -16,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * takes part, too: as the leader, it has to record that mirrored entries are no longer updated. Any
  * thread; all methods return at once.
  */
-public final class ConsulMirror implements LeaderTask.Work, MetricValues.Source, AutoCloseable {
+public final class ConsulMirror implements LeaderTask.Work, Feature.Running {
   private static final System.Logger LOG = System.getLogger("io.discovery.mirror");
 
   /** Time between two looks at whether this server still leads. */
@@ -44,6 +47,14 @@ public final class ConsulMirror implements LeaderTask.Work, MetricValues.Source,
     this.leadership = leadership;
     this.datacenter = datacenter;
     task = new LeaderTask("consul-mirror", catalog, leadership, this);
+  }
+
+  @Override
+  public void addTo(Routes routes) {}
+
+  @Override
+  public void use(FollowedValues values) {
+    use(values.get(MirrorKeys.SETTINGS).only());
   }
 
   /** Sets what the files say; null if none has the key. The first call starts the task. */

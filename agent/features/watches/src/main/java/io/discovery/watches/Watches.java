@@ -1,7 +1,9 @@
 package io.discovery.watches;
 
-import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.api.http.Routes;
+import io.discovery.api.parts.Feature;
 import io.discovery.checks.CheckRunners;
+import io.discovery.config.schema.FollowedValues;
 import io.discovery.runtime.Threads;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
@@ -13,19 +15,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** All watches of this agent. Any thread. */
-public final class Watches implements MetricValues.Source, AutoCloseable {
+public final class Watches implements Feature.Running {
   /** Longest wait at the end, ms, so that another agent gets the lock at once. */
   private static final long MAX_STOP_MILLIS = 300;
 
   private final WatchHandlers handlers;
   private final String node;
-  private final Map<Watch, Running> running = new HashMap<>();
+  private final Map<Watch, Active> running = new HashMap<>();
   private Set<Watch> inEffect = Set.of();
 
   /** Null before the agent serves requests, and after the end. */
   private @Nullable LocalApi api;
 
-  private record Running(WatchLoop loop, Thread thread) {}
+  private record Active(WatchLoop loop, Thread thread) {}
 
   /**
    * Starts without watches.
@@ -38,14 +40,18 @@ public final class Watches implements MetricValues.Source, AutoCloseable {
     this.node = node;
   }
 
-  /**
-   * Starts the watches; called when the agent serves requests.
-   *
-   * @param own the agent's API
-   */
-  public synchronized void start(RequestForwarder own) {
-    api = new LocalApi(own, node);
+  @Override
+  public void addTo(Routes routes) {}
+
+  @Override
+  public synchronized void start(Feature.Serving serving) {
+    api = new LocalApi(serving.api(), node);
     use(inEffect);
+  }
+
+  @Override
+  public void use(FollowedValues values) {
+    use(values.get(WatchKeys.WATCHES));
   }
 
   /** Sets the watches in effect. Those that were in effect before continue unchanged. */
@@ -70,9 +76,9 @@ public final class Watches implements MetricValues.Source, AutoCloseable {
     }
   }
 
-  private Running run(Watch watch, LocalApi started) {
+  private Active run(Watch watch, LocalApi started) {
     WatchLoop loop = new WatchLoop(watch, started.with(watch.token()), handlers);
-    return new Running(loop, Threads.startVirtual("watch", loop));
+    return new Active(loop, Threads.startVirtual("watch", loop));
   }
 
   @Override
@@ -93,7 +99,7 @@ public final class Watches implements MetricValues.Source, AutoCloseable {
     running.values().forEach(each -> each.thread().interrupt());
     long deadline = System.nanoTime() + Duration.ofMillis(MAX_STOP_MILLIS).toNanos();
     try {
-      for (Running each : running.values()) {
+      for (Active each : running.values()) {
         each.thread().join(Duration.ofNanos(Math.max(1, deadline - System.nanoTime())));
       }
     } catch (InterruptedException e) {

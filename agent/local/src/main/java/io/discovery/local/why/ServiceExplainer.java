@@ -49,22 +49,14 @@ public final class ServiceExplainer {
   private final CatalogAccess catalog;
   private final LocalAgent local;
   private final Supplier<SortedMap<String, List<Problem>>> refused;
-  private final ServerProblem servers;
-
-  /**
-   * A problem of the servers, which is added to the explanation of their own service.
-   *
-   * @param service name of the servers' service
-   * @param problem describes the problem; empty if there is none; may read files
-   */
-  public record ServerProblem(String service, Supplier<String> problem) {}
+  private final String serverService;
 
   /**
    * Reads nothing yet.
    *
    * @param domains DNS domains in which names may end
    * @param refused definition files that are refused, in part or as a whole, with their problems
-   * @param servers a problem of the servers that only this agent knows
+   * @param serverService name of the servers' service
    */
   public ServiceExplainer(
       ExplanationInput.LocalNode here,
@@ -72,26 +64,21 @@ public final class ServiceExplainer {
       CatalogAccess catalog,
       LocalAgent local,
       Supplier<SortedMap<String, List<Problem>>> refused,
-      ServerProblem servers) {
+      String serverService) {
     this.here = here;
     this.domains = List.copyOf(domains);
     this.catalog = catalog;
     this.local = local;
     this.refused = refused;
-    this.servers = servers;
+    this.serverService = serverService;
   }
 
-  /**
-   * For an agent with this configuration.
-   *
-   * @param serverProblem see {@link ServerProblem}
-   */
+  /** For an agent with this configuration. */
   public static ServiceExplainer of(
       AgentConfig config,
       CatalogAccess catalog,
       LocalAgent local,
-      Supplier<SortedMap<String, List<Problem>>> refused,
-      Supplier<String> serverProblem) {
+      Supplier<SortedMap<String, List<Problem>>> refused) {
     ExplanationInput.LocalNode here =
         new ExplanationInput.LocalNode(
             config.nodeName(),
@@ -102,8 +89,9 @@ public final class ServiceExplainer {
         config.get(DnsKeys.ALT_DOMAIN).isEmpty()
             ? List.of(config.get(DnsKeys.DOMAIN))
             : List.of(config.get(DnsKeys.DOMAIN), config.get(DnsKeys.ALT_DOMAIN));
-    ServerProblem servers = new ServerProblem(config.get(ServerKeys.SERVICE), serverProblem);
-    return new ServiceExplainer(here, domains, catalog, local, refused, servers);
+
+    return new ServiceExplainer(
+        here, domains, catalog, local, refused, config.get(ServerKeys.SERVICE));
   }
 
   /** Parses a request for a service, by its name or by a complete DNS name. */
@@ -125,16 +113,15 @@ public final class ServiceExplainer {
               List<ExplanationInput.File> files =
                   DefinitionFiles.relevantTo(request.service(), report, refused.get());
               return withResolverProblem(
-                  withServerProblem(
-                      Explainer.explain(
-                          request,
-                          new ExplanationInput(
-                              here,
-                              known.join(),
-                              report,
-                              files,
-                              System.currentTimeMillis(),
-                              showsSecrets))));
+                  Explainer.explain(
+                      request,
+                      new ExplanationInput(
+                          here,
+                          known.join(),
+                          report,
+                          files,
+                          System.currentTimeMillis(),
+                          showsSecrets)));
             },
             Threads.virtual("why"))
         .toCompletableFuture();
@@ -153,22 +140,7 @@ public final class ServiceExplainer {
 
   /** Whether this is the name of the service that consists of the servers. */
   public boolean isServerService(String name) {
-    return name.equalsIgnoreCase(servers.service());
-  }
-
-  private Explanation withServerProblem(Explanation found) {
-    String problem = isServerService(found.question().service()) ? servers.problem().get() : "";
-    if (problem.isEmpty()) {
-      return found;
-    }
-    List<ExplanationStep> steps = new ArrayList<>(found.steps());
-    steps.add(
-        new ExplanationStep(
-            ExplanationStep.Link.CLUSTER,
-            ExplanationStep.Finding.NOTE,
-            problem,
-            "discovery operator snapshots shows it for each server"));
-    return new Explanation(found.question(), steps, found.chains());
+    return name.equalsIgnoreCase(serverService);
   }
 
   /** A service that the agent answers is still unknown to programs if the resolver fails. */

@@ -1,0 +1,54 @@
+package io.discovery.agent;
+
+import io.discovery.api.parts.Feature;
+import io.discovery.config.schema.FollowedValues;
+import io.discovery.git.GitFeature;
+import io.discovery.migration.MigrationFeature;
+import io.discovery.notify.NotifyFeature;
+import io.discovery.queries.QueriesFeature;
+import io.discovery.snapshots.SnapshotsFeature;
+import io.discovery.watches.WatchesFeature;
+import io.discovery.web.WebFeature;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The list of features, and the features of one run of an agent. */
+public final class Features {
+  /** A new feature needs a line here, and no other outside its folder. */
+  public static final List<Feature> ALL =
+      List.of(
+          new GitFeature(),
+          new MigrationFeature(),
+          new NotifyFeature(),
+          new QueriesFeature(),
+          new SnapshotsFeature(),
+          new WatchesFeature(),
+          new WebFeature());
+
+  private final List<Feature.Running> running = new ArrayList<>();
+  private @Nullable FollowedValues values;
+
+  Features() {}
+
+  /** Passes the followed keys on. The files are read before the features can be opened. */
+  synchronized void use(FollowedValues changed) {
+    values = changed;
+    running.forEach(each -> each.use(changed));
+  }
+
+  synchronized List<Feature.Running> open(Feature.Host host, ShutdownStack parts)
+      throws IOException {
+    for (Feature feature : ALL) {
+      Feature.Running opened = feature.open(host);
+      parts.started(opened::close);
+      host.parts().metrics().add(opened);
+      running.add(opened);
+    }
+    if (values != null) {
+      use(values);
+    }
+    return List.copyOf(running);
+  }
+}

@@ -1,0 +1,338 @@
+package io.discovery.api.acl;
+
+import io.discovery.api.http.BodyProblems;
+import io.discovery.api.http.HttpProblem;
+import io.discovery.api.model.AclJson;
+import io.discovery.api.model.ExternalDefinition;
+import io.discovery.catalog.AclGrants;
+import io.discovery.catalog.AclPolicy;
+import io.discovery.catalog.AclRole;
+import io.discovery.catalog.AclRule;
+import io.discovery.catalog.AclState;
+import io.discovery.catalog.AclToken;
+import io.discovery.catalog.CertificateSelector;
+import io.discovery.catalog.Versioned;
+import io.discovery.document.DocumentException;
+import io.discovery.document.Durations;
+import io.discovery.document.Fields;
+import io.discovery.document.JsonDocument;
+import io.discovery.document.Position;
+import io.discovery.document.Problems;
+import io.discovery.document.SecretFields;
+import io.discovery.document.Value;
+import io.discovery.localstate.policy.RuleReader;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the bodies of ACL requests. Unknown keys are refused, as in Consul: a misspelled {@code
+ * ExpirationTTL} must not create a permanent token.
+ */
+final class AclBodies {
+  /** Longest description, characters: a paragraph. */
+  private static final int MAX_DESCRIPTION = 1024;
+
+  /** Longest rule text, characters. With the parsed rules it fits into one log entry. */
+  private static final int MAX_RULES_TEXT = 256 << 10;
+
+  private static final int MAX_POLICY_NAME = 128;
+  private static final int MAX_NAME = 256;
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]+");
+  private static final String RESERVED_IDS = "00000000-0000-0000-0000-0000000000";
+
+  /** Go's clients send this for a time that is not set. */
+  private static final String ZERO_TIME = "0001-01-01T00:00:00Z";
+
+  /** Members of responses that clients send back in updates. */
+  private static final List<String> READ_ONLY =
+      List.of("Hash", "CreateIndex", "ModifyIndex", "CreateTime");
+
+  private final Fields fields;
+  private final AclState state;
+
+  /** Parses a body, which may be empty; names of policies and roles refer to the state. */
+  AclBodies(byte[] body, AclState state) {
+    this.state = state;
+    try {
+      Value.Obj object = JsonDocument.readObject(BodyProblems.SOURCE, BodyProblems.orEmpty(body));
+      fields = Fields.of(object, new Problems(BodyProblems.SOURCE)).known(READ_ONLY);
+    } catch (DocumentException e) {
+      // The parser's message may quote a secret.
+      Position at = e.problem().at();
+      throw HttpProblem.bad(
+          "%s:%d:%d: invalid JSON or repeated key; send one JSON object"
+              .formatted(BodyProblems.SOURCE, at.line(), at.column()));
+    }
+    for (String key : List.of("Namespace", "Partition")) {
+      if (!fields.text(key, "").isEmpty()) {
+        fields.refuse(key, "is not supported", "leave it out");
+      }
+    }
+  }
+
+  /** Returns the value if the body had no problems; refuses the request otherwise. */
+  <T> T checked(T value) {
+    fields.finish();
+    if (!fields.problems().none()) {
+      throw BodyProblems.of(fields.problems().all());
+    }
+    return value;
+  }
+
+  /**
+   * @param id from the path; empty for a new policy
+   */
+  AclPolicy policy(String id) {
+    String text = bounded("Rules", MAX_RULES_TEXT);
+    Problems inRules = new Problems("Rules");
+    List<AclRule> rules = RuleReader.read(text, inRules);
+    if (!inRules.none()) {
+      throw HttpProblem.bad(
+          "Failed to parse ACL rules: " + BodyProblems.of(inRules.all()).responseText());
+    }
+    Versioned<AclPolicy> old = state.policies().get(id);
+    if (old != null && old.value().isFromFile()) {
+      // The catalog refuses the update and names the file, which says more than an unknown key.
+      return old.value();
+    }
+    return checked(
+        new AclPolicy(
+            id("ID", id),
+            name(MAX_POLICY_NAME),
+            description(),
+            text,
+            rules,
+            datacenters(fields),
+            CertificateSelector.NONE,
+            ""));
+  }
+
+  /**
+   * @param id from the path; empty for a new role
+   */
+  AclRole role(String id) {
+    return checked(new AclRole(id("ID", id), name(MAX_NAME), description(), grants(List.of())));
+  }
+
+  AclToken newToken(String secret, long now) {
+    String accessor = uuidOrRandom("AccessorID").toLowerCase(Locale.ROOT);
+    if (secret.equalsIgnoreCase(accessor)
+        || state.tokens().containsKey(secret.toLowerCase(Locale.ROOT))
+        || state.tokenByHash(AclToken.hash(accessor)) != null) {
+      fields.refuse(
+          "SecretID",
+          "accessors are public, so no UUID can be both an AccessorID and a SecretID",
+          "use different UUIDs");
+    }
+    return checked(
+        new AclToken(
+            accessor,
+            AclToken.hash(secret),
+            description(),
+            tokenGrants(),
+            fields.bool("Local", false),
+            now,
+            expiration(now)));
+  }
+
+  AclToken updatedToken(AclToken old) {
+    id("AccessorID", old.accessorId());
+    String secret = SecretFields.text(fields, "SecretID").reveal();
+    unchanged(
+        "SecretID",
+        secret.isEmpty()
+            || secret.equals(AclJson.HIDDEN)
+            || AclToken.hash(secret).equals(old.secretHash()));
+    unchanged("Local", fields.bool("Local", old.local()) == old.local());
+    unchanged("ExpirationTTL", ExternalDefinition.time(fields, "ExpirationTTL").isZero());
+    unchanged("ExpirationTime", expirationTime().orElse(old.expiresAt()) == old.expiresAt());
+    return checked(old.with(description(), tokenGrants()));
+  }
+
+  AclToken clonedToken(AclToken old, String secret, long now) {
+    // Go's client sends a whole token in which only the description is set.
+    fields.known(List.of("AccessorID", "SecretID", "Local", "Policies", "Roles"));
+    String description = description();
+    AclGrants grants = old.grants();
+    AclGrants existing =
+        new AclGrants(
+            grants.policies().stream().filter(state.policies()::containsKey).toList(),
+            grants.roles().stream().filter(state.roles()::containsKey).toList(),
+            grants.services(),
+            grants.nodes());
+    return checked(
+        new AclToken(
+            UUID.randomUUID().toString(),
+            AclToken.hash(secret),
+            description.isEmpty() ? old.description() : description,
+            existing,
+            old.local(),
+            now,
+            old.expiresAt()));
+  }
+
+  /** The UUID under the key, or a random one. This also excludes the reserved secrets. */
+  String uuidOrRandom(String key) {
+    String given = SecretFields.text(fields, key).reveal();
+    if (given.isEmpty()) {
+      return UUID.randomUUID().toString();
+    }
+    if (!BodyProblems.isUuid(given) || given.startsWith(RESERVED_IDS)) {
+      fields.refuse(key, "is not a valid UUID, or is reserved", "leave it out to get a random one");
+    }
+    return given;
+  }
+
+  private void unchanged(String key, boolean same) {
+    if (!same) {
+      fields.refuse(key, "cannot be changed", "create another token");
+    }
+  }
+
+  private String id(String key, String fromPath) {
+    String given = SecretFields.text(fields, key).reveal();
+    if (!given.isEmpty() && !given.equalsIgnoreCase(fromPath)) {
+      fields.refuse(
+          key,
+          fromPath.isEmpty() ? "is assigned by the servers" : "differs from the ID in the path",
+          "leave it out");
+    }
+    return fromPath.isEmpty() ? UUID.randomUUID().toString() : fromPath;
+  }
+
+  private String name(int maxLength) {
+    String name = fields.text("Name", "");
+    if (name.length() > maxLength || !NAME.matcher(name).matches()) {
+      fields.refuse(
+          "Name",
+          name.isEmpty() ? "is missing" : "is invalid",
+          "write up to " + maxLength + " letters, digits, - and _");
+    }
+    return name;
+  }
+
+  private String description() {
+    return bounded("Description", MAX_DESCRIPTION);
+  }
+
+  private String bounded(String key, int maxLength) {
+    String text = fields.text(key, "");
+    if (text.length() > maxLength) {
+      fields.refuse(key, "is longer than " + maxLength + " characters", "shorten it");
+      return "";
+    }
+    return text;
+  }
+
+  private long expiration(long now) {
+    Duration ttl = ExternalDefinition.time(fields, "ExpirationTTL");
+    OptionalLong time = expirationTime();
+    if (time.isEmpty()) {
+      return ttl.isZero() ? 0 : now + ttl.toMillis();
+    }
+    if (!ttl.isZero()) {
+      fields.refuse("ExpirationTTL", "is set together with ExpirationTime", "keep one of the two");
+    }
+    if (time.getAsLong() <= now || time.getAsLong() - now > Durations.LONGEST.toMillis()) {
+      fields.refuse(
+          "ExpirationTime",
+          "is not within the next ten years",
+          "write such a time, or use ExpirationTTL");
+    }
+    return time.getAsLong();
+  }
+
+  private OptionalLong expirationTime() {
+    String text = fields.text("ExpirationTime", "");
+    try {
+      return text.isEmpty() || text.equals(ZERO_TIME)
+          ? OptionalLong.empty()
+          : OptionalLong.of(OffsetDateTime.parse(text).toInstant().toEpochMilli());
+    } catch (DateTimeParseException | ArithmeticException e) {
+      fields.refuse("ExpirationTime", "is not a time", "write it like 2030-01-31T12:00:00Z");
+      return OptionalLong.empty();
+    }
+  }
+
+  private AclGrants tokenGrants() {
+    for (String key : List.of("Rules", "Type", "AuthMethod")) {
+      if (!fields.text(key, "").isEmpty()) {
+        fields.refuse(
+            key, "is not supported for tokens", "create a policy and name it in Policies");
+      }
+    }
+    return grants(
+        links(
+            "Roles",
+            "role",
+            name -> Optional.ofNullable(state.roleByName(name)).map(each -> each.value().id())));
+  }
+
+  private AclGrants grants(List<String> roles) {
+    return new AclGrants(
+        links(
+            "Policies",
+            "policy",
+            name -> Optional.ofNullable(state.policyByName(name)).map(each -> each.value().id())),
+        roles,
+        fields.children("ServiceIdentities").stream()
+            .map(
+                each ->
+                    new AclGrants.ServiceIdentity(required(each, "ServiceName"), datacenters(each)))
+            .distinct()
+            .sorted(Comparator.comparing(AclGrants.ServiceIdentity::name))
+            .toList(),
+        fields.children("NodeIdentities").stream()
+            .map(
+                each ->
+                    new AclGrants.NodeIdentity(
+                        required(each, "NodeName"), required(each, "Datacenter")))
+            .distinct()
+            .sorted(Comparator.comparing(AclGrants.NodeIdentity::name))
+            .toList());
+  }
+
+  private List<String> links(String key, String kind, Function<String, Optional<String>> idOfName) {
+    Set<String> ids = new LinkedHashSet<>();
+    for (Fields link : fields.children(key)) {
+      String id = link.text("ID", "").toLowerCase(Locale.ROOT);
+      String name = link.text("Name", "");
+      Optional<String> found =
+          id.isEmpty() ? idOfName.apply(name) : Optional.of(id).filter(BodyProblems::isUuid);
+      found.ifPresentOrElse(
+          ids::add,
+          () ->
+              link.refuse(
+                  id.isEmpty() ? "Name" : "ID",
+                  "No such ACL " + kind,
+                  "see `discovery acl " + kind + " list`"));
+    }
+    return List.copyOf(ids);
+  }
+
+  private static List<String> datacenters(Fields of) {
+    List<String> names = of.textList("Datacenters");
+    names.forEach(each -> BodyProblems.checkName(of, "Datacenters", each));
+    return names;
+  }
+
+  private static String required(Fields of, String key) {
+    String text = of.text(key, "");
+    if (text.isEmpty()) {
+      of.refuse(key, "is missing", "add it, or remove the identity");
+    }
+    BodyProblems.checkName(of, key, text);
+    return text;
+  }
+}

@@ -1,0 +1,182 @@
+package io.discovery.api.agent;
+
+import io.discovery.api.http.BodyProblems;
+import io.discovery.api.http.ConsulErrorTexts;
+import io.discovery.api.http.Endpoints;
+import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpLimits;
+import io.discovery.api.http.HttpProblem;
+import io.discovery.api.http.Permission;
+import io.discovery.api.http.Route;
+import io.discovery.api.http.Routes;
+import io.discovery.api.model.AgentJson.CheckResultJson;
+import io.discovery.api.model.CatalogJson.CheckJson;
+import io.discovery.api.parts.AgentParts;
+import io.discovery.catalog.Check;
+import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.Service;
+import io.discovery.document.Fields;
+import io.discovery.local.LocalAgent;
+import io.discovery.localstate.LocalView;
+import io.discovery.localstate.definition.CheckDefinition;
+import io.discovery.localstate.parser.DefinitionParser;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** {@code /v1/agent}: the checks of this agent, and status reports for TTL checks. */
+public record AgentCheckEndpoints(AgentParts agent) implements Endpoints {
+  private static final String MISSING = "Missing check ID";
+  private static final String HISTORY = "/history";
+
+  @Override
+  public void addTo(Routes routes) {
+    routes
+        .at("/v1/agent/", Route.Scope.AGENT_OBJECTS)
+        .get("checks", Permission.NODE_READ, this::list, "All checks.")
+        .filtered(CheckJson.class);
+    routes
+        .at("/v1/agent/check/", Route.Scope.ANY_AGENT)
+        .get("", Permission.NODE_READ, this::history, "Latest results of a check.")
+        .in(Route.Scope.AGENT_OBJECTS)
+        .put("register", Permission.CATALOG_WRITE, this::register, "Adds a check.")
+        .put("deregister/", Permission.CATALOG_WRITE, this::deregister, "Removes a check.")
+        .put(
+            "pass/",
+            Permission.CATALOG_WRITE,
+            report(CheckStatus.PASSING),
+            "Reports for a TTL check: passing.")
+        .put(
+            "warn/",
+            Permission.CATALOG_WRITE,
+            report(CheckStatus.WARNING),
+            "Reports for a TTL check: warning.")
+        .put(
+            "fail/",
+            Permission.CATALOG_WRITE,
+            report(CheckStatus.CRITICAL),
+            "Reports for a TTL check: critical.")
+        .put("update/", Permission.CATALOG_WRITE, this::update, "Reports with status and output.");
+  }
+
+  private void list(HttpExchange exchange) {
+    Map<String, CheckJson> found = new LinkedHashMap<>();
+    LocalView view = agent.local().view();
+    for (Check check : view.checks().values()) {
+      Service service = view.services().get(check.serviceId());
+      CheckJson json = CheckJson.ofLocal(agent.node(), check);
+      if (exchange.showsLocal(service == null ? check.serviceName() : service.name())
+          && exchange.listFilter().test(json)) {
+        found.put(check.id(), json);
+      }
+    }
+    exchange.json(found);
+  }
+
+  /**
+   * {@code /v1/agent/check/ID/history}: the latest results of a check, the newest first; with
+   * {@code node}, of a check of another agent.
+   */
+  private void history(HttpExchange exchange) {
+    String tail = exchange.tail(MISSING);
+    if (!tail.endsWith(HISTORY)) {
+      throw HttpProblem.notFound(
+          "no endpoint for a single check: request /v1/agent/check/ID" + HISTORY);
+    }
+    exchange.requireWholeRegistry();
+    if (agent.remoteAgents().answers(exchange)) {
+      return;
+    }
+    String id = tail.substring(0, tail.length() - HISTORY.length());
+    if (!agent.local().view().checks().containsKey(id)) {
+      throw HttpProblem.notFound(
+          "Unknown check \"" + id + "\": /v1/agent/checks lists the checks of this agent");
+    }
+    exchange.json(
+        agent.local().history(id).stream()
+            .map(
+                each ->
+                    new CheckResultJson(
+                        Instant.ofEpochMilli(each.at()).toString(),
+                        each.status().wireName(),
+                        each.output(),
+                        each.flapping())));
+  }
+
+  private void register(HttpExchange exchange) {
+    exchange.body(
+        HttpLimits.BODY,
+        body -> {
+          CheckDefinition check =
+              LocalWrites.accepted(
+                  DefinitionParser.check(
+                      BodyProblems.SOURCE, body, agent.settings().scriptChecks()),
+                  ConsulErrorTexts::ofCheck);
+          new LocalWrites(exchange, agent.local().view()).register(check);
+          exchange.answerAfter(agent.local().register(check));
+        });
+  }
+
+  private void deregister(HttpExchange exchange) {
+    String id = exchange.tail(MISSING);
+    new LocalWrites(exchange, agent.local().view()).check(id);
+    exchange.answerAfter(
+        agent
+            .local()
+            .deregisterCheck(id)
+            .exceptionallyCompose(AgentServiceEndpoints::ignoreUnknown));
+  }
+
+  private Route.Handler report(CheckStatus status) {
+    return it -> report(it, it.tail(MISSING), status, it.query().text("note"));
+  }
+
+  private void report(HttpExchange exchange, String id, CheckStatus status, String output) {
+    new LocalWrites(exchange, agent.local().view()).check(id);
+    Check before = agent.local().view().checks().get(id);
+    // Reports of the same status arrive all the time.
+    exchange.setAudited(before != null && before.status() != status);
+    exchange.answerAfter(
+        agent
+            .local()
+            .report(id, status, output)
+            .exceptionallyCompose(AgentCheckEndpoints::asConsul));
+  }
+
+  /**
+   * Consul answers such a report with 500, although the client has to act. By this status and the
+   * text, Spring Cloud Consul, Micronaut and others detect that the agent has lost their service,
+   * and register it again.
+   */
+  private static CompletionStage<Void> asConsul(Throwable failure) {
+    return CompletableFuture.failedStage(
+        failure instanceof LocalAgent.Refusal refusal
+            ? HttpProblem.asConsul(String.valueOf(refusal.getMessage()))
+            : failure);
+  }
+
+  /** Reports the status and output that the body contains. */
+  private void update(HttpExchange exchange) {
+    String id = exchange.tail(MISSING);
+    exchange.body(
+        HttpLimits.BODY,
+        body -> {
+          Update given = BodyProblems.read(body, Update::read);
+          report(exchange, id, given.status(), given.output());
+        });
+  }
+
+  private record Update(CheckStatus status, String output) {
+    static Update read(Fields fields) {
+      String output = fields.text("Output", "");
+      Optional<CheckStatus> status = CheckStatus.ofWireName(fields.text("Status", ""));
+      if (status.isEmpty()) {
+        fields.refuse("Status", "Invalid check status", "write passing, warning or critical");
+      }
+      return new Update(status.orElse(CheckStatus.CRITICAL), output);
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package io.discovery.api.agent;
+
+import io.discovery.api.http.Endpoints;
+import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpProblem;
+import io.discovery.api.http.Permission;
+import io.discovery.api.http.Response;
+import io.discovery.api.http.ResponseContent;
+import io.discovery.api.http.Route;
+import io.discovery.api.http.Routes;
+import io.discovery.telemetry.log.Logging;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** {@code /v1/agent/monitor}: streams the log until the client disconnects. */
+public final class MonitorEndpoint implements Endpoints {
+  /** Consul's names. */
+  private static final Set<String> LEVELS =
+      Set.of("trace", "debug", "info", "warn", "err", "error");
+
+  /** Clients at the same time: for each of them, every line is formatted. */
+  private static final int MAX_LISTENERS = 8;
+
+  /** Lines that a client has not received yet; further lines are dropped and counted. */
+  private static final int MAX_PENDING = 1_024;
+
+  private final AtomicInteger listeners = new AtomicInteger();
+
+  @Override
+  public void addTo(Routes routes) {
+    routes
+        .at("/v1/agent/", Route.Scope.AGENT)
+        .get("monitor", Permission.DIAGNOSTICS, this::monitor, "Streams the log.");
+  }
+
+  private void monitor(HttpExchange exchange) {
+    String level = exchange.query().text("loglevel").toLowerCase(Locale.ROOT);
+    if (!level.isEmpty() && !LEVELS.contains(level)) {
+      throw HttpProblem.bad(
+          "Unknown log level: " + level + "; write trace, debug, info, warn or error");
+    }
+    if (listeners.incrementAndGet() > MAX_LISTENERS) {
+      listeners.decrementAndGet();
+      throw new HttpProblem(
+          429, "log refused: " + MAX_LISTENERS + " clients already read it; stop one of them");
+    }
+    Response response = exchange.response();
+    response.putHeader(HttpHeaders.CONTENT_TYPE, ResponseContent.Kind.TEXT.type());
+    response.begin();
+    // Send the headers at once, so that the client knows that the log follows.
+    var _ = response.write(Buffer.buffer());
+    Listener listener = new Listener(exchange);
+    Runnable end =
+        Logging.listen(
+            level.isEmpty() ? "info" : level, exchange.query().flag("logjson"), listener::line);
+    AtomicBoolean closed = new AtomicBoolean();
+    response.onClose(
+        () -> {
+          if (closed.compareAndSet(false, true)) {
+            end.run();
+            listeners.decrementAndGet();
+          }
+        });
+  }
+
+  private static final class Listener {
+    private final HttpExchange exchange;
+    private final AtomicInteger pending = new AtomicInteger();
+    private final AtomicInteger dropped = new AtomicInteger();
+
+    Listener(HttpExchange exchange) {
+      this.exchange = exchange;
+    }
+
+    /** Any thread. */
+    void line(String line) {
+      if (pending.incrementAndGet() > MAX_PENDING) {
+        pending.decrementAndGet();
+        dropped.incrementAndGet();
+        return;
+      }
+      exchange.onLoop(() -> write(line));
+    }
+
+    private void write(String line) {
+      int count = dropped.getAndSet(0);
+      String text = count == 0 ? line : "(" + count + " lines dropped)\n" + line;
+      if (exchange.response().isOver()) {
+        pending.decrementAndGet();
+        return;
+      }
+      exchange
+          .response()
+          .write(Buffer.buffer(text.getBytes(StandardCharsets.UTF_8)))
+          .onComplete(_ -> pending.decrementAndGet());
+    }
+  }
+}

@@ -1,0 +1,149 @@
+package io.discovery.api.catalog;
+
+import io.discovery.api.http.BodyProblems;
+import io.discovery.api.http.CatalogRead;
+import io.discovery.api.http.Endpoints;
+import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.Permission;
+import io.discovery.api.http.Route;
+import io.discovery.api.http.Routes;
+import io.discovery.api.model.CatalogJson.InstanceJson;
+import io.discovery.api.model.CatalogJson.NodeJson;
+import io.discovery.api.model.CatalogJson.NodeServiceListJson;
+import io.discovery.api.model.CatalogJson.NodeServicesJson;
+import io.discovery.api.model.CatalogJson.ServiceJson;
+import io.discovery.catalog.InstanceKey;
+import io.discovery.catalog.NodeEntry;
+import io.discovery.catalog.Registry;
+import io.discovery.catalog.Service;
+import io.discovery.catalog.ServiceEntry;
+import io.discovery.catalog.Topic;
+import io.discovery.catalog.Versioned;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** {@code /v1/catalog}, read access: the registered nodes and services, whether healthy or not. */
+public record CatalogListEndpoints(String datacenter) implements Endpoints {
+  @Override
+  public void addTo(Routes routes) {
+    routes
+        .at("/v1/catalog/", Route.Scope.CLUSTER)
+        .read("nodes", Permission.NODE_READ, this::nodes, "All nodes.")
+        .filtered(NodeJson.class)
+        .in(Route.Scope.CLUSTER_OBJECTS)
+        .read("services", Permission.SERVICE_READ, this::services, "Names of services, their tags.")
+        .read("service/", Permission.SERVICE_READ, this::service, "Instances of a service.")
+        .filtered(InstanceJson.class)
+        .read("node/", Permission.NODE_READ, this::node, "A node, its services by id.")
+        .filtered(ServiceJson.class)
+        .read("node-services/", Permission.NODE_READ, this::nodeServices, "A node, its services.")
+        .filtered(ServiceJson.class);
+  }
+
+  private CatalogRead nodes(HttpExchange exchange) {
+    InstanceFilter filter = InstanceFilter.of(exchange.query());
+    return CatalogRead.ofRegistry(
+        new Topic.Nodes(),
+        snapshot ->
+            exchange.nearSort().nodes(snapshot.registry()).stream()
+                .filter(each -> filter.matches(each.node()))
+                .map(each -> NodeJson.of(datacenter, each.node()))
+                .filter(exchange.listFilter()));
+  }
+
+  private CatalogRead services(HttpExchange exchange) {
+    InstanceFilter filter = InstanceFilter.of(exchange.query());
+    return new CatalogRead(
+        filter.topics(new Topic.Services()),
+        CatalogRead.Part.REGISTRY,
+        snapshot -> tagsByService(snapshot.registry(), filter));
+  }
+
+  private static Map<String, Set<String>> tagsByService(Registry registry, InstanceFilter filter) {
+    Map<String, Set<String>> tags = new LinkedHashMap<>();
+    for (ServiceEntry entry : registry.services().values()) {
+      for (InstanceKey key : entry.instances()) {
+        NodeEntry on = registry.nodes().get(key.node());
+        Versioned<Service> service = on == null ? null : on.services().get(key.serviceId());
+        if (on != null && service != null && filter.matches(on.node())) {
+          tags.computeIfAbsent(entry.name(), _ -> new TreeSet<>()).addAll(service.value().tags());
+        }
+      }
+    }
+    return tags;
+  }
+
+  private CatalogRead service(HttpExchange exchange) {
+    String name = exchange.tail("Missing service name");
+    InstanceFilter filter = InstanceFilter.of(exchange.query());
+    return CatalogRead.ofRegistry(
+        new Topic.OfService(name),
+        snapshot ->
+            exchange.nearSort().sorted(snapshot.registry().instances(name)).stream()
+                .filter(filter::matches)
+                .map(each -> InstanceJson.of(datacenter, each))
+                .filter(exchange.listFilter()));
+  }
+
+  /** The node and its services by id; {@code null} if there is no such node. */
+  private CatalogRead node(HttpExchange exchange) {
+    return ofNode(
+        exchange,
+        null,
+        (node, services) -> {
+          Map<String, ServiceJson> byId = new LinkedHashMap<>();
+          Stream.ofNullable(services)
+              .flatMap(List::stream)
+              .forEach(each -> byId.put(each.id(), each));
+          return new NodeServicesJson(node, byId);
+        });
+  }
+
+  /** Like {@link #node}, with the services as a list. */
+  private CatalogRead nodeServices(HttpExchange exchange) {
+    return ofNode(exchange, new NodeServiceListJson(null, null), NodeServiceListJson::new);
+  }
+
+  /**
+   * Reads the node with that name, or else the node with that id. Which node has an id is known
+   * only after a look-up, so a query by id depends on all nodes and services.
+   *
+   * @param answer gets the services that match the filter; null if the node has none at all
+   */
+  private CatalogRead ofNode(
+      HttpExchange exchange,
+      @Nullable Record absent,
+      BiFunction<NodeJson, @Nullable List<ServiceJson>, Record> answer) {
+    String name = exchange.tail("Missing node name");
+    boolean isId = BodyProblems.isUuid(name);
+    return new CatalogRead(
+        isId ? List.of(new Topic.Nodes(), new Topic.Services()) : List.of(new Topic.OfNode(name)),
+        CatalogRead.Part.REGISTRY,
+        snapshot -> {
+          NodeEntry found = snapshot.registry().node(name).orElse(null);
+          if (found == null && isId) {
+            found =
+                snapshot.registry().nodes().values().stream()
+                    .filter(each -> each.node().value().id().equalsIgnoreCase(name))
+                    .findFirst()
+                    .orElse(null);
+          }
+          if (found == null) {
+            return absent;
+          }
+          List<ServiceJson> services =
+              found.services().values().stream()
+                  .map(ServiceJson::of)
+                  .filter(exchange.listFilter())
+                  .toList();
+          return answer.apply(
+              NodeJson.of(datacenter, found.node()), found.services().isEmpty() ? null : services);
+        });
+  }
+}

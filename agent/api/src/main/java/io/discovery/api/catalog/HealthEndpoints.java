@@ -1,0 +1,150 @@
+package io.discovery.api.catalog;
+
+import io.discovery.acl.Requirement;
+import io.discovery.api.http.CatalogRead;
+import io.discovery.api.http.Endpoints;
+import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpProblem;
+import io.discovery.api.http.Permission;
+import io.discovery.api.http.Route;
+import io.discovery.api.http.Routes;
+import io.discovery.api.model.CatalogJson.CheckJson;
+import io.discovery.api.model.CatalogJson.HealthJson;
+import io.discovery.api.model.ExternalDefinition;
+import io.discovery.catalog.AclRule.Resource;
+import io.discovery.catalog.Check;
+import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.Instance;
+import io.discovery.catalog.InstanceSelection;
+import io.discovery.catalog.NodeEntry;
+import io.discovery.catalog.Topic;
+import io.discovery.catalog.Versioned;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** {@code /v1/health}: the results of the checks. */
+public record HealthEndpoints(String datacenter) implements Endpoints {
+  /** Matches every status. */
+  private static final String ANY = "any";
+
+  /** The routes from which monitors read {@link ExternalDefinition}s. Local users differ there. */
+  public static final Set<String> OF_MONITORS = Set.of("/v1/health/node/", "/v1/health/state/");
+
+  @Override
+  public void addTo(Routes routes) {
+    routes
+        .at("/v1/health/", Route.Scope.CLUSTER_OBJECTS)
+        .read("node/", Permission.NODE_READ, this::node, "Checks of a node.")
+        .filtered(CheckJson.class)
+        .read("checks/", Permission.SERVICE_READ, this::checks, "Checks of a service.")
+        .filtered(CheckJson.class)
+        .read("state/", Permission.NODE_READ, this::state, "Checks in a status.")
+        .filtered(CheckJson.class)
+        .read("service/", Permission.SERVICE_READ, this::service, "Instances with their checks.")
+        .filtered(HealthJson.class);
+  }
+
+  /** All checks of one node. */
+  private CatalogRead node(HttpExchange exchange) {
+    String name = exchange.tail("Missing node name");
+    return CatalogRead.ofRegistry(
+        new Topic.OfNode(name),
+        snapshot -> forMonitor(exchange, snapshot.registry().node(name).stream(), null));
+  }
+
+  /** The checks of the instances of a service, without the checks of their nodes. */
+  private CatalogRead checks(HttpExchange exchange) {
+    String name = exchange.tail("Missing service name");
+    InstanceFilter filter = InstanceFilter.of(exchange.query());
+    return CatalogRead.ofRegistry(
+        new Topic.OfService(name),
+        snapshot ->
+            exchange.nearSort().sorted(snapshot.registry().instances(name)).stream()
+                .filter(each -> filter.matches(each.node()))
+                .flatMap(HealthEndpoints::ownChecks)
+                .filter(exchange.listFilter()));
+  }
+
+  private static Stream<CheckJson> ownChecks(Instance instance) {
+    return instance.checks().stream()
+        .filter(each -> !each.value().serviceId().isEmpty())
+        .map(each -> CheckJson.of(instance.node().value().name(), each));
+  }
+
+  /** All checks with one status, or with any. */
+  private CatalogRead state(HttpExchange exchange) {
+    String state = exchange.tail("Missing check state");
+    @Nullable CheckStatus status = CheckStatus.ofWireName(state).orElse(null);
+    if (status == null && !state.equals(ANY)) {
+      throw HttpProblem.bad(
+          "Unknown check state \"" + state + "\": write any, passing, warning or critical");
+    }
+    InstanceFilter filter = InstanceFilter.of(exchange.query());
+    return new CatalogRead(
+        filter.topics(new Topic.Checks()),
+        CatalogRead.Part.REGISTRY,
+        snapshot -> {
+          Collection<NodeEntry> nodes = exchange.nearSort().nodes(snapshot.registry());
+          return forMonitor(
+              exchange, nodes.stream().filter(each -> filter.matches(each.node())), status);
+        });
+  }
+
+  /**
+   * The checks of the nodes in that status, or in any, with the secrets that the client may see.
+   */
+  private static Object forMonitor(
+      HttpExchange exchange, Stream<NodeEntry> nodes, @Nullable CheckStatus status) {
+    List<CheckJson> found = new ArrayList<>();
+    boolean anySecrets = false;
+    for (NodeEntry entry : nodes.toList()) {
+      String node = entry.node().value().name();
+      for (Versioned<Check> check : entry.checks().values()) {
+        if (status == null || check.value().status() == status) {
+          String definition = check.value().externalDefinition();
+          boolean hasSecrets = !ExternalDefinition.withoutSecrets(definition).equals(definition);
+          anySecrets |= hasSecrets;
+          found.add(CheckJson.of(node, check, hasSecrets && showsSecrets(exchange, node)));
+        }
+      }
+    }
+    found.removeIf(exchange.listFilter().negate());
+    return anySecrets ? new CatalogRead.Private(found) : found;
+  }
+
+  /**
+   * Whether the client gets the secrets of the definitions on a node: a monitor writes the node.
+   */
+  static boolean showsSecrets(HttpExchange exchange, String node) {
+    return !exchange.request().isReadOnly()
+        && exchange.grant().effective().allows(Requirement.write(Resource.NODE, node));
+  }
+
+  /**
+   * The instances of a service, each with its node and all checks that determine its health. With
+   * {@code passing}, only instances that can be used. If too few of them are healthy, these include
+   * unhealthy ones ({@link InstanceSelection}), which are marked by a member of their own.
+   */
+  private CatalogRead service(HttpExchange exchange) {
+    String name = exchange.tail("Missing service name");
+    InstanceFilter filter = InstanceFilter.of(exchange.query());
+    boolean passing = exchange.query().flag("passing");
+    return CatalogRead.ofRegistry(
+        new Topic.OfService(name),
+        snapshot -> {
+          List<Instance> all = snapshot.registry().instances(name);
+          InstanceSelection selection = InstanceSelection.of(all, true);
+          return exchange.nearSort().sorted(all).stream()
+              .filter(each -> filter.matches(each) && (!passing || selection.selects(each)))
+              .map(
+                  each ->
+                      HealthJson.of(
+                          datacenter, each, passing && selection.selectsForProtection(each)))
+              .filter(exchange.listFilter());
+        });
+  }
+}

@@ -1,0 +1,188 @@
+package io.discovery.api.catalog;
+
+import io.discovery.api.http.BodyProblems;
+import io.discovery.api.http.ConsulErrorTexts;
+import io.discovery.api.model.ExternalDefinition;
+import io.discovery.catalog.Check;
+import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.Node;
+import io.discovery.catalog.Service;
+import io.discovery.catalog.ServiceAddress;
+import io.discovery.catalog.Weights;
+import io.discovery.document.Fields;
+import io.discovery.localstate.CheckOutput;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Reads the bodies of {@code /v1/catalog/register} and {@code deregister}. */
+record RegistrationBody(String datacenter) {
+  /** Weights are 16-bit numbers in SRV records, RFC 2782. */
+  private static final int MAX_WEIGHT = 65_535;
+
+  /** The registration in the body; refuses with {@link HttpProblem}. */
+  Command register(byte[] body) {
+    return read(body, this::register);
+  }
+
+  /** The deregistration in the body: of a service, else of a check, else of the whole node. */
+  Command deregister(byte[] body) {
+    return read(body, this::deregister);
+  }
+
+  private Command read(byte[] body, Function<Fields, Command> reader) {
+    return BodyProblems.read(
+        body,
+        BodyProblems::undecoded,
+        problems -> ConsulErrorTexts.refusal(problems, ConsulErrorTexts::ofRegistration),
+        fields -> {
+          BodyProblems.requireDatacenter(fields.text("Datacenter", ""), datacenter);
+          return reader.apply(fields);
+        });
+  }
+
+  private Command register(Fields fields) {
+    boolean keepNode = fields.bool("SkipNodeUpdate", false);
+    Node node = node(fields, keepNode, "NodeMeta");
+    List<Service> services = new ArrayList<>();
+    Fields service = fields.child("Service");
+    if (service != null) {
+      services.add(service(service));
+    }
+    List<Check> checks = new ArrayList<>();
+    Fields single = fields.child("Check");
+    if (single != null) {
+      checks.add(check(single));
+    }
+    for (Fields check : fields.children("Checks")) {
+      checks.add(check(check));
+    }
+    return new Command.Register(node, keepNode, services, checks);
+  }
+
+  /**
+   * Reads a node.
+   *
+   * @param nameOnly whether the address may be missing
+   * @param meta name of the key with its metadata
+   */
+  static Node node(Fields fields, boolean nameOnly, String meta) {
+    String name = name(fields, "Node", "a registration must name its node");
+    String address = fields.text("Address", "");
+    if (address.isEmpty() && !nameOnly) {
+      fields.refuse(
+          "Address", "Must provide address if SkipNodeUpdate is not set", "write its IP address");
+    }
+    BodyProblems.checkName(fields, "Address", address);
+    String id = fields.text("ID", "");
+    if (!id.isEmpty() && !BodyProblems.isUuid(id)) {
+      fields.refuse("ID", "is not a UUID", "write 8-4-4-4-12 hexadecimal digits, or omit it");
+    }
+    return new Node(
+        name,
+        id,
+        address,
+        new TreeMap<>(fields.textMap("TaggedAddresses")),
+        new TreeMap<>(fields.textMap(meta)));
+  }
+
+  static Service service(Fields fields) {
+    String name = name(fields, "Service", "a service needs a name");
+    String given = fields.text("ID", "");
+    BodyProblems.checkName(fields, "ID", given);
+    String address = fields.text("Address", "");
+    BodyProblems.checkName(fields, "Address", address);
+    return new Service(
+        given.isEmpty() ? name : given,
+        name,
+        fields.textList("Tags"),
+        address,
+        fields.port("Port", 0),
+        addresses(fields),
+        new TreeMap<>(fields.textMap("Meta")),
+        weights(fields),
+        fields.bool("EnableTagOverride", false));
+  }
+
+  private static SortedMap<String, ServiceAddress> addresses(Fields fields) {
+    SortedMap<String, ServiceAddress> addresses = new TreeMap<>();
+    fields
+        .childrenByName("TaggedAddresses")
+        .forEach(
+            (role, one) ->
+                addresses.put(
+                    role, new ServiceAddress(one.text("Address", ""), one.port("Port", 0))));
+    return addresses;
+  }
+
+  private static Weights weights(Fields fields) {
+    Fields weights = fields.child("Weights");
+    if (weights == null) {
+      return Weights.DEFAULT;
+    }
+    return new Weights(
+        (int) weights.integer("Passing", 1, 0, MAX_WEIGHT),
+        (int) weights.integer("Warning", 1, 0, MAX_WEIGHT));
+  }
+
+  static Check check(Fields fields) {
+    String given = fields.text("Name", "");
+    String id = fields.text("CheckID", given);
+    if (id.isEmpty()) {
+      fields.refuse("CheckID", "a check needs an id or a name", "write \"CheckID\": \"disk\"");
+    }
+    BodyProblems.checkName(fields, "Name", given);
+    BodyProblems.checkName(fields, "CheckID", id);
+    return new Check(
+        id,
+        given.isEmpty() ? id : given,
+        status(fields),
+        fields.text("Notes", ""),
+        CheckOutput.head(fields.text("Output", "")),
+        fields.text("ServiceID", ""),
+        "",
+        List.of(),
+        fields.text("Type", ""),
+        Check.NO_DEFINITION,
+        ExternalDefinition.read(fields));
+  }
+
+  private static CheckStatus status(Fields fields) {
+    String given = fields.text("Status", "");
+    if (given.isEmpty()) {
+      return CheckStatus.CRITICAL;
+    }
+    Optional<CheckStatus> status = CheckStatus.ofWireName(given);
+    if (status.isEmpty()) {
+      fields.refuse("Status", "is not a status", "write passing, warning or critical");
+    }
+    return status.orElse(CheckStatus.CRITICAL);
+  }
+
+  private Command deregister(Fields fields) {
+    String node = name(fields, "Node", "a deregistration must name its node");
+    String service = fields.text("ServiceID", "");
+    String check = fields.text("CheckID", "");
+    if (!service.isEmpty()) {
+      return new Command.DeregisterService(node, service);
+    }
+    return check.isEmpty()
+        ? new Command.DeregisterNode(node)
+        : new Command.DeregisterCheck(node, check);
+  }
+
+  private static String name(Fields fields, String key, String missing) {
+    String name = fields.text(key, "");
+    if (name.isEmpty() && !fields.has(key)) {
+      fields.refuse(key, missing, "write \"" + key + "\": \"its name\"");
+    } else if (name.isBlank() && fields.problems().none()) {
+      fields.refuse(key, "is empty", "write its name");
+    }
+    BodyProblems.checkName(fields, key, name);
+    return name;
+  }
+}

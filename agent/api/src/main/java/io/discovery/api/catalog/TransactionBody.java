@@ -1,0 +1,257 @@
+package io.discovery.api.catalog;
+
+import io.discovery.api.http.BodyProblems;
+import io.discovery.api.http.ConsulErrorTexts;
+import io.discovery.api.http.HttpProblem;
+import io.discovery.catalog.Check;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.Node;
+import io.discovery.catalog.Operation;
+import io.discovery.catalog.Operation.Expected;
+import io.discovery.catalog.Operation.Subject;
+import io.discovery.catalog.Service;
+import io.discovery.document.DocumentException;
+import io.discovery.document.Fields;
+import io.discovery.document.JsonDocument;
+import io.discovery.document.Problems;
+import io.discovery.document.Value;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the body of {@code /v1/txn}: a list of operations, each under the name of its type. */
+final class TransactionBody {
+  private final Problems problems = new Problems(BodyProblems.SOURCE);
+
+  private TransactionBody() {}
+
+  /** The operations in the body; refuses with {@link HttpProblem}. */
+  static List<Operation> read(byte[] body) {
+    try {
+      if (!(JsonDocument.read(BodyProblems.SOURCE, body) instanceof Value.Arr list)) {
+        throw HttpProblem.bad("a transaction is a list: write its operations between [ and ]");
+      }
+      if (list.items().size() > Command.Transaction.MAX_OPERATIONS) {
+        throw new HttpProblem(
+            413,
+            "Transaction contains too many operations (%d > %d)"
+                .formatted(list.items().size(), Command.Transaction.MAX_OPERATIONS));
+      }
+      return new TransactionBody().operations(list);
+    } catch (DocumentException e) {
+      throw ConsulErrorTexts.refusal(List.of(e.problem()), _ -> "Failed to parse body");
+    }
+  }
+
+  private List<Operation> operations(Value.Arr list) {
+    List<Operation> operations = new ArrayList<>();
+    for (int i = 0; i < list.items().size(); i++) {
+      String path = "[" + i + "]";
+      if (!(list.items().get(i) instanceof Value.Obj item)) {
+        throw HttpProblem.bad(path + " is not an operation: write {\"KV\": {\"Verb\": …}}");
+      }
+      Fields fields = Fields.of(item, path, problems);
+      Operation operation = operation(fields);
+      fields.finishLeniently();
+      if (operation != null) {
+        operations.add(operation);
+      }
+    }
+    if (!problems.none()) {
+      throw BodyProblems.of(problems.all());
+    }
+    return operations;
+  }
+
+  private static @Nullable Operation operation(Fields fields) {
+    Fields key = fields.child("KV");
+    if (key != null) {
+      return ofKey(key);
+    }
+    Fields node = fields.child("Node");
+    if (node != null) {
+      return ofNode(node);
+    }
+    Fields service = fields.child("Service");
+    if (service != null) {
+      return ofService(service);
+    }
+    Fields check = fields.child("Check");
+    if (check != null) {
+      return ofCheck(check);
+    }
+    if (fields.problems().none()) {
+      fields.refuse("KV", "is missing, and so are Node, Service and Check", "write one of them");
+    }
+    return null;
+  }
+
+  private static @Nullable Operation ofKey(Fields fields) {
+    String verb = verb(fields);
+    String name = fields.text("Key", "");
+    if (name.isEmpty() && !verb.equals("delete-tree")) {
+      fields.refuse("Key", "Must provide key", "write its name, or a prefix for a tree");
+    }
+    byte[] value = value(fields);
+    long flags = unsigned(fields, "Flags");
+    Expected version = new Expected.Version(unsigned(fields, "Index"));
+    String session = fields.text("Session", "");
+    Subject key = new Subject.Key(name);
+    Command put = new Command.KvPut(name, value, flags, OptionalLong.empty());
+    Command delete = new Command.KvDelete(name, OptionalLong.empty());
+    return switch (verb) {
+      case "set" -> change(key, put);
+      case "cas" -> new Operation(key, version, put);
+      case "lock" -> change(key, new Command.KvAcquire(name, value, flags, session));
+      case "unlock" -> change(key, new Command.KvRelease(name, value, flags, session));
+      case "get" -> new Operation(key, new Expected.Presence(), null);
+      case "get-tree" -> new Operation(new Subject.Tree(name), new Expected.Anything(), null);
+      case "check-index" -> new Operation(key, version, null);
+      case "check-session" -> new Operation(key, new Expected.Holder(session), null);
+      case "check-not-exists" -> new Operation(key, new Expected.Absence(), null);
+      case "delete" -> change(key, delete);
+      case "delete-cas" -> new Operation(key, version, delete);
+      case "delete-tree" -> change(new Subject.Key(name), new Command.KvDeleteTree(name));
+      default ->
+          unknown(
+              fields,
+              "set, cas, lock, unlock, get, get-tree, check-index, check-session,"
+                  + " check-not-exists, delete, delete-cas or delete-tree");
+    };
+  }
+
+  private static @Nullable Operation ofNode(Fields fields) {
+    String verb = verb(fields);
+    Fields body = body(fields, "Node");
+    if (body == null) {
+      return null;
+    }
+    Node node = RegistrationBody.node(body, !isWrite(verb), "Meta");
+    return operationOn(
+        fields,
+        body,
+        verb,
+        new Subject.OfNode(node.name()),
+        new Command.Register(node, false, List.of(), List.of()),
+        new Command.DeregisterNode(node.name()));
+  }
+
+  private static @Nullable Operation ofService(Fields fields) {
+    String verb = verb(fields);
+    String node = nodeName(fields);
+    Fields body = body(fields, "Service");
+    if (body == null) {
+      return null;
+    }
+    String id = body.text("ID", body.text("Service", ""));
+    Command register =
+        isWrite(verb) ? on(node, List.of(RegistrationBody.service(body)), List.of()) : null;
+    return operationOn(
+        fields,
+        body,
+        verb,
+        new Subject.OfService(node, id),
+        register,
+        new Command.DeregisterService(node, id));
+  }
+
+  private static @Nullable Operation ofCheck(Fields fields) {
+    String verb = verb(fields);
+    Fields body = body(fields, "Check");
+    if (body == null) {
+      return null;
+    }
+    String node = nodeName(body);
+    Check check = RegistrationBody.check(body);
+    return operationOn(
+        fields,
+        body,
+        verb,
+        new Subject.OfCheck(node, check.id()),
+        on(node, List.of(), List.of(check)),
+        new Command.DeregisterCheck(node, check.id()));
+  }
+
+  private static boolean isWrite(String verb) {
+    return verb.equals("set") || verb.equals("cas");
+  }
+
+  /** A registration on a node that exists already. */
+  private static Command on(String node, List<Service> services, List<Check> checks) {
+    return new Command.Register(
+        new Node(node, "", "", new TreeMap<>(), new TreeMap<>()), true, services, checks);
+  }
+
+  private static @Nullable Operation operationOn(
+      Fields fields,
+      Fields body,
+      String verb,
+      Subject subject,
+      @Nullable Command register,
+      Command deregister) {
+    Expected version = new Expected.Version(unsigned(body, "ModifyIndex"));
+    return switch (verb) {
+      case "set" -> new Operation(subject, new Expected.Anything(), register);
+      case "cas" -> new Operation(subject, version, register);
+      case "get" -> new Operation(subject, new Expected.Presence(), null);
+      case "delete" -> new Operation(subject, new Expected.Anything(), deregister);
+      case "delete-cas" -> new Operation(subject, version, deregister);
+      default -> unknown(fields, "set, cas, get, delete or delete-cas");
+    };
+  }
+
+  private static Operation change(Subject subject, Command change) {
+    return new Operation(subject, new Expected.Anything(), change);
+  }
+
+  private static String verb(Fields fields) {
+    return fields.text("Verb", "").toLowerCase(Locale.ROOT);
+  }
+
+  private static @Nullable Operation unknown(Fields fields, String known) {
+    fields.refuse("Verb", "is not a verb of this operation", "write " + known);
+    return null;
+  }
+
+  private static String nodeName(Fields fields) {
+    String node = fields.text("Node", "");
+    if (node.isEmpty()) {
+      fields.refuse("Node", "is missing", "write the name of the node that it is on");
+    }
+    return node;
+  }
+
+  private static @Nullable Fields body(Fields fields, String key) {
+    Fields body = fields.child(key);
+    if (body == null && fields.problems().none()) {
+      fields.refuse(key, "is missing", "write the object that the operation refers to");
+    }
+    return body;
+  }
+
+  private static byte[] value(Fields fields) {
+    try {
+      return Base64.getDecoder().decode(fields.text("Value", ""));
+    } catch (IllegalArgumentException e) {
+      fields.refuse("Value", "is not Base64", "encode the value");
+      return new byte[0];
+    }
+  }
+
+  /** An unsigned number of 64 bits. */
+  private static long unsigned(Fields fields, String key) {
+    if (fields.raw(key) instanceof Value.Num number) {
+      try {
+        return Long.parseUnsignedLong(number.plain());
+      } catch (NumberFormatException e) {
+        fields.refuse(
+            key, "is not a whole number from 0 to 2^64-1", "write a number in that range");
+      }
+    }
+    return 0;
+  }
+}

@@ -1,0 +1,100 @@
+package io.discovery.api.http;
+
+import io.discovery.backend.CommandFailure;
+import io.discovery.backend.access.AccessControl;
+import io.discovery.local.LocalAgent;
+import io.discovery.raft.log.StorageFull;
+import io.discovery.serf.GossipFailure;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
+
+/** A request that is answered with an error: a status and a sentence for the user. */
+public final class HttpProblem extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  /** Consul's words: from them, clients conclude that they need no token. */
+  public static final String NO_ACL = "ACL support disabled";
+
+  private final int status;
+
+  public HttpProblem(int status, String responseText) {
+    super(responseText, null, false, false);
+    this.status = status;
+  }
+
+  /** A request that is invalid in any state of the agent. */
+  public static HttpProblem bad(String responseText) {
+    return new HttpProblem(400, responseText);
+  }
+
+  /**
+   * A request that Consul refuses with a server error: clients recognize such refusals by the
+   * status.
+   */
+  public static HttpProblem asConsul(String responseText) {
+    return new HttpProblem(500, responseText);
+  }
+
+  /** Consul's status and words, after which clients retry. */
+  public static HttpProblem noLeader() {
+    return new HttpProblem(500, "No cluster leader");
+  }
+
+  public static HttpProblem denied(String why) {
+    return new HttpProblem(403, AccessControl.DENIED + ": " + why);
+  }
+
+  public static HttpProblem notFound(String responseText) {
+    return new HttpProblem(404, responseText);
+  }
+
+  /**
+   * The answer for a failure. Every failure with a known cause has a case here; any other is a bug
+   * of the agent.
+   */
+  static RuntimeException of(Throwable failure) {
+    Throwable cause = failure;
+    if (failure instanceof CompletionException && failure.getCause() != null) {
+      cause = failure.getCause();
+    }
+    String message = String.valueOf(cause.getMessage());
+    return switch (cause) {
+      case HttpProblem problem -> problem;
+      // Between agents a denial is a refusal with this text: older versions know no status for it.
+      case CommandFailure _ when message.startsWith(AccessControl.DENIED) ->
+          new HttpProblem(403, message);
+      case CommandFailure command ->
+          switch (command.kind()) {
+            case NO_LEADER -> noLeader();
+            case NO_SERVER -> new HttpProblem(500, message);
+            case BUSY ->
+                new HttpProblem(429, "too many requests in progress, retry later: " + message);
+            // RFC 4918, Insufficient Storage: clients of Consul do not retry after it.
+            case STORAGE_FULL -> new HttpProblem(507, message);
+            case TOO_LARGE -> new HttpProblem(413, message);
+            case UNSUPPORTED -> new HttpProblem(503, message);
+            case REFUSED -> HttpProblem.bad(message);
+            case INDETERMINATE ->
+                new HttpProblem(
+                    500, "the write may or may not take effect, read before you retry: " + message);
+          };
+      case GossipFailure failed -> new HttpProblem(failed.busy() ? 429 : 500, message);
+      case LocalAgent.NotPersisted notPersisted ->
+          new HttpProblem(notPersisted.getCause() instanceof StorageFull ? 507 : 500, message);
+      case StorageFull _ -> new HttpProblem(507, message);
+      case RejectedExecutionException _ -> new HttpProblem(503, message);
+      case LocalAgent.Refusal refusal ->
+          refusal.unknown() ? HttpProblem.notFound(message) : HttpProblem.bad(message);
+      default -> new IllegalStateException(cause);
+    };
+  }
+
+  public int status() {
+    return status;
+  }
+
+  public String responseText() {
+    String message = getMessage();
+    return message == null ? "" : message;
+  }
+}

@@ -1,0 +1,65 @@
+package io.discovery.api.http;
+
+import io.discovery.api.filter.Filter;
+import io.discovery.api.filter.FilterException;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Selects the elements of a list that match {@code ?filter=}. Used for one request. */
+final class ListFilter implements Predicate<Record> {
+  /** Selects all elements. */
+  static final Predicate<Record> NONE = _ -> true;
+
+  /** Longest time for which filtering may occupy the event loop. */
+  private static final long BUDGET_NANOS = 2_000_000_000L;
+
+  /** Consul's wording, by which its tools recognize an invalid filter. */
+  private static final String UNREADABLE = "Failed to create boolean expression evaluator: ";
+
+  private final Filter filter;
+  private final LongSupplier nanos;
+  private @Nullable Long begin;
+
+  /**
+   * @param nanos clock, nanoseconds since any moment
+   */
+  ListFilter(String expression, Class<? extends Record> elements, LongSupplier nanos) {
+    this.nanos = nanos;
+    try {
+      filter = Filter.of(expression, elements, this::spend);
+    } catch (FilterException e) {
+      throw HttpProblem.bad(UNREADABLE + e.getMessage());
+    }
+  }
+
+  /** The filter of a request for that route. */
+  static Predicate<Record> of(Query query, Route row) {
+    String expression = query.text("filter");
+    if (expression.isEmpty()) {
+      return NONE;
+    }
+    if (row.elements() == null) {
+      // Without the filter, the answer would have elements that the client has excluded.
+      throw HttpProblem.bad(
+          "?filter= is not available here: omit it, and filter the answer yourself");
+    }
+    return new ListFilter(expression, row.elements(), System::nanoTime);
+  }
+
+  @Override
+  public boolean test(Record element) {
+    return filter.matches(element);
+  }
+
+  /** Refuses the request once the budget has passed since the first call. */
+  private void spend() {
+    long now = nanos.getAsLong();
+    if (begin == null) {
+      begin = now;
+    } else if (now - begin > BUDGET_NANOS) {
+      throw HttpProblem.bad(
+          "?filter= takes too long: simplify the regular expression, or request a shorter list");
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package io.discovery.api.http;
+
+import io.discovery.backend.CatalogAccess;
+import io.discovery.document.Durations;
+import io.discovery.raft.ReadConsistency;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a read is answered.
+ *
+ * @param index the client waits until the index exceeds this one; 0: no wait
+ * @param maxWait longest wait for that
+ * @param pretty whether the body is indented
+ */
+public record ReadOptions(Consistency consistency, long index, Duration maxWait, boolean pretty) {
+
+  /** How current the answer must be. */
+  public enum Consistency {
+    LEADER("leader"),
+    STALE("stale"),
+    /** Data that this agent has cached; the same as {@link #LEADER} if it has the whole catalog. */
+    CACHED("leader"),
+    CONSISTENT("consistent");
+
+    private final String text;
+
+    Consistency(String text) {
+      this.text = text;
+    }
+
+    /** The value of the response header. */
+    public String text() {
+      return text;
+    }
+  }
+
+  public static ReadOptions of(Query query) {
+    return new ReadOptions(
+        consistencyOf(query), indexOf(query), waitOf(query.text("wait")), query.has("pretty"));
+  }
+
+  /** Runs the step once the published state is as new as the client requires. */
+  public void whenCurrent(HttpExchange exchange, CatalogAccess catalog, Runnable then) {
+    switch (consistency) {
+      case STALE -> then.run();
+      case LEADER, CACHED ->
+          exchange.after(catalog.current(ReadConsistency.LEASE), _ -> then.run());
+      case CONSISTENT -> exchange.after(catalog.current(ReadConsistency.QUORUM), _ -> then.run());
+    }
+  }
+
+  private static Consistency consistencyOf(Query query) {
+    boolean stale = query.has("stale");
+    boolean consistent = query.has("consistent");
+    if (stale && consistent) {
+      throw HttpProblem.bad("Cannot specify ?stale with ?consistent, conflicting semantics.");
+    }
+    if (consistent && query.has("cached")) {
+      throw HttpProblem.bad("Cannot specify ?cached with ?consistent, conflicting semantics.");
+    }
+    if (stale) {
+      return Consistency.STALE;
+    }
+    if (consistent) {
+      return Consistency.CONSISTENT;
+    }
+    return query.has("cached") ? Consistency.CACHED : Consistency.LEADER;
+  }
+
+  private static long indexOf(Query query) {
+    @Nullable Long index = query.unsigned("index");
+    if (index == null) {
+      return 0;
+    }
+    // larger than any index can be
+    return index < 0 ? Long.MAX_VALUE : index;
+  }
+
+  /** The longest wait time, from the client's text. */
+  static Duration waitOf(String text) {
+    if (text.isEmpty()) {
+      return HttpLimits.WAIT_DEFAULT;
+    }
+    Duration wait =
+        Durations.parse(text)
+            .orElseThrow(
+                () ->
+                    HttpProblem.bad(
+                        "Invalid wait time: \"" + text + "\" is not a duration, write 30s or 5m"));
+    if (wait.isZero()) {
+      return HttpLimits.WAIT_DEFAULT;
+    }
+    return wait.compareTo(HttpLimits.WAIT_MAX) > 0 ? HttpLimits.WAIT_MAX : wait;
+  }
+}

@@ -1,0 +1,151 @@
+package io.discovery.api.json;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.util.DefaultIndenter;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.core.util.Separators;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.math.BigInteger;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The JSON of records, lists, maps, texts, numbers and flags.
+ *
+ * <p>A component of a record is named as in Go: {@code checkId} becomes {@code CheckID}. An empty
+ * {@link java.util.Optional} is left out, and bytes are written in Base64. In reading, unknown
+ * members are skipped, and a missing or null one is empty, zero or false; a record is then null.
+ */
+public final class Json {
+  /** Leaves the member out if it is null, empty, zero or false. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @Target(ElementType.RECORD_COMPONENT)
+  public @interface OmitEmpty {}
+
+  /** Writes null for an empty list, map or array of bytes. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @Target(ElementType.RECORD_COMPONENT)
+  public @interface NullIfEmpty {}
+
+  /** A record whose members have the names of its components, unchanged. */
+  public interface ExactNames {}
+
+  /** A value that is JSON already. */
+  public record Raw(String text) {}
+
+  private static final JsonFactory FACTORY =
+      JsonFactory.builder().disable(JsonFactory.Feature.INTERN_FIELD_NAMES).build();
+
+  private Json() {}
+
+  /** Returns the value as JSON without white space. */
+  public static byte[] write(@Nullable Object value) {
+    return write(value, /* pretty= */ false, new ByteArrayOutputStream());
+  }
+
+  /** Writes the value to the stream, and returns the stream's content. */
+  public static byte[] write(@Nullable Object value, boolean pretty, ByteArrayOutputStream to) {
+    try (JsonGenerator out = FACTORY.createGenerator(to)) {
+      out.setCharacterEscapes(HtmlSafe.ESCAPES);
+      if (pretty) {
+        out.setPrettyPrinter(printer());
+      }
+      write(value, out);
+    } catch (IOException e) {
+      throw new UncheckedIOException("writing to memory failed", e);
+    }
+    return to.toByteArray();
+  }
+
+  /**
+   * Reads one value.
+   *
+   * @throws IllegalArgumentException if the text is not JSON of that type
+   */
+  public static <T> T read(byte[] json, Class<T> type) {
+    return type.cast(JsonReader.read(FACTORY, json, reader -> reader.required(type)));
+  }
+
+  /** Like {@link #read}, for a list; null is an empty one. */
+  public static <T> List<T> readList(byte[] json, Class<T> element) {
+    return JsonReader.read(FACTORY, json, reader -> reader.list(element)).stream()
+        .map(element::cast)
+        .toList();
+  }
+
+  /** The text with at most so many characters, and an ellipsis if it had more. */
+  public static String beginning(String text, int characters) {
+    return text.codePointCount(0, text.length()) <= characters
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, characters)) + "…";
+  }
+
+  private static void write(@Nullable Object value, JsonGenerator out) throws IOException {
+    switch (value) {
+      case null -> out.writeNull();
+      case String text -> out.writeString(text);
+      case Long number -> out.writeNumber(number);
+      case Integer number -> out.writeNumber(number);
+      case Boolean flag -> out.writeBoolean(flag);
+      case Raw raw -> out.writeRawValue(raw.text());
+      case Record record -> record(record, out);
+      case Map<?, ?> members -> object(members, out);
+      case Collection<?> items -> list(items.iterator(), out);
+      case Stream<?> items -> list(items.iterator(), out);
+      case byte[] bytes -> out.writeBinary(bytes);
+      case Double number -> out.writeNumber(number);
+      case BigInteger number -> out.writeNumber(number);
+      default -> throw new IllegalArgumentException("no JSON for " + value.getClass());
+    }
+  }
+
+  private static void record(Record record, JsonGenerator out) throws IOException {
+    out.writeStartObject();
+    for (Property property : Property.of(record.getClass())) {
+      Object value = property.get(record);
+      if (value != Property.OMITTED) {
+        out.writeFieldName(property.encodedName());
+        write(value, out);
+      }
+    }
+    out.writeEndObject();
+  }
+
+  private static void object(Map<?, ?> members, JsonGenerator out) throws IOException {
+    out.writeStartObject();
+    for (Map.Entry<?, ?> member : members.entrySet()) {
+      out.writeFieldName((String) member.getKey());
+      write(member.getValue(), out);
+    }
+    out.writeEndObject();
+  }
+
+  private static void list(Iterator<?> items, JsonGenerator out) throws IOException {
+    out.writeStartArray();
+    while (items.hasNext()) {
+      write(items.next(), out);
+    }
+    out.writeEndArray();
+  }
+
+  private static DefaultPrettyPrinter printer() {
+    DefaultIndenter lines = new DefaultIndenter("    ", "\n");
+    Separators separators =
+        Separators.createDefaultInstance()
+            .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+            .withObjectEmptySeparator("")
+            .withArrayEmptySeparator("");
+    return new DefaultPrettyPrinter(separators).withArrayIndenter(lines).withObjectIndenter(lines);
+  }
+}

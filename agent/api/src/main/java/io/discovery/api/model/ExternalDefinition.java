@@ -1,0 +1,144 @@
+package io.discovery.api.model;
+
+import io.discovery.api.json.Json;
+import io.discovery.catalog.Check;
+import io.discovery.document.DocumentException;
+import io.discovery.document.Durations;
+import io.discovery.document.Fields;
+import io.discovery.document.JsonDocument;
+import io.discovery.document.Problems;
+import io.discovery.document.SecretFields;
+import io.discovery.document.Value;
+import io.discovery.document.secret.CommandLine;
+import io.discovery.document.secret.Secret;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The field {@code Definition} of a check that is registered through the catalog. No agent runs
+ * such a check; a monitor such as consul-esm reads the definition, runs it and writes the result.
+ *
+ * <p>The definition is stored in one canonical form, without empty values. A monitor sends it back
+ * with every result, and that must not count as a change. Only clients that may write the node get
+ * its secrets.
+ */
+public final class ExternalDefinition {
+  /** Longest definition, bytes. Every answer with the check repeats it. */
+  public static final int MAX_BYTES = 64 << 10;
+
+  private static final String KEY = "Definition";
+
+  private static final List<String> TEXTS =
+      List.of(
+          "HTTP",
+          "Method",
+          "Body",
+          "TLSServerName",
+          "TCP",
+          "UDP",
+          "GRPC",
+          "H2PING",
+          "OSService",
+          "DockerContainerID",
+          "Shell",
+          "AliasNode",
+          "AliasService");
+
+  private static final List<String> FLAGS =
+      List.of("TLSSkipVerify", "DisableRedirects", "TCPUseTLS", "GRPCUseTLS", "H2PingUseTLS");
+
+  private static final List<String> TIMES =
+      List.of("Interval", "Timeout", "DeregisterCriticalServiceAfter");
+
+  /** Most definitions have none of these, and are answered as they are stored. */
+  private static final List<String> SIGNS_OF_SECRETS =
+      List.of("@", "?", "\"Header\"", "\"Body\"", "\"ScriptArgs\"");
+
+  /** {@link Secret#HIDDEN} as {@link Json} writes it. */
+  private static final String HIDDEN_IN_JSON = "\\u003chidden\\u003e";
+
+  private ExternalDefinition() {}
+
+  /** The definition in the fields of a check, as {@link Check#externalDefinition}. */
+  public static String read(Fields check) {
+    Fields given = check.child(KEY);
+    if (given == null) {
+      return "";
+    }
+    byte[] json = json(given, /* withSecrets= */ true);
+    if (json.length > MAX_BYTES) {
+      check.refuse(KEY, "has " + json.length + " bytes", "write at most " + MAX_BYTES);
+    }
+    String text = new String(json, StandardCharsets.UTF_8);
+    if (text.contains(HIDDEN_IN_JSON)) {
+      check.refuse(
+          KEY,
+          "has " + Secret.HIDDEN + " in place of a secret",
+          "read it from /v1/health/node/NODE as a client that may write the node");
+    }
+    return text.equals("{}") ? "" : text;
+  }
+
+  /** A stored definition without login, query, values of headers, body and arguments. */
+  public static String withoutSecrets(String stored) {
+    if (SIGNS_OF_SECRETS.stream().noneMatch(stored::contains)) {
+      return stored;
+    }
+    try {
+      Value.Obj object = JsonDocument.readObject(KEY, stored.getBytes(StandardCharsets.UTF_8));
+      byte[] json = json(Fields.of(object, new Problems(KEY)), /* withSecrets= */ false);
+      return new String(json, StandardCharsets.UTF_8);
+    } catch (DocumentException e) {
+      return "{}"; // a snapshot may contain any text
+    }
+  }
+
+  private static String hidden(String key, String text) {
+    return switch (key) {
+      case "HTTP" ->
+          text.replaceFirst("(?s)\\?.*", "?" + Secret.HIDDEN)
+              .replaceFirst("^([^/]*//)?[^/]*@", "$1" + Secret.HIDDEN + "@");
+      case "Body" -> Secret.HIDDEN;
+      default -> text;
+    };
+  }
+
+  private static byte[] json(Fields given, boolean withSecrets) {
+    Map<String, Object> members = new LinkedHashMap<>();
+    for (String key : TIMES) {
+      Duration time = time(given, key);
+      members.put(key, time.isZero() ? "" : Durations.format(time));
+    }
+    for (String key : TEXTS) {
+      String text = SecretFields.text(given, key).reveal();
+      members.put(key, withSecrets || text.isEmpty() ? text : hidden(key, text));
+    }
+    FLAGS.forEach(key -> members.put(key, given.bool(key, false)));
+    Map<String, List<String>> header =
+        new LinkedHashMap<>(SecretFields.headers(given, "Header").reveal());
+    header.replaceAll((_, values) -> withSecrets ? values : List.of(Secret.HIDDEN));
+    members.put("Header", header);
+    CommandLine command = SecretFields.commandLine(given, "ScriptArgs");
+    if (!command.isEmpty()) {
+      members.put(
+          "ScriptArgs", withSecrets ? command.reveal() : List.of(command.program(), Secret.HIDDEN));
+    }
+    // Unlike the other durations, Consul answers this one as a number.
+    members.put("TTL", time(given, "TTL").toNanos());
+    members.put("OutputMaxSize", given.integer("OutputMaxSize", 0, 0, Integer.MAX_VALUE));
+    members.values().removeAll(List.of("", false, 0L, Map.of()));
+    return Json.write(members);
+  }
+
+  /** A number is in nanoseconds here, as Go's clients encode a duration. */
+  public static Duration time(Fields given, String key) {
+    return switch (given.raw(key)) {
+      case Value.Num _ -> Duration.ofNanos(given.integer(key, 0, 0, Durations.LONGEST.toNanos()));
+      case Value.Text text when text.text().isEmpty() -> Duration.ZERO;
+      case null, default -> given.duration(key, Duration.ZERO);
+    };
+  }
+}

@@ -1,0 +1,106 @@
+package io.discovery.api.parts;
+
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.Datacenters;
+import io.discovery.backend.access.AccessControl;
+import io.discovery.backend.forwarding.ForwardedRequest;
+import io.discovery.backend.forwarding.ForwardedResponse;
+import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.backend.sessions.Renewals;
+import io.discovery.catalog.Snapshot;
+import io.discovery.local.LocalAgent;
+import io.discovery.local.why.ServiceExplainer;
+import io.discovery.serf.Gossip;
+import io.discovery.telemetry.metrics.MetricsCollector;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** The parts of an agent that the API shows and controls. */
+public record AgentParts(
+    Settings settings,
+    Backend backend,
+    AgentInfo info,
+    MemberView members,
+    Gossip gossip,
+    LocalAgent local,
+    ServiceExplainer explainer,
+    Lifecycle lifecycle,
+    MetricsCollector metrics) {
+  /**
+   * The keys of the configuration that the API needs.
+   *
+   * @param shortestTtl shortest TTL of a session
+   * @param scriptChecks whether checks that are registered over HTTP may run programs
+   * @param hostNames names under which clients reach this agent, in lower case; {@code *.} stands
+   *     for a whole domain
+   */
+  public record Settings(
+      Duration shortestTtl,
+      boolean scriptChecks,
+      Path puppetState,
+      Set<String> hostNames,
+      PageSettings page) {}
+
+  /** The catalog behind an agent: a replicated log, or connections to the servers. */
+  public interface Backend {
+    CatalogAccess catalog();
+
+    /** The other datacenters. */
+    Datacenters datacenters();
+
+    /** Who may do what on this agent. */
+    AccessControl access();
+
+    ServerView servers();
+
+    /** Renews the sessions of this agent's clients. */
+    Renewals renewals();
+
+    /** Forwards requests to a server; null on a server, which answers all requests itself. */
+    @Nullable RequestForwarder serverForwarder();
+
+    /** Forwards requests that only the agent of another node can answer. */
+    RequestForwarder agentForwarder();
+  }
+
+  /** Name of this agent's node. */
+  public String node() {
+    return info.identity().nodeName();
+  }
+
+  public String datacenter() {
+    return info.identity().datacenter();
+  }
+
+  public CatalogAccess catalog() {
+    return backend.catalog();
+  }
+
+  /** The newest state of the catalog on this agent. */
+  public Snapshot state() {
+    return catalog().published().snapshot();
+  }
+
+  public ServerView servers() {
+    return backend.servers();
+  }
+
+  public Datacenters datacenters() {
+    return backend.datacenters();
+  }
+
+  public RemoteAgentRequests remoteAgents() {
+    return new RemoteAgentRequests(backend.agentForwarder(), node());
+  }
+
+  /** Sends a request without a body to one server, in this agent's name. */
+  public CompletionStage<ForwardedResponse> ask(
+      ServerView.Server server, String method, String target, Duration timeout) {
+    ForwardedRequest request = new ForwardedRequest(method, target, List.of(), new byte[0], node());
+    return servers().ask(server.address(), request, timeout);
+  }
+}

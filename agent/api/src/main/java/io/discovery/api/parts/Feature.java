@@ -1,0 +1,86 @@
+package io.discovery.api.parts;
+
+import io.discovery.api.http.Endpoints;
+import io.discovery.api.http.HttpExchange;
+import io.discovery.backend.Leadership;
+import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.checks.CheckRunners;
+import io.discovery.config.AgentConfig;
+import io.discovery.config.schema.ConfigSection;
+import io.discovery.config.schema.FollowedValues;
+import io.discovery.telemetry.metrics.MetricValues;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A part of the product that has one folder below {@code agent/features}, with its keys, routes,
+ * tasks, verbs and metrics. The module {@code agent} lists the features.
+ */
+public interface Feature {
+  /** Its keys of the configuration. */
+  default List<ConfigSection> sections() {
+    return List.of();
+  }
+
+  /** Creates the feature for one run of an agent. It does nothing before it is used or started. */
+  Running open(Host host);
+
+  /**
+   * The agent that a feature runs in.
+   *
+   * @param data the data directory
+   * @param server null on a client agent
+   */
+  record Host(
+      AgentConfig config,
+      Path data,
+      AgentParts parts,
+      @Nullable Server server,
+      Vertx vertx,
+      CheckRunners runners) {}
+
+  /**
+   * What only a server knows.
+   *
+   * @param isFirstReachable whether no server that it can reach has a lower address
+   */
+  record Server(Leadership leadership, BooleanSupplier isFirstReachable) {}
+
+  /**
+   * The listeners of the agent.
+   *
+   * @param api answers requests in the agent's own name
+   * @param loop the event loop of all handlers, on which {@code httpReads} counts GET requests
+   * @param dns the metrics of DNS
+   */
+  record Serving(
+      RequestForwarder api, Context loop, LongSupplier httpReads, MetricValues.Source dns) {}
+
+  /**
+   * A feature in an agent. Besides its routes, it implements the methods that it needs; none may
+   * block.
+   */
+  interface Running extends Endpoints, MetricValues.Source, AutoCloseable {
+
+    /** Takes the keys that are followed in the files: at the start, and after each change. */
+    default void use(FollowedValues values) {}
+
+    /** Called once the agent answers requests. */
+    default void start(Serving serving) {}
+
+    /** Adds notes, each with a remedy, to the explanation of a service for that client. */
+    default void explain(HttpExchange exchange, String service, BiConsumer<String, String> note) {}
+
+    @Override
+    default void collect(MetricValues values) {}
+
+    @Override
+    default void close() {}
+  }
+}

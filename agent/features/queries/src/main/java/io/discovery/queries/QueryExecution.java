@@ -1,0 +1,258 @@
+package io.discovery.queries;
+
+import io.discovery.acl.Permissions;
+import io.discovery.acl.Visibility;
+import io.discovery.api.http.Endpoints;
+import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpProblem;
+import io.discovery.api.http.NearSort;
+import io.discovery.api.http.Permission;
+import io.discovery.api.http.ReadOptions;
+import io.discovery.api.http.Request;
+import io.discovery.api.http.ResponseWriter;
+import io.discovery.api.http.Route;
+import io.discovery.api.http.Routes;
+import io.discovery.api.model.CatalogJson.HealthJson;
+import io.discovery.api.model.QueryJson;
+import io.discovery.api.parts.AgentParts;
+import io.discovery.api.parts.NodeCoordinates;
+import io.discovery.backend.PublishedState;
+import io.discovery.catalog.FilteredState;
+import io.discovery.catalog.Instance;
+import io.discovery.catalog.Node;
+import io.discovery.catalog.PreparedQuery;
+import io.discovery.catalog.QuerySelection;
+import io.discovery.catalog.QueryState;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Topic;
+import io.discovery.catalog.Versioned;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** {@code execute} and {@code explain} of prepared queries. As in Consul, neither blocks. */
+record QueryExecution(AgentParts agent) implements Endpoints {
+
+  /** A request with its query, and the state in which that was found. */
+  private record Run(
+      HttpExchange exchange,
+      ReadOptions options,
+      PublishedState published,
+      Versioned<PreparedQuery> stored) {
+    PreparedQuery query() {
+      return stored.value();
+    }
+  }
+
+  // Consul repeats the headers of a read in the body.
+  private record Explained(
+      QueryJson query, int index, long lastContact, boolean knownLeader, String consistencyLevel) {}
+
+  private record Executed(
+      String service,
+      List<HealthJson> nodes,
+      QueryJson.Dns dns,
+      String datacenter,
+      int failovers,
+      int index,
+      long lastContact,
+      boolean knownLeader,
+      String consistencyLevel) {}
+
+  @Override
+  public void addTo(Routes routes) {
+    routes
+        .at("/v1/query/*/", Route.Scope.CLUSTER_OBJECTS)
+        .get(
+            "execute",
+            Permission.SERVICE_READ,
+            this::execute,
+            "The instances that a query selects.")
+        .get("explain", Permission.QUERY_READ, this::explain, "The query that a name resolves to.");
+  }
+
+  private void explain(HttpExchange exchange) {
+    var _ = limit(exchange);
+    resolve(
+        exchange,
+        run -> {
+          if (!run.query().isNamed()) {
+            exchange.require(Permission.TO_MANAGE);
+          } else if (!exchange.grant().permitted().allows(Permission.TO_MANAGE)) {
+            exchange.require(QueryReads.toRead(run.query()));
+          }
+          long contact = describe(run);
+          exchange.json(
+              new Explained(
+                  QueryJson.of(run.stored()),
+                  0,
+                  contact,
+                  run.published().knownLeader(),
+                  run.options().consistency().text()));
+        });
+  }
+
+  private void execute(HttpExchange exchange) {
+    int limit = limit(exchange);
+    boolean connect = exchange.query().flag("connect");
+    resolve(
+        exchange,
+        run -> {
+          Permissions permissions = permissions(run);
+          Function<Snapshot, List<Instance>> select =
+              state -> connect ? List.of() : select(run, state, permissions);
+          sort(
+              run,
+              select.apply(run.published().snapshot()),
+              local -> {
+                QueryFailover result =
+                    new QueryFailover(
+                        exchange,
+                        agent.datacenters(),
+                        run.query().selection(),
+                        new QueryFailover.Found(agent.datacenter(), local),
+                        select);
+                result.collect(() -> answer(run, result, limit));
+              });
+        });
+  }
+
+  /** A limit below 1 is none. */
+  private static int limit(HttpExchange exchange) {
+    String text = exchange.query().text("limit");
+    try {
+      int limit = text.isEmpty() ? 0 : Integer.parseInt(text);
+      return limit > 0 ? limit : Integer.MAX_VALUE;
+    } catch (NumberFormatException e) {
+      throw HttpProblem.asConsul("Bad limit: \"" + text + "\" is not a whole number");
+    }
+  }
+
+  private void resolve(HttpExchange exchange, Consumer<Run> then) {
+    ReadOptions options = ReadOptions.of(exchange.query());
+    options.whenCurrent(
+        exchange,
+        agent.catalog(),
+        () -> {
+          PublishedState published = agent.catalog().published();
+          QueryState queries = published.snapshot().queries();
+          then.accept(new Run(exchange, options, published, resolve(queries, exchange.tail())));
+        });
+  }
+
+  private static Versioned<PreparedQuery> resolve(QueryState queries, String idOrName) {
+    Versioned<PreparedQuery> found = queries.withId(idOrName);
+    if (found != null && found.value().template().enabled()) {
+      throw HttpProblem.asConsul(
+          "prepared query templates can only be resolved up by name, not by ID");
+    }
+    found = found == null ? queries.matching(idOrName) : found;
+    if (found == null) {
+      throw HttpProblem.notFound(QueryReads.NOT_FOUND);
+    }
+    return new Versioned<>(
+        found.value().rendered(idOrName), found.createIndex(), found.modifyIndex());
+  }
+
+  private static Permissions permissions(Run run) {
+    HttpExchange exchange = run.exchange();
+    if (!run.query().hasToken() || !exchange.access().settings().acls()) {
+      return exchange.grant().effective();
+    }
+    Permissions ofToken = exchange.access().identities().ofQuery(run.query());
+    if (ofToken == Permissions.BuiltIn.NONE) {
+      throw new HttpProblem(403, "ACL not found");
+    }
+    return ofToken;
+  }
+
+  /** The instances of one datacenter that may be shown, in random order. */
+  private static List<Instance> select(Run run, Snapshot state, Permissions permissions) {
+    QuerySelection selection = run.query().selection();
+    FilteredState visible =
+        permissions.readsRegistry()
+            ? new FilteredState(state, false)
+            : Visibility.of(state, new Topic.OfService(selection.service()), permissions);
+    if (visible.filtered()) {
+      run.exchange().markFiltered();
+    }
+    List<Instance> selected = new ArrayList<>(selection.instances(visible.snapshot().registry()));
+    Collections.shuffle(selected);
+    return selected;
+  }
+
+  /** Sorts by distance if the client or the query asks for it. */
+  private void sort(Run run, List<Instance> instances, Consumer<List<Instance>> then) {
+    String from = origin(run);
+    if (from.isEmpty() || instances.size() < 2) {
+      then.accept(instances);
+      return;
+    }
+    run.exchange()
+        .after(
+            new NodeCoordinates(agent).known().exceptionally(_ -> new TreeMap<>()),
+            known -> {
+              List<Instance> sorted = new ArrayList<>(new NearSort(from, known).sorted(instances));
+              // The node itself is first, also if it has no coordinate yet.
+              sorted.sort(
+                  Comparator.comparing(i -> !i.node().value().name().equalsIgnoreCase(from)));
+              then.accept(sorted);
+            });
+  }
+
+  /** The node from which distances are measured; empty if there is none. */
+  private String origin(Run run) {
+    Request request = run.exchange().request();
+    String near = run.exchange().query().text("near");
+    near = near.isEmpty() ? run.query().selection().near() : near;
+
+    return switch (near) {
+      case QuerySelection.NEAR_AGENT ->
+          Objects.requireNonNullElse(request.originNode(), agent.node());
+      case QuerySelection.NEAR_CLIENT -> {
+        String address = request.sourceAddress();
+        Versioned<Node> found = run.published().snapshot().registry().nodeAt(address);
+        yield found == null ? "" : found.value().name();
+      }
+      default -> near;
+    };
+  }
+
+  private void answer(Run run, QueryFailover result, int limit) {
+    List<HealthJson> nodes =
+        result.found().stream()
+            .flatMap(
+                in ->
+                    in.instances().stream()
+                        .map(
+                            each -> HealthJson.of(in.datacenter(), each, /* isProtected= */ false)))
+            .limit(limit)
+            .toList();
+    Record json =
+        new Executed(
+            run.query().selection().service(),
+            nodes,
+            new QueryJson.Dns(run.query().ttl()),
+            result.datacenter(),
+            result.failovers(),
+            0,
+            describe(run),
+            run.published().knownLeader(),
+            run.options().consistency().text());
+    run.exchange().json(json);
+  }
+
+  /** Sets the headers; returns the time since the last contact to the leader, ns. */
+  private long describe(Run run) {
+    long millis = agent.catalog().lastContactMillis();
+    ResponseWriter.describeUnindexed(
+        run.exchange().response(), run.published(), millis, run.options().consistency().text());
+    return TimeUnit.MILLISECONDS.toNanos(millis);
+  }
+}

@@ -1,0 +1,173 @@
+package io.discovery.queries;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.api.RunningApi;
+import io.discovery.backend.access.AccessConfig;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Access to prepared queries, and what Consul lacks. The acceptance tests compare the rest. */
+@Timeout(120)
+class QueryEndpointsTest {
+  private static final String ADMIN = "11111111-1111-4111-8111-111111111111";
+  private static final String TEAM = "22222222-2222-4222-8222-222222222222";
+  private static final String READER = "33333333-3333-4333-8333-333333333333";
+  private static final String NOBODY = "anonymous";
+  private static final String ID = "44444444-4444-4444-8444-444444444444";
+  private static final String ONE = "query/" + ID;
+
+  private final RunningApi api =
+      new RunningApi(
+          new AccessConfig(
+              true,
+              Set.of(),
+              List.of(),
+              Set.of(),
+              Set.of(),
+              Set.of(),
+              AccessConfig.MAX_STALE,
+              new AccessConfig.Acl(true, false, false, false, "", Map.of()),
+              null),
+          (parts, _) -> List.of(QueriesFeature.routes(parts)));
+
+  @BeforeEach
+  void twoTokensAndAService() {
+    expect(200, api.put("/v1/acl/bootstrap", "{\"BootstrapSecret\": \"" + ADMIN + "\"}"));
+    token(TEAM, "team", "query_prefix \\'team-\\' { policy = \\'write\\' }");
+    token(
+        READER,
+        "reader",
+        "service \\'db\\' { policy = \\'read\\' } node_prefix \\'\\' { policy = \\'read\\' }");
+    String node = "{'Node': 'n', 'Address': '10.0.0.9', 'Service': {'Service': 'db'}}";
+    expect(200, send(ADMIN, "PUT", "catalog/register", node));
+  }
+
+  @AfterEach
+  void close() {
+    api.close();
+  }
+
+  private void token(String secret, String name, String rules) {
+    String policy = "{'Name': '%s', 'Rules': '%s'}".formatted(name, rules);
+    expect(200, send(ADMIN, "PUT", "acl/policy", policy));
+    String token = "{'SecretID': '%s', 'Policies': [{'Name': '%s'}]}".formatted(secret, name);
+    expect(200, send(ADMIN, "PUT", "acl/token", token));
+  }
+
+  private HttpResponse<String> send(String token, String method, String path, String body) {
+    return api.send(method, "/v1/" + path, body.replace('\'', '"'), "X-Consul-Token", token);
+  }
+
+  private HttpResponse<String> get(String token, String path) {
+    return send(token, "GET", path, "");
+  }
+
+  private static String expect(int status, HttpResponse<String> response) {
+    assertEquals(status, response.statusCode(), response::body);
+    return response.body();
+  }
+
+  private static String query(String name, String token) {
+    return "{'Name': '%s', 'Token': '%s', 'Service': {'Service': 'db'}}".formatted(name, token);
+  }
+
+  private boolean finds(String token, String name) {
+    return expect(200, get(token, "query/" + name + "/execute")).contains("10.0.0.9");
+  }
+
+  @Test
+  void aChangeNeedsThePermissionForTheOldAndTheNewName() {
+    expect(200, send(TEAM, "POST", "query", query("team-db", "")));
+    expect(403, send(TEAM, "POST", "query", query("db", "")));
+    expect(200, send(ADMIN, "PUT", ONE + "?create", query("db", "")));
+    expect(403, send(TEAM, "PUT", ONE, query("team-other", "")));
+    expect(403, send(TEAM, "DELETE", ONE, ""));
+    expect(200, send(ADMIN, "PUT", ONE, query("team-other", "")));
+    expect(403, send(TEAM, "PUT", ONE, query("db", "")));
+    expect(200, send(TEAM, "DELETE", ONE, ""));
+    expect(403, send(TEAM, "PUT", ONE + "?create", query("team-other", "")));
+  }
+
+  @Test
+  void definitionsAreShownOnlyToTheirReaders() {
+    expect(200, send(ADMIN, "PUT", ONE + "?create", query("db", "")));
+    expect(200, send(TEAM, "POST", "query", query("team-db", "")));
+    assertTrue(expect(200, get(ADMIN, "query")).contains(ID));
+    assertTrue(expect(200, get(TEAM, "query")).contains("team-db"));
+    assertFalse(expect(200, get(TEAM, "query")).contains(ID));
+    assertEquals("[]", expect(200, get(NOBODY, "query")));
+    expect(200, get(ADMIN, ONE));
+    expect(403, get(TEAM, ONE));
+    expect(403, get(TEAM, "query/db/explain"));
+    expect(200, get(TEAM, "query/team-db/explain"));
+  }
+
+  @Test
+  void aQueryWithoutANameIsShownToWhoeverKnowsItsId() {
+    String created =
+        expect(200, send(ADMIN, "PUT", "session/create", "{'Node': 'n', 'NodeChecks': []}"));
+    String body = created.replace("ID", "Session").replace("}", ", 'Service': {'Service': 'db'}}");
+    expect(403, send(TEAM, "POST", "query", body));
+    expect(200, send(ADMIN, "PUT", ONE + "?create", body));
+    assertTrue(expect(200, get(ADMIN, "query")).contains(ID));
+    assertEquals("[]", expect(200, get(TEAM, "query")));
+    expect(200, get(NOBODY, ONE));
+    assertTrue(finds(READER, ID));
+  }
+
+  @Test
+  void theTokenOfAQueryReplacesThatOfTheClient() {
+    expect(200, send(ADMIN, "POST", "query", query("plain", "")));
+    expect(200, send(ADMIN, "POST", "query", query("open", READER)));
+    expect(200, send(ADMIN, "POST", "query", query("closed", TEAM)));
+    expect(200, send(ADMIN, "POST", "query", query("revoked", ID)));
+    assertTrue(finds(READER, "plain"));
+    assertFalse(finds(NOBODY, "plain"));
+    assertTrue(finds(NOBODY, "open"));
+    assertFalse(finds(ADMIN, "closed"));
+    assertEquals("ACL not found", expect(403, get(ADMIN, "query/revoked/execute")));
+    assertFalse(expect(200, get(ADMIN, "query")).contains(READER));
+  }
+
+  @Test
+  void onlyAManagementTokenKeepsAHiddenToken() {
+    expect(200, send(ADMIN, "PUT", ONE + "?create", query("team-db", READER)));
+    expect(500, send(TEAM, "PUT", ONE, query("team-db", "<hidden>")));
+    expect(200, send(ADMIN, "PUT", ONE, query("team-new", "<hidden>")));
+    assertTrue(finds(NOBODY, "team-new"));
+  }
+
+  @Test
+  void aBlockingListEndsWithAChange() {
+    String index = get(ADMIN, "query").headers().firstValue("X-Consul-Index").orElseThrow();
+    var waiting = api.sendAsync("GET", "/v1/query?index=" + index, "", "X-Consul-Token", ADMIN);
+    expect(200, send(ADMIN, "POST", "query", query("db", "")));
+    assertTrue(expect(200, waiting.join()).contains("\"db\""));
+  }
+
+  @Test
+  void keysOfNewerVersionsAreAcceptedIfTheyAreEmpty() {
+    String body =
+        "{'Name': 'q', 'Service': {'Service': 'db', 'Peer': '', 'Failover': {'Targets': %s}}}";
+    expect(400, send(ADMIN, "POST", "query", body.formatted("[{'Peer': 'other'}]")));
+    expect(200, send(ADMIN, "POST", "query", body.formatted("null")));
+    expect(
+        400,
+        send(ADMIN, "POST", "query", "{'Name': 'r', 'Service': {'Service': 'db', 'Tag': 'a'}}"));
+  }
+
+  @Test
+  void mergeAtTheWrongPlaceIsNotIgnored() {
+    String body = "{'Name': 'q', 'Merge': true, 'Service': {'Service': 'db'}}";
+    assertTrue(expect(400, send(ADMIN, "POST", "query", body)).contains("service.failover"));
+  }
+}

@@ -1,0 +1,70 @@
+package io.discovery.snapshots;
+
+import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.Routes;
+import io.discovery.api.parts.AgentParts;
+import io.discovery.api.parts.Feature;
+import io.discovery.config.AgentConfig;
+import io.discovery.config.schema.ConfigSection;
+import io.discovery.telemetry.metrics.MetricValues;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/** Saving and restoring the state, and the snapshots that a server takes automatically. */
+public final class SnapshotsFeature implements Feature {
+  @Override
+  public List<ConfigSection> sections() {
+    return List.of(SnapshotKeys.SECTION);
+  }
+
+  @Override
+  public Running open(Host host) {
+    AgentParts agent = host.parts();
+    AgentConfig config = host.config();
+    Path directory = config.get(SnapshotKeys.DIRECTORY).orElse(null);
+    if (host.server() == null || directory == null) {
+      return new StoredSnapshotEndpoints(agent, null, new SnapshotEndpoints(agent))::addTo;
+    }
+    return new Automatic(
+        agent,
+        new AutomaticSnapshots(
+            config.get(SnapshotKeys.EVERY),
+            config.get(SnapshotKeys.KEEP),
+            directory,
+            agent.catalog(),
+            () ->
+                new AutomaticSnapshots.Cluster(agent.servers().cluster(), agent.servers().voters()),
+            System::currentTimeMillis));
+  }
+
+  record Automatic(AgentParts agent, AutomaticSnapshots snapshots) implements Running {
+    @Override
+    public void addTo(Routes routes) {
+      new StoredSnapshotEndpoints(agent, snapshots, new SnapshotEndpoints(agent)).addTo(routes);
+    }
+
+    @Override
+    public void start(Serving serving) {
+      snapshots.start();
+    }
+
+    @Override
+    public void explain(HttpExchange exchange, String service, BiConsumer<String, String> note) {
+      String overdue = agent.explainer().isServerService(service) ? snapshots.whyOverdue() : "";
+      if (!overdue.isEmpty()) {
+        note.accept(overdue, "discovery operator snapshots shows it for each server");
+      }
+    }
+
+    @Override
+    public void collect(MetricValues values) {
+      snapshots.collect(values);
+    }
+
+    @Override
+    public void close() {
+      snapshots.close();
+    }
+  }
+}

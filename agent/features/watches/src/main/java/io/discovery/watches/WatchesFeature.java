@@ -1,0 +1,18 @@
+package io.discovery.watches;
+
+import io.discovery.api.parts.Feature;
+import io.discovery.config.schema.ConfigSection;
+import java.util.List;
+
+/** Watches, in an agent. */
+public final class WatchesFeature implements Feature {
+  @Override
+  public List<ConfigSection> sections() {
+    return List.of(WatchKeys.SECTION);
+  }
+
+  @Override
+  public Running open(Host host) {
+    return new Watches(host.runners(), host.parts().node());
+  }
+}

@@ -1,0 +1,78 @@
+package io.discovery.web;
+
+import io.discovery.catalog.Check;
+import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.MapDiff;
+import io.discovery.catalog.NodeEntry;
+import io.discovery.catalog.Registry;
+import io.discovery.catalog.Versioned;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Since when each check that fails or takes an instance out of service has its status. The catalog
+ * stores no times, so they come from comparing its versions. It has at most one entry for each such
+ * check. Times are ms since the epoch.
+ */
+final class HealthTimeline {
+  /**
+   * When a status began.
+   *
+   * @param exact false if it began before the first observation, at an unknown time
+   */
+  record Since(long millis, boolean exact) {}
+
+  private record Id(String node, String check) {}
+
+  private final Map<Id, Since> since = new HashMap<>();
+  private @Nullable Registry last;
+  private long changes;
+
+  void observe(long now, Registry registry) {
+    Registry before = last;
+    last = registry;
+    Since time = new Since(now, before != null);
+    MapDiff.between(
+        before == null ? Collections.emptySortedMap() : before.nodes(),
+        registry.nodes(),
+        (node, old, next) ->
+            MapDiff.between(
+                checks(old),
+                checks(next),
+                (id, was, is) -> changed(new Id(node, id), was, is, time)));
+  }
+
+  private static SortedMap<String, Versioned<Check>> checks(@Nullable NodeEntry node) {
+    return node == null ? Collections.emptySortedMap() : node.checks();
+  }
+
+  private void changed(
+      Id id, @Nullable Versioned<Check> was, @Nullable Versioned<Check> is, Since time) {
+    boolean otherStatus = was != null && is != null && was.value().status() != is.value().status();
+    changes += otherStatus ? 1 : 0;
+    if (is == null || !isNotable(is.value())) {
+      since.remove(id);
+    } else if (otherStatus || !since.containsKey(id)) {
+      since.put(id, time);
+    }
+  }
+
+  /** Whether the check fails, or represents a weight that an operator has set. */
+  static boolean isNotable(Check check) {
+    return check.status() != CheckStatus.PASSING || check.type().equals(Check.WEIGHT);
+  }
+
+  /** Null if the check was not notable when it was last observed. */
+  @Nullable Since since(String node, String check) {
+    return since.get(new Id(FoldedNames.fold(node), check));
+  }
+
+  /** How often a check has changed its status. */
+  long changes() {
+    return changes;
+  }
+}

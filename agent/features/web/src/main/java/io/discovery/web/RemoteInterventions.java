@@ -1,0 +1,83 @@
+package io.discovery.web;
+
+import io.discovery.acl.Requirement;
+import io.discovery.api.http.Endpoints;
+import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpProblem;
+import io.discovery.api.http.PercentEncoding;
+import io.discovery.api.http.Permission;
+import io.discovery.api.http.Route;
+import io.discovery.api.http.Routes;
+import io.discovery.api.parts.AgentParts;
+import io.discovery.catalog.AclRule.Resource;
+import io.discovery.catalog.Check;
+import io.discovery.catalog.NodeEntry;
+import io.discovery.catalog.Service;
+import io.discovery.catalog.Versioned;
+import java.util.List;
+
+/**
+ * {@code /v1/operator/maintenance/NODE} and {@code /v1/operator/weight/NODE}: {@link
+ * InterventionEndpoints} on any node. A server checks the client's permission and passes the
+ * request to the node's agent, which stores the decision and ends it in time.
+ */
+record RemoteInterventions(AgentParts agent) implements Endpoints {
+  private static final List<String> PARAMETERS =
+      List.of("enable", "reason", "author", "for", "weight");
+
+  @Override
+  public void addTo(Routes routes) {
+    routes
+        .at("/v1/operator/", Route.Scope.CLUSTER_OBJECTS)
+        .put(
+            "maintenance/", Permission.CATALOG_WRITE, this::maintenance, "Maintenance on any node.")
+        .put("weight/", Permission.SERVICE_WRITE, this::weight, "Sets a DNS weight on any node.");
+  }
+
+  /** Of the instance with the id in {@code service}, or else of the whole node. */
+  private void maintenance(HttpExchange exchange) {
+    String id = exchange.query().text("service");
+    relay(exchange, id, id.isEmpty() ? "maintenance" : "service/maintenance/");
+  }
+
+  private void weight(HttpExchange exchange) {
+    String id = exchange.query().text("service");
+    if (id.isEmpty()) {
+      throw HttpProblem.bad("Missing service ID: write ?service= and the id of an instance");
+    }
+    relay(exchange, id, "service/weight/");
+  }
+
+  private void relay(HttpExchange exchange, String id, String path) {
+    String name = exchange.tail("Missing node name");
+    NodeEntry node = agent.state().registry().node(name).orElse(null);
+    Versioned<Service> service = node == null ? null : node.services().get(id);
+    exchange.require(
+        service == null
+            ? Requirement.write(Resource.NODE, name)
+            : new Requirement.Instance(name, service.value().name(), false));
+    if (node == null) {
+      throw HttpProblem.notFound(
+          "no node \"" + name + "\"; discovery catalog nodes lists the nodes");
+    }
+    if (service == null && !id.isEmpty()) {
+      throw HttpProblem.notFound(
+          "node \"%s\" has no service with the id \"%s\"; /v1/catalog/node/NODE lists them"
+              .formatted(name, id));
+    }
+    if (!node.checks().containsKey(Check.SERF_HEALTH)) {
+      throw HttpProblem.bad(
+          "node \"%s\" has no agent; change its checks with /v1/catalog/register".formatted(name));
+    }
+    StringBuilder target =
+        new StringBuilder("/v1/agent/" + path + PercentEncoding.encode(id) + "?");
+    for (String each : PARAMETERS) {
+      target
+          .append(each)
+          .append('=')
+          .append(PercentEncoding.encode(exchange.query().text(each)))
+          .append('&');
+    }
+    exchange.answerAfter(agent.remoteAgents().put(node.node().value().name(), target.toString()));
+  }
+}
