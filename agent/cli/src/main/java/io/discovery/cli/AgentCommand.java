@@ -20,12 +20,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code agent}: runs the agent until SIGINT or SIGTERM. */
-@Command(
-    name = "agent",
-    description = "Runs the agent until SIGINT or SIGTERM.",
-    sortOptions = true)
+@Command(name = "agent", description = "Runs the agent until SIGINT or SIGTERM.")
 final class AgentCommand extends Verb {
-  private final ConsulOptions consulOptions = new ConsulOptions();
 
   @Option(
       names = "-config-file",
@@ -150,7 +146,7 @@ final class AgentCommand extends Verb {
   /** Adds the options of Consul that only set a configuration key. */
   @Override
   protected void configure(CommandLine parser) {
-    consulOptions.addTo(parser.getCommandSpec());
+    ConsulOptions.addTo(parser.getCommandSpec());
   }
 
   @Override
@@ -164,7 +160,7 @@ final class AgentCommand extends Verb {
       options.configDirectories.add(directory);
     }
     options.servers.addAll(servers);
-    options.keys.putAll(consulOptions.members());
+    options.keys.putAll(ConsulOptions.members(given()));
     options.hcl.addAll(hcl);
     options.dev = dev;
     options.set(NodeKeys.DATA_DIR, dataDirectory);

@@ -3,15 +3,14 @@ package io.discovery.cli;
 import io.discovery.agent.AgentSchema;
 import io.discovery.document.Position;
 import io.discovery.document.Value;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.ISetter;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
 
 /**
  * Options of Consul's agent that only set a configuration key, so that units and containers written
@@ -65,7 +64,7 @@ final class ConsulOptions {
     add(ValueType.PAIRS, "node-meta node_meta");
   }
 
-  private final Map<Key, List<String>> given = new LinkedHashMap<>();
+  private ConsulOptions() {}
 
   /** Adds pairs of an option without its dash and a configuration key, separated by commas. */
   private static void add(ValueType type, String pairs) {
@@ -76,35 +75,31 @@ final class ConsulOptions {
   }
 
   /** Adds the options to the command {@code agent}. */
-  void addTo(CommandSpec agent) {
+  static void addTo(CommandSpec agent) {
     KEYS.forEach(
         (name, key) -> {
           String doc = AgentSchema.ALL.doc(key.name);
-          OptionSpec.Builder option =
+          agent.addOption(
               OptionSpec.builder(name)
                   .type(key.type.type)
                   .paramLabel("<" + key.type.name().toLowerCase(Locale.ROOT) + ">")
                   .description(doc)
                   // The option has no effect; the agent logs that when it starts.
                   .hidden(doc.isEmpty())
-                  .setter(
-                      new ISetter() {
-                        @Override
-                        public <T> T set(T value) {
-                          if (value != null) {
-                            given.computeIfAbsent(key, _ -> new ArrayList<>()).add("" + value);
-                          }
-                          return value;
-                        }
-                      });
-          agent.addOption(option.build());
+                  .build());
         });
   }
 
   /** Returns the given options as the members of a configuration file. */
-  SequencedMap<String, Value.Member> members() {
+  static SequencedMap<String, Value.Member> members(ParseResult given) {
     SequencedMap<String, Value.Member> members = new LinkedHashMap<>();
-    given.forEach((key, values) -> members.put(key.name, member(value(key.type, values))));
+    for (OptionSpec option : given.matchedOptionsSet()) {
+      Key key = KEYS.get(option.longestName());
+      if (key != null) {
+        List<String> values = option.typedValues().stream().map(String::valueOf).toList();
+        members.put(key.name, member(value(key.type, values)));
+      }
+    }
     return members;
   }
 

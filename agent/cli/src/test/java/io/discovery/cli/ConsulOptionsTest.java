@@ -22,15 +22,15 @@ import picocli.CommandLine.ParameterException;
 /** Command lines of units and containers that were written for Consul's agent. */
 class ConsulOptionsTest {
   private static AgentConfig read(String... words) throws ConfigException {
-    ConsulOptions consulOptions = new ConsulOptions();
+
     CommandSpec agent = CommandSpec.create();
-    consulOptions.addTo(agent);
+    ConsulOptions.addTo(agent);
     CommandLine line = new CommandLine(agent);
     line.setOverwrittenOptionsAllowed(true);
-    line.parseArgs(words);
+
     AgentOptions options = new AgentOptions();
     options.dev = true;
-    options.keys.putAll(consulOptions.members());
+    options.keys.putAll(ConsulOptions.members(line.parseArgs(words)));
     return ConfigReader.read(AgentSchema.ALL, options);
   }
 

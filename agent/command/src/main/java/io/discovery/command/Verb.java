@@ -49,6 +49,11 @@ public abstract class Verb implements Callable<Integer> {
     return new ParameterException(spec.commandLine(), message);
   }
 
+  /** The parsed arguments, for options that {@link #configure} has added. */
+  protected final CommandLine.ParseResult given() {
+    return spec.commandLine().getParseResult();
+  }
+
   protected final PrintWriter out() {
     return spec.commandLine().getOut();
   }
