@@ -235,7 +235,8 @@ public final class ConfigDirectories implements AutoCloseable {
     if (burst != null && System.nanoTime() - burstEnds < 0) {
       return until(burstEnds);
     }
-    if (burst instanceof InotifyWatches.Events events) {
+    InotifyWatches.Events events = burst;
+    if (events != null) {
       burst = null;
       readChanges(events);
     }

@@ -277,7 +277,8 @@ public final class IgnoredKeys {
         source.ifPresent(
             path,
             (fields, name) -> {
-              if (fields.raw(name) instanceof Value value && !value.isBlank()) {
+              Value value = fields.raw(name);
+              if (value != null && !value.isBlank()) {
                 fields
                     .problems()
                     .notice(value.at(), path, "", "has no effect: " + row.why(), row.remedy());
