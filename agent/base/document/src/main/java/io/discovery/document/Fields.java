@@ -277,6 +277,12 @@ public final class Fields {
     return child == null ? null : child(child, key, "");
   }
 
+  /** Like {@link #child}, with an empty object in place of null: its keys have their defaults. */
+  public Fields childOrEmpty(String key) {
+    Value.Obj child = objectAt(key);
+    return child(child == null ? new Value.Obj(at(), new LinkedHashMap<>()) : child, key, "");
+  }
+
   /** Readers for the objects in the list under the key; empty if absent. */
   public List<Fields> children(String key) {
     List<Fields> found = new ArrayList<>();

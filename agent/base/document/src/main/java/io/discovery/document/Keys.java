@@ -56,7 +56,7 @@ public final class Keys {
    * Number of insertions, deletions, replacements and swaps of adjacent letters (optimal string
    * alignment distance).
    */
-  static int distance(String a, String b) {
+  public static int distance(String a, String b) {
     int[] beforeLast = new int[b.length() + 1];
     int[] last = new int[b.length() + 1];
     int[] row = new int[b.length() + 1];

@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.config.files.ConfigDirectories.Definitions;
-import io.discovery.config.keys.CoreKeys;
-import io.discovery.config.schema.ConfigSchema;
 import io.discovery.document.Problem;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -41,7 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
  * files, is present at a start, and is checked by the validator.
  */
 class BrokenFilesTest {
-  private static final ConfigSchema SCHEMA = CoreKeys.with(List.of());
   @TempDir Path base;
 
   /** Creates the broken file. */
@@ -272,7 +269,7 @@ class BrokenFilesTest {
       watching.awaitPorts("{good1=1, good2=2}");
       String cold = firstProblem(watching, last);
       assertTrue(cold.startsWith(last + ":" + broken.message()), cold);
-      Validator.Verdict verdict = Validator.validate(List.of(dir), SCHEMA);
+      Validator.Verdict verdict = Validator.validate(List.of(dir), WatchedDirectories.SCHEMA);
       assertEquals(cold, verdict.problems().getFirst().toString());
       assertEquals(2, verdict.services());
       assertEquals(1, verdict.checks());
@@ -363,7 +360,7 @@ class BrokenFilesTest {
     Path file = base.resolve("no.json");
     assertEquals(
         List.of(file + ":1:1: does not exist; check the name"),
-        Validator.validate(List.of(file), SCHEMA).problems().stream()
+        Validator.validate(List.of(file), WatchedDirectories.SCHEMA).problems().stream()
             .map(Problem::toString)
             .toList());
   }

@@ -2,6 +2,7 @@ package io.discovery.config.files;
 
 import io.discovery.config.files.ConfigDirectories.Definitions;
 import io.discovery.config.keys.CoreKeys;
+import io.discovery.config.schema.ConfigSchema;
 import io.discovery.document.Problem;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.ServiceDefinition;
@@ -21,6 +22,8 @@ import java.util.function.Predicate;
 
 /** Watched directories in a test, with all definitions that the listener has received. */
 final class WatchedDirectories implements AutoCloseable {
+  static final ConfigSchema SCHEMA = CoreKeys.with(List.of());
+
   /** Much longer than any step takes, so that only a failing test waits so long. */
   private static final long TIMEOUT_SECONDS = 60;
 
@@ -39,12 +42,7 @@ final class WatchedDirectories implements AutoCloseable {
   WatchedDirectories(Duration settleRemoved, BooleanSupplier puppetRuns, Path... paths) {
     directories =
         ConfigDirectories.start(
-            List.of(paths),
-            List.of(),
-            CoreKeys.with(List.of()),
-            settleRemoved,
-            puppetRuns,
-            received::add);
+            List.of(paths), List.of(), SCHEMA, settleRemoved, puppetRuns, received::add);
   }
 
   /** Waits until the latest definitions fulfil the condition. */

@@ -5,7 +5,6 @@ import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.Entries;
 import io.discovery.config.schema.FollowedKey;
 import io.discovery.document.Fields;
-import io.discovery.document.Problems;
 import io.discovery.document.SecretFields;
 import io.discovery.document.Value;
 import io.discovery.document.secret.CommandLine;
@@ -90,13 +89,10 @@ public final class NotifyKeys {
         new MessageText(
             template(fields, "subject_template", MessageText.DEFAULT.subject()),
             template(fields, "text_template", MessageText.DEFAULT.body()));
-    Fields smtp = fields.child("smtp");
+
     return new NotifySettings(
         contacts.stream().distinct().toList(),
-        smtp(
-            smtp == null
-                ? Fields.of(new Value.Obj(fields.at(), new LinkedHashMap<>()), new Problems(""))
-                : smtp),
+        smtp(fields.childOrEmpty("smtp")),
         Map.copyOf(channels),
         timing,
         text,

@@ -7,6 +7,7 @@ import io.discovery.catalog.ShellWords;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.ServiceReport.Measured;
 import io.discovery.localstate.definition.CheckKind;
+import io.discovery.localstate.explanation.ExplanationStep.Link;
 
 /** Explains how the checks of an instance affect it, and how to repair them. */
 final class CheckSteps {
@@ -45,8 +46,7 @@ final class CheckSteps {
       case Check.MAINTENANCE -> maintenance(check);
       case Check.WEIGHT -> weight(check);
       case Check.ANNOUNCEMENT ->
-          ExplanationStep.stops(
-              ExplanationStep.Link.ANNOUNCEMENT,
+          Link.ANNOUNCEMENT.stops(
               "it is new and " + check.output(),
               "wait: the agent announces it after the run; to announce it now, set \"announce\":"
                   + " \"at_once\" in its definition");
@@ -56,22 +56,19 @@ final class CheckSteps {
 
   private ExplanationStep nodeHealth(Check check) {
     if (check.status() != CheckStatus.CRITICAL) {
-      return ExplanationStep.fine(ExplanationStep.Link.NODE, "the node " + node + " is alive");
+      return Link.NODE.fine("the node " + node + " is alive");
     }
     String text = "the agent on " + node + " cannot be reached by the other agents";
     String remedy =
         "check that the machine and its agent are running: systemctl status discovery; if the node"
             + " was removed permanently: "
             + ShellWords.of("discovery", "force-leave", "-prune", node);
-    return protectedNow
-        ? ExplanationStep.note(ExplanationStep.Link.NODE, text, remedy)
-        : ExplanationStep.stops(ExplanationStep.Link.NODE, text, remedy);
+    return protectedNow ? Link.NODE.note(text, remedy) : Link.NODE.stops(text, remedy);
   }
 
   private ExplanationStep maintenance(Check check) {
     boolean ofNode = check.serviceId().isEmpty();
-    return ExplanationStep.stops(
-        ExplanationStep.Link.INTERVENTION,
+    return Link.INTERVENTION.stops(
         (ofNode ? "the node " + node + " is " : "it is ") + check.output() + reason(check),
         (ofNode
                 ? "discovery maint -disable"
@@ -84,9 +81,8 @@ final class CheckSteps {
     String remedy =
         ShellWords.of("discovery", "drain", "-disable", "-service", check.serviceId()) + on();
     return service.weights().passing() == 0
-        ? ExplanationStep.stops(
-            ExplanationStep.Link.INTERVENTION, text.replaceFirst("at drained", "drained"), remedy)
-        : ExplanationStep.note(ExplanationStep.Link.INTERVENTION, text, remedy);
+        ? Link.INTERVENTION.stops(text.replaceFirst("at drained", "drained"), remedy)
+        : Link.INTERVENTION.note(text, remedy);
   }
 
   private static String reason(Check check) {
@@ -102,20 +98,17 @@ final class CheckSteps {
     String text = "check \"" + check.id() + "\" " + statusText(measured);
     return switch (check.status()) {
       case PASSING ->
-          measured.flapping()
-              ? ExplanationStep.note(ExplanationStep.Link.CHECK, text, flapping(check))
-              : ExplanationStep.fine(ExplanationStep.Link.CHECK, text);
+          measured.flapping() ? Link.CHECK.note(text, flapping(check)) : Link.CHECK.fine(text);
       case WARNING ->
           onlyPassing && !protectedNow
-              ? ExplanationStep.stops(
-                  ExplanationStep.Link.CHECK,
+              ? Link.CHECK.stops(
                   text,
                   remedy(measured) + "; dns_config.only_passing excludes instances with warnings")
-              : ExplanationStep.note(ExplanationStep.Link.CHECK, text, remedy(measured));
+              : Link.CHECK.note(text, remedy(measured));
       case CRITICAL ->
           protectedNow
-              ? ExplanationStep.note(ExplanationStep.Link.CHECK, text, remedy(measured))
-              : ExplanationStep.stops(ExplanationStep.Link.CHECK, text, remedy(measured));
+              ? Link.CHECK.note(text, remedy(measured))
+              : Link.CHECK.stops(text, remedy(measured));
     };
   }
 

@@ -6,6 +6,7 @@ import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.localstate.definition.Declared;
 import io.discovery.localstate.definition.DeclaredId;
+import io.discovery.localstate.explanation.ExplanationStep.Link;
 import java.util.List;
 
 /** Finds where instances are declared, and explains the state of those declarations. */
@@ -50,19 +51,15 @@ final class DefinitionLocations {
   static ExplanationStep definition(
       ServiceReport.Declared declared, List<ExplanationInput.File> files) {
     return switch (declared.owner()) {
-      case Owner.Agent _ ->
-          ExplanationStep.fine(ExplanationStep.Link.DEFINITION, "the agent itself declares it");
-      case Owner.Api _ ->
-          ExplanationStep.fine(
-              ExplanationStep.Link.DEFINITION, "it was registered over the API on its node");
+      case Owner.Agent _ -> Link.DEFINITION.fine("the agent itself declares it");
+      case Owner.Api _ -> Link.DEFINITION.fine("it was registered over the API on its node");
       case Owner.File owner -> {
         for (ExplanationInput.File file : files) {
           if (isFrom(declared, file)
               && !file.problems().isEmpty()
               && !isReportedByCheck(declared, file)) {
             Problem problem = file.problems().getFirst();
-            yield ExplanationStep.note(
-                ExplanationStep.Link.DEFINITION,
+            yield Link.DEFINITION.note(
                 "the newest version of "
                     + owner.path()
                     + " is refused, so an older version is in force: "
@@ -70,8 +67,7 @@ final class DefinitionLocations {
                 remedy(problem));
           }
         }
-        yield ExplanationStep.fine(
-            ExplanationStep.Link.DEFINITION, of(declared, files) + " declares it");
+        yield Link.DEFINITION.fine(of(declared, files) + " declares it");
       }
     };
   }
@@ -79,10 +75,7 @@ final class DefinitionLocations {
   /** Explains a refused file of which nothing is in effect. */
   static ExplanationStep refusal(ExplanationInput.File file) {
     Problem problem = file.problems().getFirst();
-    return ExplanationStep.stops(
-        ExplanationStep.Link.DEFINITION,
-        "its definition is refused: " + text(problem),
-        remedy(problem));
+    return Link.DEFINITION.stops("its definition is refused: " + text(problem), remedy(problem));
   }
 
   private static String text(Problem problem) {
@@ -102,8 +95,7 @@ final class DefinitionLocations {
     String when = AgeText.text(gone.age()) + " ago";
     return switch (gone.owner()) {
       case Owner.File file when gone.overridden() ->
-          ExplanationStep.stops(
-              ExplanationStep.Link.DEFINITION,
+          Link.DEFINITION.stops(
               "it was deregistered over the API "
                   + when
                   + ", although "
@@ -111,13 +103,11 @@ final class DefinitionLocations {
                   + " declares it",
               "to restore it, run discovery reload; to remove it permanently, remove the file");
       case Owner.File file ->
-          ExplanationStep.stops(
-              ExplanationStep.Link.DEFINITION,
+          Link.DEFINITION.stops(
               "it was removed " + when + ", when " + file.path() + " no longer declared it",
               "if that was a mistake, restore the file");
       case Owner.Api _, Owner.Agent _ ->
-          ExplanationStep.stops(
-              ExplanationStep.Link.DEFINITION,
+          Link.DEFINITION.stops(
               "it was deregistered over the API " + when,
               "if that was a mistake, register it again");
     };

@@ -5,6 +5,7 @@ import io.discovery.catalog.Instance;
 import io.discovery.catalog.InstanceSelection;
 import io.discovery.catalog.ShellWords;
 import io.discovery.localstate.ServiceReport;
+import io.discovery.localstate.explanation.ExplanationStep.Link;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -41,8 +42,7 @@ public final class Explainer {
     if (!requestedDatacenter.isEmpty()
         && !FoldedNames.fold(requestedDatacenter).equals(FoldedNames.fold(ownDatacenter))) {
       steps.add(
-          ExplanationStep.stops(
-              ExplanationStep.Link.QUESTION,
+          Link.QUESTION.stops(
               "this agent answers for the datacenter \""
                   + ownDatacenter
                   + "\", not for \""
@@ -68,16 +68,14 @@ public final class Explainer {
     ExplanationInput.Catalog catalog = evidence.catalog();
     if (!catalog.problem().isEmpty()) {
       steps.add(
-          ExplanationStep.note(
-              ExplanationStep.Link.CLUSTER,
+          Link.CLUSTER.note(
               "the servers cannot be reached ("
                   + catalog.problem()
                   + "), so the following may be out of date",
               "check which servers are running: discovery members"));
     } else if (!catalog.leader()) {
       steps.add(
-          ExplanationStep.note(
-              ExplanationStep.Link.CLUSTER,
+          Link.CLUSTER.note(
               "the cluster has no leader: it returns the last known data and accepts no changes",
               "check which servers are running, and start the others: discovery members"));
     }
@@ -165,8 +163,7 @@ public final class Explainer {
     boolean noData = catalog.services().isEmpty() && catalog.nodes().isEmpty();
     if (noData && !catalog.problem().isEmpty() && !isLocalNode(question.node())) {
       steps.add(
-          ExplanationStep.stops(
-              ExplanationStep.Link.QUESTION,
+          Link.QUESTION.stops(
               "this agent has no information about a service \"" + service + '"',
               "restore the connection to the servers, then ask again"));
       return;
@@ -181,8 +178,7 @@ public final class Explainer {
         "if a file on another node declares it, ask about that node: "
             + ShellWords.of("discovery", "why", service, "-node", "NODE");
     steps.add(
-        ExplanationStep.stops(
-            ExplanationStep.Link.QUESTION,
+        Link.QUESTION.stops(
             "no node has registered a service \"" + service + '"',
             near.isEmpty() ? ask : "did you mean " + String.join(" or ", near) + "? Or " + ask));
   }
@@ -193,8 +189,7 @@ public final class Explainer {
       chains.add(
           here(
               "",
-              ExplanationStep.stops(
-                  ExplanationStep.Link.DEFINITION,
+              Link.DEFINITION.stops(
                   "nothing on " + node + " declares a service \"" + question.service() + '"',
                   "write a definition file, and check it with discovery validate; "
                       + refusedFiles())));
@@ -203,8 +198,7 @@ public final class Explainer {
     for (Map.Entry<String, String> known : evidence.catalog().nodes().entrySet()) {
       if (FoldedNames.fold(known.getKey()).equals(FoldedNames.fold(node))) {
         ExplanationStep step =
-            ExplanationStep.stops(
-                ExplanationStep.Link.REGISTRATION,
+            Link.REGISTRATION.stops(
                 known.getKey() + " has registered no service \"" + question.service() + '"',
                 "run this on that node: " + ShellWords.of("discovery", "why", question.service()));
         chains.add(
@@ -215,8 +209,7 @@ public final class Explainer {
     }
     List<String> near = NearNames.of(node, evidence.catalog().nodes().keySet());
     steps.add(
-        ExplanationStep.stops(
-            ExplanationStep.Link.QUESTION,
+        Link.QUESTION.stops(
             "there is no node \"" + node + '"',
             near.isEmpty()
                 ? "discovery catalog nodes lists all nodes"

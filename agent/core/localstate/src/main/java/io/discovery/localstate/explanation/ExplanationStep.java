@@ -30,7 +30,19 @@ public record ExplanationStep(Link link, Finding finding, String text, String re
     /** The percentage of healthy instances below which all instances are answered. */
     THRESHOLD,
     /** Whether the resolver of the machine that explains forwards queries to its agent. */
-    RESOLVER
+    RESOLVER;
+
+    ExplanationStep fine(String text) {
+      return new ExplanationStep(this, Finding.FINE, text, "");
+    }
+
+    ExplanationStep note(String text, String remedy) {
+      return new ExplanationStep(this, Finding.NOTE, text, remedy);
+    }
+
+    ExplanationStep stops(String text, String remedy) {
+      return new ExplanationStep(this, Finding.STOPS, text, remedy);
+    }
   }
 
   /** The effect on the answer. */
@@ -41,17 +53,5 @@ public record ExplanationStep(Link link, Finding finding, String text, String re
     NOTE,
     /** The reason why the instance is not answered. */
     STOPS
-  }
-
-  static ExplanationStep fine(Link link, String text) {
-    return new ExplanationStep(link, Finding.FINE, text, "");
-  }
-
-  static ExplanationStep note(Link link, String text, String remedy) {
-    return new ExplanationStep(link, Finding.NOTE, text, remedy);
-  }
-
-  static ExplanationStep stops(Link link, String text, String remedy) {
-    return new ExplanationStep(link, Finding.STOPS, text, remedy);
   }
 }

@@ -9,6 +9,7 @@ import io.discovery.catalog.Service;
 import io.discovery.catalog.Versioned;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.ServiceReport.Measured;
+import io.discovery.localstate.explanation.ExplanationStep.Link;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,8 +42,7 @@ final class InstanceSteps {
     own.ifPresent(
         declared -> steps.add(DefinitionLocations.definition(declared, evidence.files())));
     steps.add(
-        ExplanationStep.fine(
-            ExplanationStep.Link.REGISTRATION,
+        Link.REGISTRATION.fine(
             "it is in the catalog, last changed at index " + instance.service().modifyIndex()));
     MirrorSteps.of(instance, evidence.now()).ifPresent(steps::add);
     CheckSteps checks =
@@ -101,20 +101,16 @@ final class InstanceSteps {
     return switch (declared.syncStatus()) {
       case REGISTERED, IN_PROGRESS ->
           evidence.catalog().leader()
-              ? ExplanationStep.stops(
-                  ExplanationStep.Link.REGISTRATION,
-                  "it is being registered now",
-                  "wait a moment, then ask again")
+              ? Link.REGISTRATION.stops(
+                  "it is being registered now", "wait a moment, then ask again")
               : leaderless("the cluster has no leader");
       case SETTLING ->
-          ExplanationStep.stops(
-              ExplanationStep.Link.REGISTRATION,
+          Link.REGISTRATION.stops(
               "it is new, and the agent waits briefly for a check in another file (settle_new)",
               "wait a moment, then ask again");
       case KEPT ->
           evidence.catalog().leader() && evidence.catalog().problem().isEmpty()
-              ? ExplanationStep.stops(
-                  ExplanationStep.Link.REGISTRATION,
+              ? Link.REGISTRATION.stops(
                   "it is not in the catalog: " + declared.problem(),
                   "see the agent's log; if another writer changes the entry, look for a second"
                       + " agent with the name of this node")
@@ -123,8 +119,7 @@ final class InstanceSteps {
   }
 
   private static ExplanationStep leaderless(String why) {
-    return ExplanationStep.stops(
-        ExplanationStep.Link.REGISTRATION,
+    return Link.REGISTRATION.stops(
         "it is not registered yet, and the catalog accepts no changes now: " + why,
         "check which servers are running, and start the others: discovery members");
   }
@@ -142,12 +137,11 @@ final class InstanceSteps {
             + "%";
     return Optional.of(
         selection.protects()
-            ? ExplanationStep.note(
-                ExplanationStep.Link.THRESHOLD,
+            ? Link.THRESHOLD.note(
                 share + ": too few, so unhealthy instances are answered, too",
                 "repair what their checks report; to turn this off, set protect_threshold to 0 in"
                     + " the definition")
-            : ExplanationStep.fine(ExplanationStep.Link.THRESHOLD, share));
+            : Link.THRESHOLD.fine(share));
   }
 
   private Optional<ExplanationStep> tag(Service service) {
@@ -156,14 +150,11 @@ final class InstanceSteps {
       return Optional.empty();
     }
     if (service.tags().stream().anyMatch(tag -> FoldedNames.fold(tag).equals(wanted))) {
-      return Optional.of(
-          ExplanationStep.fine(
-              ExplanationStep.Link.TAG, "it has the tag \"" + question.tag() + '"'));
+      return Optional.of(Link.TAG.fine("it has the tag \"" + question.tag() + '"'));
     }
     String tags = service.tags().isEmpty() ? "none" : String.join(", ", service.tags());
     return Optional.of(
-        ExplanationStep.stops(
-            ExplanationStep.Link.TAG,
+        Link.TAG.stops(
             "it does not have the tag \"" + question.tag() + "\"; its tags: " + tags,
             "ask without the tag, or add it to the definition"));
   }

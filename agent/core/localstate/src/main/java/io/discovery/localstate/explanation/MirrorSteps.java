@@ -4,6 +4,7 @@ import io.discovery.catalog.Check;
 import io.discovery.catalog.Instance;
 import io.discovery.catalog.Mirrored;
 import io.discovery.catalog.Versioned;
+import io.discovery.localstate.explanation.ExplanationStep.Link;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -36,14 +37,12 @@ final class MirrorSteps {
   private static ExplanationStep step(Check marker, long now) {
     OptionalLong since = Mirrored.outdatedSince(marker);
     if (since.isEmpty()) {
-      return ExplanationStep.note(
-          ExplanationStep.Link.DEFINITION,
+      return Link.DEFINITION.note(
           ORIGIN + ", and is up to date",
           "to move it, define it in the discovery agent of its machine");
     }
     long age = TimeUnit.MILLISECONDS.toNanos(Math.max(0, now - since.getAsLong()));
-    return ExplanationStep.note(
-        ExplanationStep.Link.DEFINITION,
+    return Link.DEFINITION.note(
         "%s, which was last read %s ago, at %s; its health has not been updated since"
             .formatted(ORIGIN, AgeText.text(age), Instant.ofEpochMilli(since.getAsLong())),
         "the leader's log says why; if Consul is gone for good, set consul_mirror.enabled to false"

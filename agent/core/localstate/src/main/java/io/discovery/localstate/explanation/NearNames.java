@@ -1,6 +1,7 @@
 package io.discovery.localstate.explanation;
 
 import io.discovery.catalog.FoldedNames;
+import io.discovery.document.Keys;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -28,39 +29,11 @@ final class NearNames {
       int longer = Math.abs(other.length() - folded.length());
       if (folded.length() >= LETTERS_PER_EDIT && other.contains(folded)) {
         near.add(new Near(name, longer));
-      } else if (longer <= most && edits(folded, other) <= most) {
-        near.add(new Near(name, edits(folded, other)));
+      } else if (longer <= most && Keys.distance(folded, other) <= most) {
+        near.add(new Near(name, Keys.distance(folded, other)));
       }
     }
     near.sort(Comparator.comparingInt(Near::edits).thenComparing(Near::name));
     return near.stream().limit(MAX_SUGGESTIONS).map(Near::name).toList();
-  }
-
-  /** Number of letters to insert, delete, replace or swap (Damerau-Levenshtein distance). */
-  static int edits(String one, String other) {
-    int[] beforeLast = new int[other.length() + 1];
-    int[] last = new int[other.length() + 1];
-    for (int j = 0; j < last.length; j++) {
-      last[j] = j;
-    }
-    for (int i = 1; i <= one.length(); i++) {
-      int[] row = new int[other.length() + 1];
-      row[0] = i;
-      for (int j = 1; j < row.length; j++) {
-        int change = one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1;
-        row[j] = Math.min(last[j - 1] + change, 1 + Math.min(last[j], row[j - 1]));
-        boolean swapped =
-            i > 1
-                && j > 1
-                && one.charAt(i - 1) == other.charAt(j - 2)
-                && one.charAt(i - 2) == other.charAt(j - 1);
-        if (swapped) {
-          row[j] = Math.min(row[j], beforeLast[j - 2] + 1);
-        }
-      }
-      beforeLast = last;
-      last = row;
-    }
-    return last[other.length()];
   }
 }

@@ -1,6 +1,7 @@
 package io.discovery.localstate.explanation;
 
 import io.discovery.catalog.ShellWords;
+import io.discovery.localstate.explanation.ExplanationStep.Link;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -65,8 +66,7 @@ public final class RemoteAgentReports {
         && chain.steps().stream()
             .noneMatch(
                 step ->
-                    step.link() == ExplanationStep.Link.NODE
-                        && step.finding() == ExplanationStep.Finding.STOPS);
+                    step.link() == Link.NODE && step.finding() == ExplanationStep.Finding.STOPS);
   }
 
   /**
@@ -105,7 +105,7 @@ public final class RemoteAgentReports {
                 + " to ask it: "
                 + ShellWords.of("discovery", "why", service, "-node", chain.node());
     List<ExplanationStep> steps = new ArrayList<>(chain.steps());
-    steps.addFirst(ExplanationStep.note(ExplanationStep.Link.DEFINITION, why, ""));
+    steps.addFirst(Link.DEFINITION.note(why, ""));
     return new InstanceExplanation(
         chain.node(), chain.nodeAddress(), chain.id(), chain.address(), chain.whole(), steps);
   }

@@ -35,10 +35,7 @@ final class PuppetKeys {
   private PuppetKeys() {}
 
   private static CheckKind read(Fields check, DefinitionPermissions trust) {
-    Fields fields = check.child(PUPPET.name());
-    if (fields == null) {
-      return new CheckKind.Puppet(DEFAULT_MAX_AGE, "");
-    }
+    Fields fields = check.childOrEmpty(PUPPET.name());
     Duration maxAge = fields.duration(MAX_AGE.name(), DEFAULT_MAX_AGE);
     if (maxAge.isZero()) {
       MAX_AGE.refuse(fields, "must be greater than zero", "write \"max_age\": \"1h\"");

@@ -45,10 +45,7 @@ final class ResolverKeys {
   private ResolverKeys() {}
 
   private static CheckKind read(Fields check, DefinitionPermissions trust) {
-    Fields fields = check.child(RESOLVER.name());
-    if (fields == null) {
-      return new CheckKind.Resolver("", "", "", "");
-    }
+    Fields fields = check.childOrEmpty(RESOLVER.name());
     if (!trust.paths() && FILE.given(fields)) {
       FILE.refuse(
           fields,

@@ -10,7 +10,6 @@ import io.discovery.document.SecretFields;
 import io.discovery.document.Value;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +70,7 @@ public final class QueryReader {
 
   private Result read(Fields fields, String id, String session, String file) {
     String name = fields.text("name", "");
-    Fields ofTemplate = child(fields, "template");
+    Fields ofTemplate = fields.childOrEmpty("template");
     String type = ofTemplate.text("type", "");
     QueryTemplate template =
         new QueryTemplate(
@@ -88,14 +87,14 @@ public final class QueryReader {
               + " submitted",
           "write the token's secret");
     }
-    Fields ofService = child(fields, "service");
+    Fields ofService = fields.childOrEmpty("service");
     QuerySelection selection = selection(ofService);
     for (Fields each : List.of(fields, ofService)) {
       if (each.has("merge")) {
         each.refuse("merge", "is at the wrong place", "write it in service.failover");
       }
     }
-    Fields ofDns = child(fields, "dns");
+    Fields ofDns = fields.childOrEmpty("dns");
     String ttl = ofDns.raw("ttl") instanceof Value.Num n ? n.plain() : ofDns.text("ttl", "");
     int ttlSeconds = ttlSeconds(ofDns, ttl, file);
     if (template.enabled() && !type.equals(QueryTemplate.TYPE)) {
@@ -108,17 +107,6 @@ public final class QueryReader {
     return new Result(
         new PreparedQuery(id, name, session, hash, template, selection, ttl, ttlSeconds, file),
         List.copyOf(refusals));
-  }
-
-  /** An absent object has the defaults of its keys. */
-  private static Fields child(Fields parent, String key) {
-    Fields child = parent.child(key);
-    return child != null
-        ? child
-        : Fields.of(
-            new Value.Obj(parent.at(), new LinkedHashMap<>()),
-            parent.pathOf(key),
-            parent.problems());
   }
 
   private void checkName(Fields fields, String name, boolean optional, String file) {
@@ -144,7 +132,7 @@ public final class QueryReader {
       refuse(
           fields, "service", "Must provide a Service name to query", "write it in service.service");
     }
-    Fields failover = child(fields, "failover");
+    Fields failover = fields.childOrEmpty("failover");
     long nearest = failover.integer("nearest_n", 0, Integer.MIN_VALUE, Integer.MAX_VALUE);
     if (nearest < 0) {
       refuse(
