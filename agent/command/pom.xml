@@ -12,20 +12,12 @@
 
   <dependencies>
     <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-document</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-tls</artifactId>
-    </dependency>
-    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-core</artifactId>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-api</artifactId>
     </dependency>
   </dependencies>
   <build>

@@ -2,6 +2,7 @@ package io.discovery.cli;
 
 import static java.util.Map.entry;
 
+import io.discovery.agent.Features;
 import io.discovery.cli.acl.AclCommand;
 import io.discovery.cli.kv.KvCommand;
 import io.discovery.cli.kv.LockCommand;
@@ -29,13 +30,6 @@ import io.discovery.cli.services.ValidateCommand;
 import io.discovery.cli.services.WhyCommand;
 import io.discovery.command.Arguments;
 import io.discovery.command.RootCommand;
-import io.discovery.git.GitCommand;
-import io.discovery.migration.verbs.CompareCommand;
-import io.discovery.migration.verbs.ImportCommand;
-import io.discovery.notify.AckCommand;
-import io.discovery.notify.NotifyCommand;
-import io.discovery.snapshots.verbs.SnapshotCommand;
-import io.discovery.watches.WatchCommand;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.List;
@@ -43,22 +37,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine;
 
-/** The verbs of the command. */
+/** The verbs of the command: those of this module, and those of the features. */
 final class Verbs {
-  private static final Map<String, Class<?>> BY_NAME =
+  private static final Map<String, Class<?>> CORE =
       Map.ofEntries(
-          entry("ack", AckCommand.class),
           entry("acl", AclCommand.class),
           entry("agent", AgentCommand.class),
           entry("catalog", CatalogCommand.class),
-          entry("compare", CompareCommand.class),
           entry("convert", ConvertCommand.class),
           entry("drain", DrainCommand.class),
           entry("event", EventCommand.class),
           entry("force-leave", ForceLeaveCommand.class),
-          entry("git", GitCommand.class),
           entry("history", HistoryCommand.class),
-          entry("import", ImportCommand.class),
           entry("info", InfoCommand.class),
           entry("join", JoinCommand.class),
           entry("keygen", KeygenCommand.class),
@@ -69,17 +59,14 @@ final class Verbs {
           entry("maint", MaintCommand.class),
           entry("members", MembersCommand.class),
           entry("monitor", MonitorCommand.class),
-          entry("notify", NotifyCommand.class),
           entry("operator", OperatorCommand.class),
           entry("reload", ReloadCommand.class),
           entry("restart", RestartCommand.class),
           entry("rtt", RttCommand.class),
           entry("schema", SchemaCommand.class),
           entry("services", ServicesCommand.class),
-          entry("snapshot", SnapshotCommand.class),
           entry("validate", ValidateCommand.class),
           entry("version", VersionCommand.class),
-          entry("watch", WatchCommand.class),
           entry("why", WhyCommand.class));
 
   private Verbs() {}
@@ -100,9 +87,10 @@ final class Verbs {
       err.println(absent);
       return CommandLine.ExitCode.USAGE;
     }
+    Map<String, Class<?>> verbs = new TreeMap<>(CORE);
+    Features.ALL.forEach(each -> verbs.putAll(each.verbs()));
     // Only the verb that is named: reading the options of all takes longer than most run.
-    Class<?> named = BY_NAME.get(first);
-    return RootCommand.execute(
-        named == null ? new TreeMap<>(BY_NAME).values() : List.of(named), out, err, args);
+    Class<?> named = verbs.get(first);
+    return RootCommand.execute(named == null ? verbs.values() : List.of(named), out, err, args);
   }
 }

@@ -1,10 +1,11 @@
 package io.discovery.cli;
 
 import io.discovery.agent.Version;
+import io.discovery.api.json.Json;
 import io.discovery.command.FormatOption;
-import io.discovery.command.JsonValues;
 import io.discovery.command.Verb;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -25,15 +26,8 @@ final class VersionCommand extends Verb {
   @Override
   protected void run() {
     if (format.isJson()) {
-      println(
-          JsonValues.text(
-              json -> {
-                json.writeStartObject();
-                json.writeStringField("Version", Version.CURRENT);
-                json.writeStringField("Revision", "");
-                json.writeStringField("Prerelease", "");
-                json.writeEndObject();
-              }));
+      record Build(String version, String revision, String prerelease) {}
+      println(new String(Json.write(new Build(Version.CURRENT, "", "")), StandardCharsets.UTF_8));
       return;
     }
     println("discovery v" + Version.CURRENT);

@@ -1,5 +1,6 @@
 package io.discovery.command;
 
+import io.discovery.api.model.AgentJson.SelfJson;
 import io.discovery.document.secret.Secret;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -25,6 +26,9 @@ public final class ApiClient {
 
   /** Longer than any response takes, except that of a blocking query. */
   private static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
+
+  /** Maximum size of a response: enough for every key of a large store. */
+  private static final int MAX_RESPONSE_BYTES = 256 << 20;
 
   /** Message of the JDK's exception when the server does not use TLS. */
   private static final String NO_TLS = "unrecognized SSL message";
@@ -109,6 +113,11 @@ public final class ApiClient {
 
   public Response get(String path) {
     return send("GET", path).ok();
+  }
+
+  /** What the agent says about itself. */
+  public SelfJson self() {
+    return get("/v1/agent/self").as(SelfJson.class);
   }
 
   public Response delete(String path) {
@@ -219,7 +228,7 @@ public final class ApiClient {
 
   private static Response read(Connection.Incoming response) throws IOException {
     try (InputStream in = response.body()) {
-      return response.with(in.readNBytes(Response.MAX_BYTES));
+      return response.with(in.readNBytes(MAX_RESPONSE_BYTES));
     }
   }
 

@@ -3,13 +3,16 @@ package io.discovery.command;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A table with a heading; columns are separated by two spaces. */
 public final class Columns {
   private final List<List<String>> rows = new ArrayList<>();
 
-  public Columns(String... heading) {
+  public Columns(Object... heading) {
     row(heading);
   }
 
@@ -20,8 +23,16 @@ public final class Columns {
     return columns;
   }
 
-  public void row(String... cells) {
-    rows.add(Stream.of(cells).map(TerminalText::of).toList());
+  /** Joins {@code key=value} of every entry, sorted by key. */
+  public static String pairs(Map<String, String> entries, String between) {
+    return new TreeMap<>(entries)
+        .entrySet().stream()
+            .map(each -> each.getKey() + "=" + each.getValue())
+            .collect(Collectors.joining(between));
+  }
+
+  public void row(Object... cells) {
+    rows.add(Stream.of(cells).map(cell -> TerminalText.of(cell.toString())).toList());
   }
 
   public void print(PrintWriter out) {

@@ -1,9 +1,10 @@
 package io.discovery.command;
 
-import io.discovery.document.DocumentException;
-import io.discovery.document.JsonDocument;
-import io.discovery.document.Value;
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.discovery.api.json.Json;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * A response of an agent.
@@ -14,9 +15,6 @@ import java.nio.charset.StandardCharsets;
  */
 public record Response(int status, byte[] body, long index, boolean filtered) {
   public static final String INDEX = "X-Consul-Index";
-
-  /** Maximum size of a response: enough for every key of a large store. */
-  static final int MAX_BYTES = 256 << 20;
 
   /** Returns this response; any status other than 200 is a failure. */
   public Response ok() {
@@ -50,11 +48,23 @@ public record Response(int status, byte[] body, long index, boolean filtered) {
     return text().strip().equals("true");
   }
 
-  /** The body with all its members. */
-  public Value json() {
+  public <T> T as(Class<T> type) {
+    return parsed(() -> Json.read(body, type));
+  }
+
+  public <T> T as(TypeReference<T> type) {
+    return parsed(() -> Json.read(body, type));
+  }
+
+  /** The body as a list, which is empty if the status is 404. */
+  public <T> List<T> list(Class<T> element) {
+    return status == 404 ? List.of() : parsed(() -> Json.readList(body, element));
+  }
+
+  private static <T> T parsed(Supplier<T> reader) {
     try {
-      return JsonDocument.read("response", body, MAX_BYTES);
-    } catch (DocumentException e) {
+      return reader.get();
+    } catch (IllegalArgumentException e) {
       throw new ApiException("The agent's response is not JSON: " + e.getMessage());
     }
   }

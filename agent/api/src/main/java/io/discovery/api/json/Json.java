@@ -2,6 +2,7 @@ package io.discovery.api.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
@@ -82,6 +83,12 @@ public final class Json {
     return JsonReader.read(FACTORY, json, reader -> reader.list(element)).stream()
         .map(element::cast)
         .toList();
+  }
+
+  /** Like {@link #read}, for a map or another generic type. */
+  @SuppressWarnings("unchecked") // the reader follows the type
+  public static <T> T read(byte[] json, TypeReference<T> type) {
+    return (T) JsonReader.read(FACTORY, json, reader -> reader.required(type.getType()));
   }
 
   /** The text with at most so many characters, and an ellipsis if it had more. */

@@ -13,6 +13,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -26,6 +27,11 @@ public interface Feature {
   /** Its keys of the configuration. */
   default List<ConfigSection> sections() {
     return List.of();
+  }
+
+  /** Its verbs by name: subclasses of {@code io.discovery.command.Verb}. No agent calls this. */
+  default Map<String, Class<?>> verbs() {
+    return Map.of();
   }
 
   /** Creates the feature for one run of an agent. It does nothing before it is used or started. */

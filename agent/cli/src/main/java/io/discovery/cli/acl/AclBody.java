@@ -1,69 +1,57 @@
 package io.discovery.cli.acl;
 
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.discovery.api.json.Json;
+import io.discovery.api.model.AclJson.Link;
+import io.discovery.api.model.AclJson.NodeIdentity;
+import io.discovery.api.model.AclJson.ServiceIdentity;
 import io.discovery.command.ApiClient;
-import io.discovery.command.JsonValues;
-import io.discovery.document.Position;
-import io.discovery.document.Value;
-import java.util.ArrayList;
+import io.discovery.command.Response;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SequencedMap;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the JSON object of an ACL request. */
+/** The JSON object of an ACL request. */
 final class AclBody {
-  private final SequencedMap<String, Value.Member> members = new LinkedHashMap<>();
+  private final Map<String, Object> members = new LinkedHashMap<>();
+  private Grants present = new Grants(List.of(), List.of(), List.of(), List.of());
 
-  /** Begins with the members of an object that was read from the agent. */
-  static AclBody copyOf(Value existing) {
+  record Grants(
+      List<Link> policies,
+      List<Link> roles,
+      List<ServiceIdentity> serviceIdentities,
+      List<NodeIdentity> nodeIdentities) {}
+
+  /** Begins with all members of an object that was read from the agent. */
+  static AclBody copyOf(Response existing) {
     AclBody body = new AclBody();
-    JsonValues.members(existing).forEach(body::set);
+    body.members.putAll(existing.as(new TypeReference<Map<String, Object>>() {}));
+    body.present = existing.as(Grants.class);
     return body;
   }
 
-  AclBody set(String key, Value value) {
-    members.put(key, new Value.Member(Position.START, value));
+  /** Sets a member; null, the value of an option that is not given, changes nothing. */
+  AclBody set(String key, @Nullable Object value) {
+    if (value != null) {
+      members.put(key, value);
+    }
     return this;
   }
 
-  /** Sets a string; null, the value of an option that is not given, changes nothing. */
-  AclBody text(String key, @Nullable String text) {
-    return text == null ? this : set(key, new Value.Text(Position.START, text));
+  /** The links and identities that it began with. */
+  Grants present() {
+    return present;
   }
 
-  AclBody texts(String key, List<String> texts) {
-    return list(
-        key, texts.stream().<Value>map(each -> new Value.Text(Position.START, each)).toList());
-  }
-
-  /**
-   * Sets a list of links or identities.
-   *
-   * @param merge whether to keep the present entries, except service identities that are given
-   *     again
-   */
-  void links(String key, List<Value> given, boolean merge) {
-    List<Value> all =
-        new ArrayList<>(merge ? JsonValues.items(JsonValues.member(value(), key)) : List.of());
-    for (Value each : given) {
-      String service = JsonValues.text(each, "ServiceName");
-      all.removeIf(
-          old -> !service.isEmpty() && service.equals(JsonValues.text(old, "ServiceName")));
-    }
-    all.addAll(given);
-    list(key, all);
-  }
-
-  private AclBody list(String key, List<Value> items) {
-    return set(key, new Value.Arr(Position.START, items));
-  }
-
-  Value value() {
-    return new Value.Obj(Position.START, members);
+  /** Sets a list; with {@code merge}, the given entries follow the kept ones. */
+  <T> void list(String key, boolean merge, List<T> kept, List<T> given) {
+    set(key, merge ? Stream.concat(kept.stream(), given.stream()).toList() : given);
   }
 
   /** Sends the object and returns the response. */
-  Value put(ApiClient client, String path) {
-    return client.put(path, JsonValues.write(value())).json();
+  Response put(ApiClient client, String path) {
+    return client.put(path, Json.write(members));
   }
 }

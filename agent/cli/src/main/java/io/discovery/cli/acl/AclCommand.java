@@ -3,7 +3,6 @@ package io.discovery.cli.acl;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
-import io.discovery.command.JsonValues;
 import io.discovery.os.FileFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,8 +43,7 @@ public final class AclCommand {
         throw new ApiException(
             file + " is empty; write a UUID to it, or omit it to get a random secret.");
       }
-      output.token(
-          new AclBody().text("BootstrapSecret", secret).put(client(), "/v1/acl/bootstrap"));
+      output.token(new AclBody().set("BootstrapSecret", secret).put(client(), "/v1/acl/bootstrap"));
     }
   }
 
@@ -75,10 +73,7 @@ public final class AclCommand {
                 throw new ApiException(
                     "Unknown token type; write default, agent, dns or recovery before the token.");
           };
-      client()
-          .put(
-              "/v1/agent/token/" + kind,
-              JsonValues.write(new AclBody().text("Token", text(token).strip()).value()));
+      new AclBody().set("Token", text(token).strip()).put(client(), "/v1/agent/token/" + kind);
       println("ACL token \"" + type + "\" set successfully");
     }
   }

@@ -1,8 +1,9 @@
 package io.discovery.cli.acl;
 
+import io.discovery.api.model.AclJson.NodeIdentity;
+import io.discovery.api.model.AclJson.ServiceIdentity;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.document.Value;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,32 +58,39 @@ final class AclGrantOptions {
       boolean mergePolicies,
       boolean mergeServices,
       boolean mergeNodes) {
-    body.text("Description", description);
-    body.links("Policies", AclKind.POLICY.links(client, policyNames, policyIds), mergePolicies);
-    body.links(
-        "ServiceIdentities",
-        services.stream().map(AclGrantOptions::service).toList(),
-        mergeServices);
-    body.links("NodeIdentities", nodes.stream().map(AclGrantOptions::node).toList(), mergeNodes);
+    body.set("Description", description);
+    AclBody.Grants present = body.present();
+    body.list(
+        "Policies",
+        mergePolicies,
+        present.policies(),
+        AclKind.POLICY.links(client, policyNames, policyIds));
+    List<ServiceIdentity> given = services.stream().map(AclGrantOptions::service).toList();
+    List<ServiceIdentity> others = new ArrayList<>(present.serviceIdentities());
+    given.forEach(each -> others.removeIf(old -> old.serviceName().equals(each.serviceName())));
+    body.list("ServiceIdentities", mergeServices, others, given);
+    body.list(
+        "NodeIdentities",
+        mergeNodes,
+        present.nodeIdentities(),
+        nodes.stream().map(AclGrantOptions::node).toList());
   }
 
-  private static Value service(String text) {
+  private static ServiceIdentity service(String text) {
     String[] parts = text.split(":", -1);
     if (parts.length > 2) {
       throw new ApiException(
           "-service-identity " + text + " is invalid; write SERVICE or SERVICE:DC1,DC2.");
     }
-    return new AclBody()
-        .text("ServiceName", parts[0])
-        .texts("Datacenters", parts.length == 1 ? List.of() : List.of(parts[1].split(",", -1)))
-        .value();
+    return new ServiceIdentity(
+        parts[0], parts.length == 1 ? List.of() : List.of(parts[1].split(",", -1)));
   }
 
-  private static Value node(String text) {
+  private static NodeIdentity node(String text) {
     String[] parts = text.split(":", -1);
     if (parts.length != 2) {
       throw new ApiException("-node-identity " + text + " is invalid; write NODE:DATACENTER.");
     }
-    return new AclBody().text("NodeName", parts[0]).text("Datacenter", parts[1]).value();
+    return new NodeIdentity(parts[0], parts[1]);
   }
 }

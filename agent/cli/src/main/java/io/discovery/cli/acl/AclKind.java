@@ -1,12 +1,11 @@
 package io.discovery.cli.acl;
 
+import io.discovery.api.model.AclJson.Link;
 import io.discovery.catalog.AclPolicy;
 import io.discovery.catalog.AclToken;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.JsonValues;
 import io.discovery.command.Response;
-import io.discovery.document.Value;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +19,8 @@ enum AclKind {
   TOKEN("Token", "tokens", "AccessorID");
 
   private static final int UUID_LENGTH = 36;
+
+  private record Identified(String id, String accessorId) {}
 
   private final String label;
   private final String plural;
@@ -43,8 +44,8 @@ enum AclKind {
     return path() + "/" + ApiClient.encode(id);
   }
 
-  Value list(ApiClient client) {
-    return client.get("/v1/acl/" + plural).json();
+  Response list(ApiClient client) {
+    return client.get("/v1/acl/" + plural);
   }
 
   /**
@@ -66,8 +67,8 @@ enum AclKind {
       return prefix;
     }
     List<String> ids =
-        JsonValues.items(list(client)).stream()
-            .map(each -> JsonValues.text(each, idKey))
+        list(client).list(Identified.class).stream()
+            .map(each -> this == TOKEN ? each.accessorId() : each.id())
             .filter(each -> each.startsWith(prefix))
             .toList();
     if (ids.size() != 1) {
@@ -82,24 +83,23 @@ enum AclKind {
   String id(ApiClient client, String prefix, @Nullable String name) {
     return !prefix.isEmpty() || name == null
         ? id(client, prefix)
-        : JsonValues.text(
-            get(client, path("name") + "/" + ApiClient.encode(name), "name \"" + name + "\""),
-            idKey);
+        : get(client, path("name") + "/" + ApiClient.encode(name), "name \"" + name + "\"")
+            .as(Identified.class)
+            .id();
   }
 
-  Value read(ApiClient client, String id) {
+  Response read(ApiClient client, String id) {
     return get(client, path(id), "this " + idKey);
   }
 
-  private Value get(ApiClient client, String path, String selector) {
+  private Response get(ApiClient client, String path, String selector) {
     Response answer = client.send("GET", path);
     if (answer.status() == 404) {
       throw new ApiException(
           "%s not found with %s; see `discovery acl %s list`."
               .formatted(label, selector, singular()));
     }
-    answer.ok();
-    return answer.json();
+    return answer.ok();
   }
 
   void delete(ApiClient client, String id, PrintWriter out) {
@@ -108,10 +108,10 @@ enum AclKind {
   }
 
   /** The links to objects of this kind, for the body of a token or role. */
-  List<Value> links(ApiClient client, List<String> names, List<String> idPrefixes) {
+  List<Link> links(ApiClient client, List<String> names, List<String> idPrefixes) {
     return Stream.concat(
-            names.stream().map(name -> new AclBody().text("Name", name).value()),
-            idPrefixes.stream().map(prefix -> new AclBody().text("ID", id(client, prefix)).value()))
+            names.stream().map(name -> new Link("", name)),
+            idPrefixes.stream().map(prefix -> new Link(id(client, prefix), "")))
         .toList();
   }
 }

@@ -1,8 +1,16 @@
 package io.discovery.cli.acl;
 
+import io.discovery.api.json.Json;
+import io.discovery.api.model.AclJson.Certificates;
+import io.discovery.api.model.AclJson.Link;
+import io.discovery.api.model.AclJson.NodeIdentity;
+import io.discovery.api.model.AclJson.PolicyJson;
+import io.discovery.api.model.AclJson.RoleJson;
+import io.discovery.api.model.AclJson.ServiceIdentity;
+import io.discovery.api.model.AclJson.TokenJson;
 import io.discovery.command.JsonValues;
+import io.discovery.command.Response;
 import io.discovery.command.TerminalText;
-import io.discovery.document.Value;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -10,7 +18,6 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -42,127 +49,136 @@ final class AclOutput {
     }
   }
 
-  void token(Value token) {
-    print(
-        token,
-        () -> {
-          tokenFields(token);
-          line("");
-        });
+  void token(Response token) {
+    print(token, () -> fields(token.as(TokenJson.class)));
   }
 
-  void tokens(Value list) {
-    print(list, () -> JsonValues.items(list).forEach(this::token));
+  void tokens(Response list) {
+    print(list, () -> list.list(TokenJson.class).forEach(this::fields));
   }
 
-  void policy(Value policy) {
+  void policy(Response response) {
     print(
-        policy,
+        response,
         () -> {
-          namedFields(policy, AclKind.POLICY);
+          PolicyJson policy = response.as(PolicyJson.class);
+          fields(policy, /* listed= */ false);
           line("Rules:");
-          line(JsonValues.text(policy, "Rules").replace("\r\n", "\n"));
+          line(policy.rules().orElse("").replace("\r\n", "\n"));
         });
   }
 
-  void role(Value role) {
-    print(
-        role,
-        () -> {
-          namedFields(role, AclKind.ROLE);
-          line("");
-        });
+  void policies(Response list) {
+    named(list, () -> list.list(PolicyJson.class).forEach(each -> fields(each, true)));
   }
 
-  /** Prints a list of policies or roles. */
-  void named(AclKind kind, Value list) {
-    print(
-        list,
-        () -> {
-          for (Value each : JsonValues.items(list)) {
-            line(JsonValues.text(each, "Name") + ":");
-            indent = INDENT;
-            namedFields(each, kind);
-            indent = "";
-          }
-          line("");
-        });
+  void role(Response role) {
+    named(role, () -> fields(role.as(RoleJson.class), /* listed= */ false));
   }
 
-  private void print(Value value, Runnable pretty) {
+  void roles(Response list) {
+    named(list, () -> list.list(RoleJson.class).forEach(each -> fields(each, true)));
+  }
+
+  /** Prints policies or roles, and an empty line after the last one. */
+  private void named(Response response, Runnable pretty) {
+    print(response, pretty);
+    indent = "";
+    if (!json) {
+      line("");
+    }
+  }
+
+  private void print(Response response, Runnable pretty) {
     if (json) {
-      line(JsonValues.indented(value));
+      line(JsonValues.indented(response.as(Json.Raw.class).text()));
     } else {
       pretty.run();
     }
   }
 
-  private void tokenFields(Value token) {
+  private void fields(TokenJson token) {
     width = TOKEN_LABEL_WIDTH;
-    optionalFields(token, "AccessorID", "SecretID", "Description", "Local");
-    time("Create Time", JsonValues.text(token, "CreateTime"));
-    time("Expiration Time", JsonValues.text(token, "ExpirationTime"));
-    if (JsonValues.member(token, "SecretID") == null) {
-      field("Legacy", "false");
+    field("AccessorID", token.accessorId());
+    optional("SecretID", token.secretId());
+    field("Description", token.description());
+    field("Local", token.local());
+    time("Create Time", token.createTime());
+    time("Expiration Time", token.expirationTime());
+    if (token.secretId().isEmpty()) {
+      field("Legacy", false);
     }
-    metaAndLinks(token);
+    meta(token.hash(), token.createIndex(), token.modifyIndex());
+    links("Policies", token.policies());
+    links("Roles", token.roles());
+    identities(token.serviceIdentities(), token.nodeIdentities());
+    line("");
   }
 
-  private void namedFields(Value value, AclKind kind) {
-    optionalFields(value, "ID");
-    if (indent.isEmpty()) {
-      optionalFields(value, "Name");
+  private void fields(PolicyJson policy, boolean listed) {
+    heading(policy.id(), policy.name(), policy.description(), listed);
+    field("Datacenters", String.join(", ", policy.datacenters().orElse(List.of())));
+    optional("File", policy.file());
+    Certificates of = policy.certificates();
+    if (of != null) {
+      optional("Certnames", String.join(", ", of.certnames()));
+      optional("PPRoles", String.join(", ", of.ppRoles()));
+      optional("PPAuthRoles", String.join(", ", of.ppAuthRoles()));
     }
-    optionalFields(value, "Description");
-    if (kind == AclKind.POLICY) {
-      field("Datacenters", joined(JsonValues.member(value, "Datacenters"), ""));
-      optionalFields(value, "File");
-      JsonValues.members(JsonValues.member(value, "Certificates"))
-          .forEach((key, names) -> field(key, joined(names, "")));
-    }
-    metaAndLinks(value);
+    meta(policy.hash(), policy.createIndex(), policy.modifyIndex());
   }
 
-  private void metaAndLinks(Value value) {
+  private void fields(RoleJson role, boolean listed) {
+    heading(role.id(), role.name(), role.description(), listed);
+    meta(role.hash(), role.createIndex(), role.modifyIndex());
+    links("Policies", role.policies());
+    identities(role.serviceIdentities(), role.nodeIdentities());
+  }
+
+  /** In a list, the fields are indented below the name. */
+  private void heading(String id, String name, String description, boolean listed) {
+    if (listed) {
+      indent = "";
+      line(name + ":");
+      indent = INDENT;
+    }
+    field("ID", id);
+    optional("Name", listed ? "" : name);
+    field("Description", description);
+  }
+
+  private void meta(String hash, long createIndex, long modifyIndex) {
     if (meta) {
-      field(
-          "Hash",
-          HexFormat.of().formatHex(Base64.getDecoder().decode(JsonValues.text(value, "Hash"))));
-      field("Create Index", JsonValues.text(value, "CreateIndex"));
-      field("Modify Index", JsonValues.text(value, "ModifyIndex"));
+      field("Hash", HexFormat.of().formatHex(Base64.getDecoder().decode(hash)));
+      field("Create Index", createIndex);
+      field("Modify Index", modifyIndex);
     }
-    Function<Value, String> link =
-        each -> JsonValues.text(each, "ID") + " - " + JsonValues.text(each, "Name");
-    section(value, "Policies", link);
-    section(value, "Roles", link);
+  }
+
+  private void links(String heading, List<Link> links) {
+    section(heading, links, each -> each.id() + " - " + each.name());
+  }
+
+  private void identities(List<ServiceIdentity> services, List<NodeIdentity> nodes) {
     section(
-        value,
         "Service Identities",
+        services,
         each ->
             "%s (Datacenters: %s)"
                 .formatted(
-                    JsonValues.text(each, "ServiceName"),
-                    joined(JsonValues.member(each, "Datacenters"), "all")));
+                    each.serviceName(),
+                    each.datacenters().isEmpty() ? "all" : String.join(", ", each.datacenters())));
     section(
-        value,
         "Node Identities",
-        each ->
-            "%s (Datacenter: %s)"
-                .formatted(JsonValues.text(each, "NodeName"), JsonValues.text(each, "Datacenter")));
+        nodes,
+        each -> "%s (Datacenter: %s)".formatted(each.nodeName(), each.datacenter()));
   }
 
-  private void section(Value value, String heading, Function<Value, String> format) {
-    List<Value> items = JsonValues.items(JsonValues.member(value, heading.replace(" ", "")));
+  private <T> void section(String heading, List<T> items, Function<T, String> format) {
     if (!items.isEmpty()) {
       line(heading + ":");
       items.forEach(each -> line(INDENT + format.apply(each)));
     }
-  }
-
-  private static String joined(@Nullable Value list, String ifEmpty) {
-    List<String> texts =
-        JsonValues.items(list).stream().map(each -> JsonValues.text(each)).toList();
-    return texts.isEmpty() ? ifEmpty : String.join(", ", texts);
   }
 
   /** Prints a time as Go does. */
@@ -175,15 +191,13 @@ final class AclOutput {
     }
   }
 
-  private void optionalFields(Value value, String... keys) {
-    for (String key : keys) {
-      if (JsonValues.member(value, key) != null) {
-        field(key, JsonValues.text(value, key));
-      }
+  private void optional(String label, String text) {
+    if (!text.isEmpty()) {
+      field(label, text);
     }
   }
 
-  private void field(String label, String text) {
+  private void field(String label, Object text) {
     line(label + ":" + " ".repeat(Math.max(1, width - label.length() - 1)) + text);
   }
 

@@ -41,10 +41,10 @@ final class AclPolicyCommand {
     private List<String> datacenters = new ArrayList<>();
 
     void addTo(AclBody body) {
-      body.text("Description", description)
-          .text("Rules", rules == null ? null : AclCommand.text(rules));
+      body.set("Description", description)
+          .set("Rules", rules == null ? null : AclCommand.text(rules));
       if (!datacenters.isEmpty()) {
-        body.texts("Datacenters", datacenters);
+        body.set("Datacenters", datacenters);
       }
     }
   }
@@ -59,7 +59,7 @@ final class AclPolicyCommand {
 
     @Override
     protected void run() {
-      AclBody body = new AclBody().text("Name", name);
+      AclBody body = new AclBody().set("Name", name);
       content.addTo(body);
       output.policy(body.put(client(), AclKind.POLICY.path()));
     }
@@ -99,7 +99,7 @@ final class AclPolicyCommand {
 
     @Override
     protected void run() {
-      output.named(AclKind.POLICY, AclKind.POLICY.list(client()));
+      output.policies(AclKind.POLICY.list(client()));
     }
   }
 

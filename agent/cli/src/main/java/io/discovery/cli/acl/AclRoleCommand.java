@@ -33,7 +33,7 @@ final class AclRoleCommand {
         throw new ApiException(
             "A role needs -policy-name, -policy-id, -service-identity or -node-identity.");
       }
-      AclBody body = new AclBody().text("Name", name);
+      AclBody body = new AclBody().set("Name", name);
       grants.addTo(body, client(), /* merge= */ false);
       output.role(body.put(client(), AclKind.ROLE.path()));
     }
@@ -77,7 +77,7 @@ final class AclRoleCommand {
 
     @Override
     protected void run() {
-      output.named(AclKind.ROLE, AclKind.ROLE.list(client()));
+      output.roles(AclKind.ROLE.list(client()));
     }
   }
 

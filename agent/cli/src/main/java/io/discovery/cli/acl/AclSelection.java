@@ -1,8 +1,8 @@
 package io.discovery.cli.acl;
 
+import io.discovery.api.model.AclJson.Link;
 import io.discovery.command.ApiClient;
-import io.discovery.command.JsonValues;
-import io.discovery.document.Value;
+import io.discovery.command.Response;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -19,7 +19,7 @@ final class AclSelection {
     return kind.id(client, id, name);
   }
 
-  Value read(AclKind kind, ApiClient client) {
+  Response read(AclKind kind, ApiClient client) {
     return kind.read(client, id(kind, client));
   }
 
@@ -28,11 +28,11 @@ final class AclSelection {
    *
    * @param merge whether to keep its properties; the name is always kept unless another is given
    */
-  Value update(AclKind kind, ApiClient client, boolean merge, Consumer<AclBody> change) {
-    Value old = read(kind, client);
-    AclBody body =
-        merge ? AclBody.copyOf(old) : new AclBody().text("Name", JsonValues.text(old, "Name"));
-    change.accept(body.text("Name", name));
-    return body.put(client, kind.path(JsonValues.text(old, "ID")));
+  Response update(AclKind kind, ApiClient client, boolean merge, Consumer<AclBody> change) {
+    Response old = read(kind, client);
+    Link named = old.as(Link.class);
+    AclBody body = merge ? AclBody.copyOf(old) : new AclBody().set("Name", named.name());
+    change.accept(body.set("Name", name));
+    return body.put(client, kind.path(named.id()));
   }
 }

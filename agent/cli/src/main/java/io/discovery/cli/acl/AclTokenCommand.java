@@ -1,10 +1,9 @@
 package io.discovery.cli.acl;
 
+import io.discovery.api.model.AclJson.Link;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
-import io.discovery.document.Position;
-import io.discovery.document.Value;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +47,7 @@ final class AclTokenCommand {
     @Option(names = "-role-id", paramLabel = "<id>", description = "Links a role. May be repeated.")
     private List<String> ids = new ArrayList<>();
 
-    List<Value> links(ApiClient client) {
+    List<Link> links(ApiClient client) {
       return AclKind.ROLE.links(client, names, ids);
     }
   }
@@ -84,7 +83,7 @@ final class AclTokenCommand {
 
     @Override
     protected void run() {
-      List<Value> linkedRoles = roles.links(client());
+      List<Link> linkedRoles = roles.links(client());
       if (grants.grantsNothing() && linkedRoles.isEmpty()) {
         throw new ApiException(
             "A token needs -policy-name, -policy-id, -role-name, -role-id, -service-identity or"
@@ -92,12 +91,13 @@ final class AclTokenCommand {
       }
       AclBody body =
           new AclBody()
-              .text("AccessorID", accessor)
-              .text("SecretID", secret)
-              .text("ExpirationTTL", ttl)
-              .set("Local", new Value.Bool(Position.START, local));
+              .set("AccessorID", accessor)
+              .set("SecretID", secret)
+              .set("ExpirationTTL", ttl)
+              .set("Local", local)
+              .set("Roles", linkedRoles);
       grants.addTo(body, client(), /* merge= */ false);
-      body.links("Roles", linkedRoles, /* merge= */ false);
+
       output.token(body.put(client(), AclKind.TOKEN.path()));
     }
   }
@@ -131,7 +131,7 @@ final class AclTokenCommand {
       String id = accessor.id(client());
       AclBody body = AclBody.copyOf(AclKind.TOKEN.read(client(), id));
       grants.addTo(body, client(), mergePolicies, mergeServices, mergeNodes);
-      body.links("Roles", roles.links(client()), mergeRoles);
+      body.list("Roles", mergeRoles, body.present().roles(), roles.links(client()));
       output.token(body.put(client(), AclKind.TOKEN.path(id)));
     }
   }
@@ -152,7 +152,7 @@ final class AclTokenCommand {
     @Override
     protected void run() {
       String path = AclKind.TOKEN.path(accessor.id(client())) + "/clone";
-      output.token(new AclBody().text("Description", description).put(client(), path));
+      output.token(new AclBody().set("Description", description).put(client(), path));
     }
   }
 

@@ -1,9 +1,8 @@
 package io.discovery.cli.kv;
 
+import io.discovery.api.model.KvJson.KeyJson;
 import io.discovery.command.ApiClient;
-import io.discovery.command.JsonValues;
 import io.discovery.command.Response;
-import io.discovery.document.Value;
 import java.util.List;
 
 /** A lock with one holder: the session that has acquired the key, see {@code ?acquire=}. */
@@ -25,17 +24,17 @@ final class ExclusiveLock extends Lock {
     return path + "?consistent=&";
   }
 
-  private static String holder(List<Value> entries) {
-    return entries.isEmpty() ? "" : JsonValues.text(entries.getFirst(), "Session");
+  private static String holder(List<KeyJson> entries) {
+    return entries.isEmpty() ? "" : entries.getFirst().session();
   }
 
   @Override
-  boolean isFree(List<Value> entries) {
+  boolean isFree(List<KeyJson> entries) {
     return holder(entries).isEmpty();
   }
 
   @Override
-  boolean acquire(List<Value> entries) {
+  boolean acquire(List<KeyJson> entries) {
     return change("&acquire=" + session);
   }
 
@@ -44,7 +43,7 @@ final class ExclusiveLock extends Lock {
   }
 
   @Override
-  boolean isHeld(List<Value> entries) {
+  boolean isHeld(List<KeyJson> entries) {
     return holder(entries).equals(session);
   }
 
@@ -53,9 +52,9 @@ final class ExclusiveLock extends Lock {
     boolean _ = change("&release=" + session);
     Response left = client.send("GET", path);
     if (left.status() == 200) {
-      Value entry = JsonValues.items(left.json()).getFirst();
-      if (JsonValues.text(entry, "Session").isEmpty()) {
-        client.send("DELETE", path + "?cas=" + JsonValues.text(entry, "ModifyIndex"));
+      KeyJson entry = left.list(KeyJson.class).getFirst();
+      if (entry.session().isEmpty()) {
+        client.send("DELETE", path + "?cas=" + entry.modifyIndex());
       }
     }
   }

@@ -1,11 +1,11 @@
 package io.discovery.cli.kv;
 
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.discovery.api.model.KvJson.KeyJson;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
-import io.discovery.command.JsonValues;
-import io.discovery.command.Response;
-import io.discovery.document.Value;
+import java.util.Base64;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -25,21 +25,17 @@ final class KvExportCommand extends ApiVerb {
   @Override
   protected void run() {
     String path = "/v1/kv/" + ApiClient.encodePath(Arguments.key(prefix)) + "?recurse=";
-    Response answer = client().send("GET", path).okOr(404);
     List<String> entries =
-        answer.status() == 404
-            ? List.of()
-            : JsonValues.items(answer.json()).stream().map(KvExportCommand::entry).toList();
+        client().send("GET", path).okOr(404).list(KeyJson.class).stream()
+            .map(KvExportCommand::entry)
+            .toList();
     String text = entries.isEmpty() ? "[]" : "[\n" + String.join(",\n", entries) + "\n]";
     println(text);
   }
 
-  private static String entry(Value of) {
-    Value key = JsonValues.member(of, "Key");
-    return "\t{\n\t\t\"key\": %s,\n\t\t\"flags\": %s,\n\t\t\"value\": \"%s\"\n\t}"
-        .formatted(
-            key == null ? "\"\"" : JsonValues.write(key),
-            JsonValues.text(of, "Flags"),
-            JsonValues.text(of, "Value"));
+  private static String entry(KeyJson of) {
+    String key = new String(JsonStringEncoder.getInstance().quoteAsString(of.key()));
+    return "\t{\n\t\t\"key\": \"%s\",\n\t\t\"flags\": %s,\n\t\t\"value\": \"%s\"\n\t}"
+        .formatted(key, of.flags(), Base64.getEncoder().encodeToString(of.value()));
   }
 }

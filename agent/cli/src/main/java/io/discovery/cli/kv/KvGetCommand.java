@@ -1,14 +1,13 @@
 package io.discovery.cli.kv;
 
+import io.discovery.api.model.KvJson.KeyJson;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
 import io.discovery.command.Columns;
-import io.discovery.command.JsonValues;
 import io.discovery.command.Output;
 import io.discovery.command.Response;
-import io.discovery.document.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import picocli.CommandLine.Command;
@@ -53,27 +52,22 @@ final class KvGetCommand extends ApiVerb {
       throw new ApiException("Error! Missing KEY argument");
     }
     Response answer = client().send("GET", "/v1/kv/" + ApiClient.encodePath(name) + query);
-    if (answer.status() == 404) {
-      if (keys || recurse) {
-        return;
-      }
+    if (answer.okOr(404).status() == 404 && !keys && !recurse) {
       throw new ApiException("Error! No key exists at: " + name);
     }
-    answer.ok();
-    Value found = answer.json();
     if (keys) {
-      JsonValues.items(found).forEach(item -> println(JsonValues.text(item)));
+      answer.list(String.class).forEach(this::println);
       return;
     }
     boolean first = true;
-    for (Value entry : JsonValues.items(found)) {
+    for (KeyJson entry : answer.list(KeyJson.class)) {
       if (detailed) {
         if (!first) {
           out().println();
         }
         details(entry).print(out());
       } else {
-        out().print(recurse ? JsonValues.text(entry, "Key") + ":" : "");
+        out().print(recurse ? entry.key() + ":" : "");
         Output.print(value(entry), out());
         out().println();
       }
@@ -81,23 +75,20 @@ final class KvGetCommand extends ApiVerb {
     }
   }
 
-  private Columns details(Value entry) {
-    String session = JsonValues.text(entry, "Session");
+  private Columns details(KeyJson entry) {
+    String session = entry.session();
     Columns table = Columns.plain();
-    table.row("CreateIndex", "   " + JsonValues.text(entry, "CreateIndex"));
-    table.row("Flags", "   " + JsonValues.text(entry, "Flags"));
-    table.row("Key", "   " + JsonValues.text(entry, "Key"));
-    table.row("LockIndex", "   " + JsonValues.text(entry, "LockIndex"));
-    table.row("ModifyIndex", "   " + JsonValues.text(entry, "ModifyIndex"));
+    table.row("CreateIndex", "   " + entry.createIndex());
+    table.row("Flags", "   " + entry.flags());
+    table.row("Key", "   " + entry.key());
+    table.row("LockIndex", "   " + entry.lockIndex());
+    table.row("ModifyIndex", "   " + entry.modifyIndex());
     table.row("Session", "   " + (session.isEmpty() ? "-" : session));
     table.row("Value", "   " + new String(value(entry), StandardCharsets.UTF_8));
     return table;
   }
 
-  private byte[] value(Value entry) {
-    String encoded = JsonValues.text(entry, "Value");
-    return base64
-        ? encoded.getBytes(StandardCharsets.US_ASCII)
-        : Base64.getDecoder().decode(encoded);
+  private byte[] value(KeyJson entry) {
+    return base64 ? Base64.getEncoder().encode(entry.value()) : entry.value();
   }
 }

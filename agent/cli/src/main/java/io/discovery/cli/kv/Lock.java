@@ -1,13 +1,15 @@
 package io.discovery.cli.kv;
 
+import io.discovery.api.json.Json;
+import io.discovery.api.model.KvJson.Created;
+import io.discovery.api.model.KvJson.KeyJson;
 import io.discovery.catalog.ShellWords;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.JsonValues;
 import io.discovery.command.Response;
-import io.discovery.document.Value;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -51,19 +53,19 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
   Lock(ApiClient client, String name, String behavior, long flags) {
     this.client = client.withReadTimeout(QUERY_WAIT.plus(RESPONSE_TIMEOUT));
     this.flags = flags;
-    String request =
-        JsonValues.text(
-            out -> {
-              out.writeStartObject();
-              out.writeStringField("Name", name);
-              out.writeStringField("TTL", TTL.toSeconds() + "s");
-              out.writeStringField("LockDelay", "0s");
-              out.writeStringField("Behavior", behavior);
-              out.writeArrayFieldStart("Checks");
-              out.writeEndArray();
-              out.writeEndObject();
-            });
-    this.session = JsonValues.text(client.put("/v1/session/create", request).json(), "ID");
+    Map<String, Object> request =
+        Map.of(
+            "Name",
+            name,
+            "TTL",
+            TTL.toSeconds() + "s",
+            "LockDelay",
+            "0s",
+            "Behavior",
+            behavior,
+            "Checks",
+            List.of());
+    this.session = client.put("/v1/session/create", Json.write(request)).as(Created.class).id();
   }
 
   /**
@@ -72,16 +74,16 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
   abstract String holdersQuery();
 
   /** Returns whether the lock can be acquired. */
-  abstract boolean isFree(List<Value> entries);
+  abstract boolean isFree(List<KeyJson> entries);
 
   /**
    * Tries to acquire the lock. Returns false if another session was faster, or if the lock delay of
    * the last holder has not passed.
    */
-  abstract boolean acquire(List<Value> entries);
+  abstract boolean acquire(List<KeyJson> entries);
 
   /** Returns whether this session holds the lock. */
-  abstract boolean isHeld(List<Value> entries);
+  abstract boolean isHeld(List<KeyJson> entries);
 
   /** Releases the lock, and deletes its keys if no other session uses them. */
   abstract void release();
@@ -96,7 +98,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
     long begun = System.nanoTime();
     while (true) {
       Duration left = longest == null ? QUERY_WAIT : longest.minusNanos(System.nanoTime() - begun);
-      List<Value> entries = query(left.compareTo(QUERY_WAIT) < 0 ? left : QUERY_WAIT);
+      List<KeyJson> entries = query(left.compareTo(QUERY_WAIT) < 0 ? left : QUERY_WAIT);
       if (isFree(entries)) {
         acquired = acquire(entries);
         if (acquired) {
@@ -136,7 +138,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
     client.put("/v1/session/destroy/" + session);
   }
 
-  private List<Value> query(Duration longest) {
+  private List<KeyJson> query(Duration longest) {
     for (int retries = 0; ; retries++) {
       try {
         renew();
@@ -147,7 +149,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
                 .send("GET", holdersQuery() + "index=" + index + "&wait=" + millis + "ms")
                 .okOr(404);
         index = now.index();
-        return now.status() == 404 ? List.of() : checkFlags(JsonValues.items(now.json()));
+        return checkFlags(now.list(KeyJson.class));
       } catch (ApiException e) {
         if (e instanceof PermanentFailure
             || (acquired && retries >= monitorRetries)
@@ -171,16 +173,15 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
     renewedAt = sentAt;
   }
 
-  private List<Value> checkFlags(List<Value> entries) {
-    for (Value each : entries) {
-      if (JsonValues.text(each, "Key").endsWith(KEY)
-          && !JsonValues.text(each, "Flags").equals(Long.toUnsignedString(flags))) {
-        String key = JsonValues.text(each, "Key");
+  private List<KeyJson> checkFlags(List<KeyJson> entries) {
+    for (KeyJson each : entries) {
+      if (each.key().endsWith(KEY) && each.flags().longValue() != flags) {
+
         throw new PermanentFailure(
             "Existing key does not match lock use: %s was made with another -n, or by another program. "
-                    .formatted(key)
+                    .formatted(each.key())
                 + "If it is no longer used, delete it: "
-                + ShellWords.of("discovery", "kv", "delete", key));
+                + ShellWords.of("discovery", "kv", "delete", each.key()));
       }
     }
     return entries;

@@ -1,17 +1,15 @@
 package io.discovery.cli.kv;
 
+import io.discovery.api.json.Json;
+import io.discovery.api.model.KvJson.KeyJson;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.JsonValues;
 import io.discovery.command.Response;
-import io.discovery.document.DocumentException;
-import io.discovery.document.JsonDocument;
-import io.discovery.document.Value;
-import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Semaphore extends Lock {
   private static final long FLAGS = 0xe0f69a2baa414de0L;
+
+  /** The value of the key of the lock. */
+  private record HolderList(int limit, Map<String, Boolean> holders) {}
 
   private final String directory;
   private final int limit;
@@ -46,87 +47,61 @@ final class Semaphore extends Lock {
   }
 
   /** Returns the holders whose sessions still exist. */
-  private Set<String> holders(List<Value> entries) {
-    Set<String> sessions =
-        entries.stream().map(each -> JsonValues.text(each, "Session")).collect(Collectors.toSet());
-    Set<String> holders = new LinkedHashSet<>();
-    Value holderList = holderList(entries);
-    if (holderList != null) {
-      String storedLimit = JsonValues.text(holderList, "Limit");
-      if (!storedLimit.equals(Integer.toString(limit))) {
-        throw new ApiException(
-            "semaphore limit conflict (lock: "
-                + storedLimit
-                + ", local: "
-                + limit
-                + "); use the same -n for all commands");
-      }
-      holders.addAll(JsonValues.members(JsonValues.member(holderList, "Holders")).keySet());
-      holders.retainAll(sessions);
+  private Set<String> holders(List<KeyJson> entries) {
+    KeyJson entry = entry(entries);
+    if (entry == null) {
+      return new LinkedHashSet<>();
     }
+    HolderList stored;
+    try {
+      stored = Json.read(entry.value(), HolderList.class);
+    } catch (IllegalArgumentException e) {
+      throw new ApiException("lock decoding failed: " + e.getMessage());
+    }
+    if (stored.limit() != limit) {
+      throw new ApiException(
+          "semaphore limit conflict (lock: %s, local: %s); use the same -n for all commands"
+              .formatted(stored.limit(), limit));
+    }
+    Set<String> holders = new LinkedHashSet<>(stored.holders().keySet());
+    holders.retainAll(entries.stream().map(KeyJson::session).toList());
     return holders;
   }
 
-  private static @Nullable Value entry(List<Value> entries) {
-    return entries.stream()
-        .filter(each -> JsonValues.text(each, "Key").endsWith(KEY))
-        .findFirst()
-        .orElse(null);
-  }
-
-  private static @Nullable Value holderList(List<Value> entries) {
-    Value entry = entry(entries);
-    if (entry == null) {
-      return null;
-    }
-    try {
-      return JsonDocument.read(
-          JsonValues.text(entry, "Key"),
-          Base64.getDecoder().decode(JsonValues.text(entry, "Value")));
-    } catch (DocumentException e) {
-      throw new ApiException("lock decoding failed: " + e.getMessage());
-    }
+  private static @Nullable KeyJson entry(List<KeyJson> entries) {
+    return entries.stream().filter(each -> each.key().endsWith(KEY)).findFirst().orElse(null);
   }
 
   @Override
-  boolean isFree(List<Value> entries) {
+  boolean isFree(List<KeyJson> entries) {
     return holders(entries).size() < limit;
   }
 
   @Override
-  boolean isHeld(List<Value> entries) {
+  boolean isHeld(List<KeyJson> entries) {
     return holders(entries).contains(session);
   }
 
   @Override
-  boolean acquire(List<Value> entries) {
+  boolean acquire(List<KeyJson> entries) {
     Set<String> holders = holders(entries);
     holders.add(session);
     return write(holders, entries);
   }
 
   /** Returns false if another process has changed the list in the meantime. */
-  private boolean write(Set<String> holders, List<Value> before) {
-    String holderList =
-        JsonValues.text(
-            out -> {
-              out.writeStartObject();
-              out.writeNumberField("Limit", limit);
-              out.writeObjectFieldStart("Holders");
-              for (String holder : holders) {
-                out.writeBooleanField(holder, true);
-              }
-              out.writeEndObject();
-              out.writeEndObject();
-            });
+  private boolean write(Set<String> holders, List<KeyJson> before) {
+    Map<String, Boolean> listed = new LinkedHashMap<>();
+    holders.forEach(each -> listed.put(each, true));
+    byte[] holderList = Json.write(new HolderList(limit, listed));
     return client
         .put(directory + KEY + "?" + flags() + "&cas=" + index(before), holderList)
         .isTrue();
   }
 
-  private static String index(List<Value> entries) {
-    Value entry = entry(entries);
-    return entry == null ? "0" : JsonValues.text(entry, "ModifyIndex");
+  private static long index(List<KeyJson> entries) {
+    KeyJson entry = entry(entries);
+    return entry == null ? 0 : entry.modifyIndex();
   }
 
   @Override
@@ -134,7 +109,7 @@ final class Semaphore extends Lock {
     boolean done = false;
     while (!done) {
       Response answer = client.send("GET", directory + "/?recurse=");
-      List<Value> now = answer.status() == 200 ? JsonValues.items(answer.json()) : List.of();
+      List<KeyJson> now = answer.status() == 200 ? answer.list(KeyJson.class) : List.of();
       Set<String> holders = holders(now);
       boolean held = holders.remove(session);
       if (entry(now) == null || (!held && !holders.isEmpty())) {

@@ -1,8 +1,8 @@
 package io.discovery.cli.members;
 
+import io.discovery.api.model.AgentJson.EventJson;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
-import io.discovery.command.JsonValues;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +59,7 @@ public final class EventCommand extends ApiVerb {
     String path =
         ApiClient.path("/v1/event/fire/{}?node={}&service={}&tag={}", name, node, service, tag);
     byte[] body = String.join("", payload).getBytes(StandardCharsets.UTF_8);
-    String id = JsonValues.text(client().put(path, body).json(), "ID");
+    String id = client().put(path, body).as(EventJson.class).id();
     println("Event ID: " + id);
   }
 }

@@ -1,8 +1,6 @@
 package io.discovery.cli.members;
 
 import io.discovery.command.ApiVerb;
-import io.discovery.command.JsonValues;
-import io.discovery.document.Value;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 
@@ -12,13 +10,11 @@ public final class InfoCommand extends ApiVerb {
 
   @Override
   protected void run() {
-    Value stats = JsonValues.member(client().get("/v1/agent/self").json(), "Stats");
-    new TreeMap<>(JsonValues.members(stats))
+    new TreeMap<>(client().self().stats())
         .forEach(
             (area, values) -> {
               println(area + ":");
-              new TreeMap<>(JsonValues.members(values))
-                  .forEach((name, value) -> println("\t" + name + " = " + JsonValues.text(value)));
+              new TreeMap<>(values).forEach((name, value) -> println("\t" + name + " = " + value));
             });
   }
 }

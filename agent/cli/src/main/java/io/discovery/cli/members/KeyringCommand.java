@@ -1,15 +1,17 @@
 package io.discovery.cli.members;
 
+import io.discovery.api.json.Json;
+import io.discovery.api.model.OperatorJson.KeyringJson;
+import io.discovery.api.model.OperatorJson.RotationJson;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Deadline;
-import io.discovery.command.JsonValues;
 import io.discovery.command.Response;
-import io.discovery.document.Value;
 import io.discovery.gossip.keys.Key;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -101,7 +103,7 @@ public final class KeyringCommand extends ApiVerb {
     } else if (action.remove != null) {
       change("Removing gossip encryption key", "DELETE", query, action.remove);
     } else if (action.list || action.listPrimary) {
-      list(query, action.listPrimary ? "PrimaryKeys" : "Keys");
+      list(query, action.listPrimary ? KeyringJson::primaryKeys : KeyringJson::keys);
     } else {
       throw usageError("Name an action: -list, -list-primary, -rotate, -install, -use or -remove.");
     }
@@ -113,10 +115,9 @@ public final class KeyringCommand extends ApiVerb {
     Deadline deadline = new Deadline(ROTATION_TIMEOUT);
     Response answer;
     do {
-      answer = client().send("PUT", ROTATION);
-      answer.okOr(409);
+      answer = client().send("PUT", ROTATION).okOr(409);
       if (!deadline.until(
-          () -> JsonValues.text(client().get(ROTATION).json(), "Phase").equals("complete"))) {
+          () -> client().get(ROTATION).as(RotationJson.class).phase().equals("complete"))) {
         throw new ApiException(
             "The rotation is not complete after a minute, and continues. See the log of the"
                 + " leader.");
@@ -133,26 +134,22 @@ public final class KeyringCommand extends ApiVerb {
       throw new ApiException("This key is not valid: " + e.getMessage());
     }
     println("==> " + doing + "...");
-    byte[] body = "{\"Key\": \"%s\"}".formatted(key.base64()).getBytes(StandardCharsets.UTF_8);
-    client().send(method, PATH + query, body).ok();
+
+    client().send(method, PATH + query, Json.write(Map.of("Key", key.base64()))).ok();
   }
 
-  private void list(String query, String which) {
+  private void list(String query, Function<KeyringJson, Map<String, Integer>> which) {
     println("==> Gathering installed encryption keys...");
-    for (Value pool : JsonValues.items(client().get(PATH + query).json())) {
-      boolean wan = JsonValues.text(pool, "WAN").equals("true");
-      out().println();
-      println(wan ? "WAN:" : JsonValues.text(pool, "Datacenter") + " (LAN):");
-      if (JsonValues.text(pool, "Managed").equals("true")) {
+    for (KeyringJson pool : client().get(PATH + query).list(KeyringJson.class)) {
+      println(pool.wan() ? "\nWAN:" : "\n" + pool.datacenter() + " (LAN):");
+      if (pool.managed()) {
         println("  The servers manage the keys. These are their SHA-256 fingerprints:");
       }
-      new TreeMap<>(JsonValues.members(JsonValues.member(pool, "Messages")))
-          .forEach((node, message) -> println("  ===> " + node + ": " + JsonValues.text(message)));
-      String members = JsonValues.text(pool, "NumNodes");
-      new TreeMap<>(JsonValues.members(JsonValues.member(pool, which)))
+      new TreeMap<>(pool.messages())
+          .forEach((node, text) -> println("  ===> " + node + ": " + text));
+      new TreeMap<>(which.apply(pool))
           .forEach(
-              (key, holders) ->
-                  println("  %s [%s/%s]".formatted(key, JsonValues.text(holders), members)));
+              (key, holders) -> println("  %s [%s/%s]".formatted(key, holders, pool.numNodes())));
     }
   }
 }

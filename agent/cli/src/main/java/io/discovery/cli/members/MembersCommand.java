@@ -1,11 +1,11 @@
 package io.discovery.cli.members;
 
+import io.discovery.api.model.AgentJson.MemberJson;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
-import io.discovery.command.JsonValues;
-import io.discovery.document.Value;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import picocli.CommandLine.Command;
@@ -37,12 +37,11 @@ public final class MembersCommand extends ApiVerb {
     } catch (PatternSyntaxException e) {
       throw usageError("-status is not a regular expression: " + e.getDescription());
     }
-    List<Value> members =
-        JsonValues.items(
-                client().get("/v1/agent/members?segment=_all" + (wan ? "&wan=1" : "")).json())
-            .stream()
+    String path = "/v1/agent/members?segment=_all" + (wan ? "&wan=1" : "");
+    List<MemberJson> members =
+        client().get(path).list(MemberJson.class).stream()
             .filter(member -> wanted.matcher(statusOf(member)).matches())
-            .sorted(Comparator.comparing(member -> JsonValues.text(member, "Name")))
+            .sorted(Comparator.comparing(MemberJson::name))
             .toList();
     if (members.isEmpty()) {
       setExitStatus(2);
@@ -52,51 +51,42 @@ public final class MembersCommand extends ApiVerb {
     table.print(out());
   }
 
-  private static Columns standard(List<Value> members) {
+  private static Columns standard(List<MemberJson> members) {
     Columns table = new Columns("Node", "Address", "Status", "Type", "Build", "Protocol", "DC");
-    for (Value member : members) {
-      Value tags = JsonValues.member(member, "Tags");
-      String role = tags == null ? "" : JsonValues.text(tags, "role");
+    for (MemberJson member : members) {
+      Map<String, String> tags = member.tags();
       table.row(
-          JsonValues.text(member, "Name"),
+          member.name(),
           address(member),
           statusOf(member),
-          switch (role) {
+          switch (tags.getOrDefault("role", "")) {
             case "consul" -> "server";
             case "node" -> "client";
             default -> "unknown";
           },
-          tags == null ? "" : JsonValues.text(tags, "build").replaceFirst(":.*", ""),
-          tags == null ? "" : JsonValues.text(tags, "vsn"),
-          tags == null ? "" : JsonValues.text(tags, "dc"));
+          tags.getOrDefault("build", "").replaceFirst(":.*", ""),
+          tags.getOrDefault("vsn", ""),
+          tags.getOrDefault("dc", ""));
     }
     return table;
   }
 
-  private static Columns withTags(List<Value> members) {
+  private static Columns withTags(List<MemberJson> members) {
     Columns table = new Columns("Node", "Address", "Status", "Tags");
-    for (Value member : members) {
+    for (MemberJson member : members) {
       table.row(
-          JsonValues.text(member, "Name"),
-          address(member),
-          statusOf(member),
-          JsonValues.pairs(JsonValues.member(member, "Tags"), ","));
+          member.name(), address(member), statusOf(member), Columns.pairs(member.tags(), ","));
     }
     return table;
   }
 
-  private static String address(Value member) {
-    String ip = JsonValues.text(member, "Addr");
-    return (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + JsonValues.text(member, "Port");
+  private static String address(MemberJson member) {
+    String ip = member.addr();
+    return (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + member.port();
   }
 
-  private static String statusOf(Value member) {
-    String number = JsonValues.text(member, "Status");
-    for (int i = 0; i < STATUS.size(); i++) {
-      if (number.equals(Integer.toString(i))) {
-        return STATUS.get(i);
-      }
-    }
-    return "none";
+  private static String statusOf(MemberJson member) {
+    int number = member.status();
+    return number >= 0 && number < STATUS.size() ? STATUS.get(number) : "none";
   }
 }

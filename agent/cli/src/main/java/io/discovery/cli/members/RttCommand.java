@@ -1,10 +1,9 @@
 package io.discovery.cli.members;
 
-import io.discovery.command.ApiClient;
+import io.discovery.api.model.AgentJson.CoordinateJson;
+import io.discovery.api.model.AgentJson.NodeCoordinateJson;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
-import io.discovery.command.JsonValues;
-import io.discovery.document.Value;
 import io.discovery.gossip.coordinate.CoordinateSpace;
 import io.discovery.gossip.message.Coordinate;
 import java.util.ArrayList;
@@ -37,8 +36,9 @@ public final class RttCommand extends ApiVerb {
       throw usageError("One or two node names must be specified.");
     }
     String first = nodes.getFirst();
-    String second = nodes.size() > 1 ? nodes.getLast() : nodeOf(client());
-    List<Value> known = JsonValues.items(client().get("/v1/coordinate/nodes").json());
+    String second = nodes.size() > 1 ? nodes.getLast() : client().self().config().nodeName();
+    List<NodeCoordinateJson> known =
+        client().get("/v1/coordinate/nodes").list(NodeCoordinateJson.class);
     long nanos = CoordinateSpace.nanosBetween(coordinate(known, first), coordinate(known, second));
     println(
         String.format(
@@ -49,28 +49,14 @@ public final class RttCommand extends ApiVerb {
             nanos / NANOS_PER_MILLI));
   }
 
-  private static String nodeOf(ApiClient client) {
-    Value config = JsonValues.member(client.get("/v1/agent/self").json(), "Config");
-    return config == null ? "" : JsonValues.text(config, "NodeName");
-  }
-
-  private static Coordinate coordinate(List<Value> known, String node) {
-    for (Value each : known) {
-      Value coordinate = JsonValues.member(each, "Coord");
-      if (coordinate != null && JsonValues.text(each, "Node").equals(node)) {
-        return new Coordinate(
-            JsonValues.items(JsonValues.member(coordinate, "Vec")).stream()
-                .mapToDouble(dimension -> Double.parseDouble(JsonValues.text(dimension)))
-                .toArray(),
-            number(coordinate, "Error"),
-            number(coordinate, "Adjustment"),
-            number(coordinate, "Height"));
+  private static Coordinate coordinate(List<NodeCoordinateJson> known, String node) {
+    for (NodeCoordinateJson each : known) {
+      CoordinateJson at = each.coord();
+      if (at != null && each.node().equals(node)) {
+        double[] vector = at.vec().stream().mapToDouble(Double::doubleValue).toArray();
+        return new Coordinate(vector, at.error(), at.adjustment(), at.height());
       }
     }
     throw new ApiException("Could not find a coordinate for node \"" + node + "\"");
-  }
-
-  private static double number(Value coordinate, String name) {
-    return Double.parseDouble(JsonValues.text(coordinate, name));
   }
 }

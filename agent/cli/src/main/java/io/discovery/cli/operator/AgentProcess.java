@@ -4,14 +4,13 @@ import io.discovery.agent.Version;
 import io.discovery.catalog.ShellWords;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.JsonValues;
 import io.discovery.command.Response;
-import io.discovery.document.Value;
 import io.discovery.os.HostPort;
 import io.discovery.os.Listeners;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** The process of the agent that {@code restart} ends and starts, with or without systemd. */
 final class AgentProcess {
@@ -104,9 +103,7 @@ final class AgentProcess {
   }
 
   private static String stat(ApiClient client, String group, String name) {
-    Value stats = JsonValues.member(client.get("/v1/agent/self").json(), "Stats");
-    Value groups = stats == null ? null : JsonValues.member(stats, group);
-    return groups == null ? "" : JsonValues.text(groups, name);
+    return client.self().stats().getOrDefault(group, Map.of()).getOrDefault(name, "");
   }
 
   /**
@@ -118,8 +115,7 @@ final class AgentProcess {
 
   /** Returns whether the agent is a server, whose vote the cluster may need. */
   boolean isServer() {
-    Value config = JsonValues.member(client.get("/v1/agent/self").json(), "Config");
-    return config != null && JsonValues.text(config, "Server").equals("true");
+    return client.self().config().server();
   }
 
   /** Returns whether a new run of the agent answers; a server must know a leader, too. */

@@ -1,15 +1,13 @@
 package io.discovery.cli.operator;
 
+import io.discovery.api.json.Json;
+import io.discovery.api.model.OperatorJson.AutopilotJson;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
-import io.discovery.command.JsonValues;
-import io.discovery.command.Response;
 import io.discovery.command.VerbGroup;
 import io.discovery.document.Durations;
-import io.discovery.document.Value;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -32,16 +30,12 @@ final class OperatorAutopilotCommand extends VerbGroup {
 
     @Override
     protected void run() {
-      Value config = client().get(CONFIGURATION).json();
-      for (String name :
-          List.of(
-              "CleanupDeadServers",
-              "LastContactThreshold",
-              "MaxTrailingLogs",
-              "MinQuorum",
-              "ServerStabilizationTime")) {
-        println(name + " = " + JsonValues.text(config, name));
-      }
+      AutopilotJson config = client().get(CONFIGURATION).as(AutopilotJson.class);
+      println("CleanupDeadServers = " + config.cleanupDeadServers());
+      println("LastContactThreshold = " + config.lastContactThreshold());
+      println("MaxTrailingLogs = " + config.maxTrailingLogs());
+      println("MinQuorum = " + config.minQuorum());
+      println("ServerStabilizationTime = " + config.serverStabilizationTime());
     }
   }
 
@@ -87,7 +81,7 @@ final class OperatorAutopilotCommand extends VerbGroup {
 
     @Override
     protected void run() {
-      List<String> changes = new ArrayList<>();
+      Map<String, Object> changes = new LinkedHashMap<>();
       add(changes, "CleanupDeadServers", cleanupDeadServers);
       add(changes, "LastContactThreshold", lastContactThreshold);
       add(changes, "MaxTrailingLogs", maxTrailingLogs);
@@ -96,25 +90,20 @@ final class OperatorAutopilotCommand extends VerbGroup {
       if (changes.isEmpty()) {
         throw usageError("Name a setting to change, such as -last-contact-threshold=1s.");
       }
-      String read = JsonValues.text(client().get(CONFIGURATION).json(), "ModifyIndex");
-      String body = "{" + String.join(",", changes) + "}";
-      Response answer =
-          client().put(CONFIGURATION + "?cas=" + read, body.getBytes(StandardCharsets.UTF_8));
-      if (!answer.isTrue()) {
+      long read = client().get(CONFIGURATION).as(AutopilotJson.class).modifyIndex();
+      if (!client().put(CONFIGURATION + "?cas=" + read, Json.write(changes)).isTrue()) {
         throw new ApiException(
             "Not updated: the configuration was changed at the same time. Run the command again.");
       }
       println("Configuration updated!");
     }
 
-    private void add(List<String> changes, String name, @Nullable Object value) {
-      if (value instanceof String duration) {
-        if (Durations.parse(duration).isEmpty()) {
-          throw usageError("\"" + duration + "\" is not a duration; write 200ms, 10s or 2m.");
-        }
-        changes.add("\"%s\":\"%s\"".formatted(name, duration));
-      } else if (value != null) {
-        changes.add("\"%s\":%s".formatted(name, value));
+    private void add(Map<String, Object> changes, String name, @Nullable Object value) {
+      if (value instanceof String duration && Durations.parse(duration).isEmpty()) {
+        throw usageError("\"" + duration + "\" is not a duration; write 200ms, 10s or 2m.");
+      }
+      if (value != null) {
+        changes.put(name, value);
       }
     }
   }

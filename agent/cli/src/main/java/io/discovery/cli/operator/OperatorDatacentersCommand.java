@@ -1,12 +1,12 @@
 package io.discovery.cli.operator;
 
+import io.discovery.api.model.OperatorJson.DatacenterJson;
+import io.discovery.api.model.OperatorJson.DatacenterServer;
+import io.discovery.api.model.OperatorJson.RemovalJson;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
-import io.discovery.command.JsonValues;
-import io.discovery.command.Response;
-import io.discovery.document.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -40,52 +40,38 @@ final class OperatorDatacentersCommand extends ApiVerb {
   }
 
   private void list() {
-    List<Value> all = JsonValues.items(client().get(PATH).json());
+    List<DatacenterJson> all = client().get(PATH).list(DatacenterJson.class);
     if (all.isEmpty()) {
       println("No other datacenter is known.");
       return;
     }
     Columns table = new Columns("Datacenter", "State", "Connected", "RTT", "Topics", "Age");
     List<String> problems = new ArrayList<>();
-    for (Value each : all) {
-      List<Value> servers = JsonValues.items(JsonValues.member(each, "Servers"));
-      String roundTrip = JsonValues.text(each, "RoundTripMillis");
-      if (!is(each, "Reachable")) {
-        problems.add(JsonValues.text(each, "Name") + ": " + JsonValues.text(each, "Problem"));
+    for (DatacenterJson each : all) {
+      long connected = each.servers().stream().filter(DatacenterServer::connected).count();
+      Double roundTrip = each.roundTripMillis();
+      if (!each.reachable()) {
+        problems.add(each.name() + ": " + each.problem());
       }
       table.row(
-          JsonValues.text(each, "Name"),
-          !is(each, "Reachable")
-              ? "unreachable"
-              : is(each, "KnownLeader") ? "reachable" : "no leader",
-          servers.stream().filter(server -> is(server, "Connected")).count()
-              + " of "
-              + servers.size(),
-          roundTrip.isEmpty()
-              ? ""
-              : String.format(Locale.ROOT, "%.1fms", Double.parseDouble(roundTrip)),
-          JsonValues.text(each, "Topics"),
-          String.format(
-              Locale.ROOT, "%.0fs", Long.parseLong(JsonValues.text(each, "AgeMillis")) / MILLIS));
+          each.name(),
+          !each.reachable() ? "unreachable" : each.knownLeader() ? "reachable" : "no leader",
+          connected + " of " + each.servers().size(),
+          roundTrip == null ? "" : String.format(Locale.ROOT, "%.1fms", roundTrip),
+          each.topics(),
+          String.format(Locale.ROOT, "%.0fs", each.ageMillis() / MILLIS));
     }
     table.print(out());
     problems.forEach(this::show);
     failIf(!problems.isEmpty());
   }
 
-  private static boolean is(Value object, String flag) {
-    return JsonValues.text(object, flag).equals("true");
-  }
-
   private void remove() {
-    Response answer = client().delete(PATH + "/" + ApiClient.encode(remove));
-    Value result = answer.json();
-    List<String> unconfirmed =
-        JsonValues.items(JsonValues.member(result, "Unconfirmed")).stream()
-            .map(JsonValues::text)
-            .toList();
+    RemovalJson result =
+        client().delete(PATH + "/" + ApiClient.encode(remove)).as(RemovalJson.class);
+    List<String> unconfirmed = result.unconfirmed();
     println(
-        is(result, "Known")
+        result.known()
             ? "Removed datacenter " + remove + "."
             : "This server knew no datacenter " + remove + ".");
     if (!unconfirmed.isEmpty()) {

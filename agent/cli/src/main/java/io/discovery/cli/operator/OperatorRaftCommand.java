@@ -1,11 +1,11 @@
 package io.discovery.cli.operator;
 
+import io.discovery.api.model.OperatorJson.RaftJson;
+import io.discovery.api.model.OperatorJson.RaftServer;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
-import io.discovery.command.JsonValues;
 import io.discovery.command.VerbGroup;
-import io.discovery.document.Value;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -25,19 +25,11 @@ final class OperatorRaftCommand extends VerbGroup {
 
     @Override
     protected void run() {
-      Value servers =
-          JsonValues.member(client().get("/v1/operator/raft/configuration").json(), "Servers");
+      RaftJson raft = client().get("/v1/operator/raft/configuration").as(RaftJson.class);
       Columns table = new Columns("Node", "ID", "Address", "State", "Voter", "RaftProtocol");
-      if (servers != null) {
-        for (Value server : JsonValues.items(servers)) {
-          table.row(
-              JsonValues.text(server, "Node"),
-              JsonValues.text(server, "ID"),
-              JsonValues.text(server, "Address"),
-              JsonValues.text(server, "Leader").equals("true") ? "leader" : "follower",
-              JsonValues.text(server, "Voter"),
-              JsonValues.text(server, "ProtocolVersion"));
-        }
+      for (RaftServer of : raft.servers()) {
+        String state = of.leader() ? "leader" : "follower";
+        table.row(of.node(), of.id(), of.address(), state, of.voter(), of.protocolVersion());
       }
       table.print(out());
     }

@@ -1,12 +1,14 @@
 package io.discovery.cli.operator;
 
+import io.discovery.api.model.KvJson.Created;
+import io.discovery.api.model.OperatorJson.ClusterHealthJson;
+import io.discovery.api.model.OperatorJson.RaftJson;
+import io.discovery.api.model.OperatorJson.RaftServer;
+import io.discovery.api.model.OperatorJson.ServerHealth;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.Deadline;
-import io.discovery.command.JsonValues;
-import io.discovery.document.Value;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,13 +66,8 @@ final class RestartLock {
       out.println("The cluster has no leader, so it does not depend on this server.");
       return true;
     }
-    Value servers =
-        JsonValues.member(client.get("/v1/operator/raft/configuration").json(), "Servers");
-    long voters =
-        JsonValues.items(servers).stream()
-            .filter(e -> JsonValues.text(e, "Voter").equals("true"))
-            .count();
-    return voters < 2;
+    RaftJson raft = client.get("/v1/operator/raft/configuration").as(RaftJson.class);
+    return raft.servers().stream().filter(RaftServer::voter).count() < 2;
   }
 
   private String leader() {
@@ -79,14 +76,13 @@ final class RestartLock {
 
   private boolean isLocked() {
     if (session.isEmpty()) {
-      byte[] request = SESSION_REQUEST.getBytes(StandardCharsets.UTF_8);
-      session = JsonValues.text(client.put("/v1/session/create", request).json(), "ID");
+      session = client.put("/v1/session/create", SESSION_REQUEST).as(Created.class).id();
       renewedAt = System.nanoTime();
     } else {
       renew();
     }
-    byte[] holder = node().getBytes(StandardCharsets.UTF_8);
-    if (client.put(LOCK_PATH + "?acquire=" + session, holder).isTrue()) {
+
+    if (client.put(LOCK_PATH + "?acquire=" + session, node()).isTrue()) {
       return true;
     }
     return waiting(client.send("GET", LOCK_PATH + "?raw").text() + " restarts first");
@@ -106,14 +102,14 @@ final class RestartLock {
     int voters = 0;
     int healthy = 0;
     List<String> unhealthy = new ArrayList<>();
-    for (Value each : health()) {
-      if (JsonValues.text(each, "Voter").equals("true")) {
+    for (ServerHealth each : health()) {
+      if (each.voter()) {
         voters++;
-        String name = JsonValues.text(each, "Name");
+        String name = each.name();
         if (name.equals(node())) {
           continue;
         }
-        if (JsonValues.text(each, "Healthy").equals("true")) {
+        if (each.healthy()) {
           healthy++;
         } else {
           unhealthy.add(name);
@@ -125,15 +121,16 @@ final class RestartLock {
   }
 
   /** The response lists the servers even if its status reports an unhealthy cluster. */
-  private List<Value> health() {
-    return JsonValues.items(
-        JsonValues.member(client.send("GET", "/v1/operator/autopilot/health").json(), "Servers"));
+  private List<ServerHealth> health() {
+    return client
+        .send("GET", "/v1/operator/autopilot/health")
+        .as(ClusterHealthJson.class)
+        .servers();
   }
 
   private boolean anotherServerLeads() {
-    for (Value each : health()) {
-      if (JsonValues.text(each, "Name").equals(node())
-          && JsonValues.text(each, "Leader").equals("true")) {
+    for (ServerHealth each : health()) {
+      if (each.name().equals(node()) && each.leader()) {
         client.put("/v1/operator/raft/transfer-leader");
         return waiting("leadership is being transferred to another server");
       }
@@ -142,8 +139,7 @@ final class RestartLock {
   }
 
   private String node() {
-    Value config = JsonValues.member(client.get("/v1/agent/self").json(), "Config");
-    return config == null ? "" : JsonValues.text(config, "NodeName");
+    return client.self().config().nodeName();
   }
 
   private boolean waiting(String why) {
@@ -160,11 +156,7 @@ final class RestartLock {
       return true;
     }
     renew();
-    return health().stream()
-        .anyMatch(
-            e ->
-                JsonValues.text(e, "Name").equals(node())
-                    && JsonValues.text(e, "Healthy").equals("true"));
+    return health().stream().anyMatch(e -> e.name().equals(node()) && e.healthy());
   }
 
   /** Releases the lock for the next server. */

@@ -1,20 +1,23 @@
 package io.discovery.cli.services;
 
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.discovery.api.model.CatalogJson.InstanceJson;
+import io.discovery.api.model.CatalogJson.NodeJson;
+import io.discovery.api.model.CatalogJson.NodeServicesJson;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
-import io.discovery.command.JsonValues;
 import io.discovery.command.VerbGroup;
-import io.discovery.document.Value;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.StringJoiner;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -28,14 +31,19 @@ import picocli.CommandLine.Option;
       CatalogCommand.Services.class
     })
 public final class CatalogCommand extends VerbGroup {
+  /** The parameters for the values of {@code -node-meta}, each with a leading ampersand. */
+  private static String metaQuery(List<String> pairs) {
+    return pairs.stream()
+        .map(pair -> "&node-meta=" + ApiClient.encode(pair.replaceFirst("=", ":")))
+        .collect(Collectors.joining());
+  }
 
   @Command(name = "datacenters", description = "Lists the known datacenters.")
   static final class Datacenters extends ApiVerb {
 
     @Override
     protected void run() {
-      JsonValues.items(client().get("/v1/catalog/datacenters").json())
-          .forEach(name -> println(JsonValues.text(name)));
+      client().get("/v1/catalog/datacenters").list(String.class).forEach(this::println);
     }
   }
 
@@ -73,58 +81,56 @@ public final class CatalogCommand extends VerbGroup {
 
     @Override
     protected void run() {
-      List<Value> nodes = new ArrayList<>(JsonValues.items(client().get(path()).json()));
-      Map<String, Value> byName = new LinkedHashMap<>();
-      if (near.isEmpty()) {
-        nodes.sort(Comparator.comparing(node -> JsonValues.text(node, "Node")));
-      }
-      nodes.forEach(node -> byName.putIfAbsent(JsonValues.text(node, "Node"), node));
-      if (byName.isEmpty()) {
-        err().println("No nodes match the given query - try expanding your search.");
+      Map<String, NodeJson> nodes = near.isEmpty() ? new TreeMap<>() : new LinkedHashMap<>();
+      read().forEach(each -> nodes.putIfAbsent(each.node(), each));
+      if (nodes.isEmpty()) {
+        warn("No nodes match the given query - try expanding your search.");
         return;
       }
-      (detailed ? detailed(byName) : standard(byName)).print(out());
+      (detailed ? detailed(nodes.values()) : standard(nodes.values())).print(out());
     }
 
-    private String path() {
-      StringBuilder path = new StringBuilder("/v1/catalog/");
-      path.append(service.isEmpty() ? "nodes" : "service/" + ApiClient.encode(service));
-      path.append("?near=").append(ApiClient.encode(near));
-      if (!filter.isEmpty()) {
-        path.append("&filter=").append(ApiClient.encode(filter));
+    private List<NodeJson> read() {
+      String query =
+          "?near="
+              + ApiClient.encode(near)
+              + (filter.isEmpty() ? "" : "&filter=" + ApiClient.encode(filter))
+              + metaQuery(meta);
+      if (service.isEmpty()) {
+        return client().get("/v1/catalog/nodes" + query).list(NodeJson.class);
       }
-      for (String pair : meta) {
-        path.append("&node-meta=").append(ApiClient.encode(pair.replaceFirst("=", ":")));
-      }
-      return path.toString();
+      String path = "/v1/catalog/service/" + ApiClient.encode(service) + query;
+      return client().get(path).list(InstanceJson.class).stream().map(Nodes::nodeOf).toList();
     }
 
-    private static Columns standard(Map<String, Value> nodes) {
+    private static NodeJson nodeOf(InstanceJson of) {
+      return new NodeJson(
+          of.id(),
+          of.node(),
+          of.address(),
+          of.datacenter(),
+          of.taggedAddresses(),
+          of.nodeMeta(),
+          0,
+          0);
+    }
+
+    private static Columns standard(Collection<NodeJson> nodes) {
       Columns table = new Columns("Node", "ID", "Address", "DC");
-      nodes.forEach(
-          (name, node) -> {
-            String id = JsonValues.text(node, "ID");
-            table.row(
-                name,
-                id.substring(0, Math.min(SHORT_ID, id.length())),
-                JsonValues.text(node, "Address"),
-                JsonValues.text(node, "Datacenter"));
-          });
+      for (NodeJson each : nodes) {
+        String id = each.id().substring(0, Math.min(SHORT_ID, each.id().length()));
+        table.row(each.node(), id, each.address(), each.datacenter());
+      }
       return table;
     }
 
-    private Columns detailed(Map<String, Value> nodes) {
+    private static Columns detailed(Collection<NodeJson> nodes) {
       Columns table = new Columns("Node", "ID", "Address", "DC", "TaggedAddresses", "Meta");
-      String metaKey = service.isEmpty() ? "Meta" : "NodeMeta";
-      nodes.forEach(
-          (name, node) ->
-              table.row(
-                  name,
-                  JsonValues.text(node, "ID"),
-                  JsonValues.text(node, "Address"),
-                  JsonValues.text(node, "Datacenter"),
-                  JsonValues.pairs(JsonValues.member(node, "TaggedAddresses"), ", "),
-                  JsonValues.pairs(JsonValues.member(node, metaKey), ", ")));
+      for (NodeJson each : nodes) {
+        String addresses = Columns.pairs(each.taggedAddresses(), ", ");
+        String meta = Columns.pairs(each.meta(), ", ");
+        table.row(each.node(), each.id(), each.address(), each.datacenter(), addresses, meta);
+      }
       return table;
     }
   }
@@ -146,14 +152,15 @@ public final class CatalogCommand extends VerbGroup {
 
     @Override
     protected void run() {
-      Map<String, List<String>> services = node.isEmpty() ? all() : onNode();
+      Map<String, List<String>> services = new TreeMap<>(node.isEmpty() ? all() : onNode());
       if (services.isEmpty()) {
-        err().println("No services match the given query - try expanding your search.");
+        warn("No services match the given query - try expanding your search.");
         return;
       }
       if (tags) {
         Columns table = Columns.plain();
-        services.forEach((name, itsTags) -> table.row(name, String.join(",", itsTags)));
+        services.forEach(
+            (name, itsTags) -> table.row(name, String.join(",", new TreeSet<>(itsTags))));
         table.print(out());
       } else {
         services.keySet().forEach(this::println);
@@ -161,27 +168,17 @@ public final class CatalogCommand extends VerbGroup {
     }
 
     private Map<String, List<String>> all() {
-      Map<String, List<String>> found = new TreeMap<>();
-      StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
-      meta.forEach(pair -> query.add("node-meta=" + ApiClient.encode(pair.replaceFirst("=", ":"))));
-      JsonValues.members(client().get("/v1/catalog/services" + query).json())
-          .forEach((name, itsTags) -> found.put(name, sorted(itsTags)));
-      return found;
+      String query = metaQuery(meta).replaceFirst("&", "?");
+      return client().get("/v1/catalog/services" + query).as(new TypeReference<>() {});
     }
 
     private Map<String, List<String>> onNode() {
-      Map<String, List<String>> found = new TreeMap<>();
-      Value answer = client().get("/v1/catalog/node/" + ApiClient.encode(node)).json();
-      JsonValues.members(JsonValues.member(answer, "Services"))
-          .values()
-          .forEach(
-              s -> found.put(JsonValues.text(s, "Service"), sorted(JsonValues.member(s, "Tags"))));
+      Map<String, List<String>> found = new HashMap<>();
+      client()
+          .get("/v1/catalog/node/" + ApiClient.encode(node))
+          .as(new TypeReference<Optional<NodeServicesJson>>() {})
+          .ifPresent(of -> of.services().values().forEach(s -> found.put(s.service(), s.tags())));
       return found;
-    }
-
-    private static List<String> sorted(@Nullable Value tags) {
-      return List.copyOf(
-          new TreeSet<>(JsonValues.items(tags).stream().map(JsonValues::text).toList()));
     }
   }
 }

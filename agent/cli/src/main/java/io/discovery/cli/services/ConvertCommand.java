@@ -2,6 +2,7 @@ package io.discovery.cli.services;
 
 import io.discovery.command.JsonValues;
 import io.discovery.command.Verb;
+import io.discovery.document.ValueJson;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -20,6 +21,6 @@ public final class ConvertCommand extends Verb {
 
   @Override
   protected void run() {
-    println(JsonValues.indented(DocumentFile.read(file)));
+    println(JsonValues.indented(ValueJson.spaced(DocumentFile.read(file))));
   }
 }

@@ -1,10 +1,9 @@
 package io.discovery.cli.services;
 
+import io.discovery.api.model.AgentJson.CheckResultJson;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
-import io.discovery.command.JsonValues;
-import io.discovery.document.Value;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
@@ -51,11 +50,10 @@ public final class HistoryCommand extends ApiVerb {
             + "/history"
             + (node.isEmpty() ? "" : "?node=" + ApiClient.encode(node));
     Columns table = new Columns("Time", "Status", "Output");
-    for (Value each : JsonValues.items(client().get(path).json())) {
-      String output = JsonValues.text(each, "Output");
-      String line = output.lines().findFirst().orElse("");
-      String flapping = JsonValues.text(each, "Flapping").equals("true") ? ", flapping" : "";
-      table.row(JsonValues.text(each, "Time"), JsonValues.text(each, "Status") + flapping, line);
+    for (CheckResultJson each : client().get(path).list(CheckResultJson.class)) {
+      String line = each.output().lines().findFirst().orElse("");
+      String flapping = each.flapping() ? ", flapping" : "";
+      table.row(each.time(), each.status() + flapping, line);
     }
     table.print(out());
   }

@@ -1,16 +1,20 @@
 package io.discovery.cli.services;
 
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.discovery.api.model.AgentJson.SelfJson;
+import io.discovery.api.model.CatalogJson.CheckJson;
+import io.discovery.api.model.CatalogJson.HealthJson;
 import io.discovery.catalog.Check;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.Deadline;
-import io.discovery.command.JsonValues;
 import io.discovery.command.Response;
-import io.discovery.document.Value;
 import io.discovery.localstate.intervention.Intervention;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,32 +30,34 @@ final class InterventionEffect {
   private static final int HAPROXY_STEP = 256;
 
   private static final int SERVER_ERROR = 500;
-  private static final String LOCAL_CHECKS = "/v1/agent/checks";
 
   private final ApiClient client;
   private final Intervention.Key key;
   private final String node;
-  private @Nullable Value localChecks;
+  private @Nullable Map<String, CheckJson> localChecks;
 
   InterventionEffect(ApiClient client, Intervention.Key key) {
     this.client = client.withReadTimeout(WAIT);
     this.key = key;
-    Value self = readable("/v1/agent/self");
-    Value config = self == null ? null : JsonValues.member(self, "Config");
-    node = config == null ? "" : JsonValues.text(config, "NodeName");
-    localChecks = readable(LOCAL_CHECKS);
+    SelfJson self = readable(this.client::self);
+    node = self == null ? "" : self.config().nodeName();
+    localChecks = readable(this::localChecks);
   }
 
-  private @Nullable Value readable(String path) {
+  private static <T> @Nullable T readable(Supplier<T> request) {
     try {
-      return client.get(path).json();
+      return request.get();
     } catch (ApiException e) {
       return null;
     }
   }
 
-  private @Nullable Value local(Intervention.Key of) {
-    return localChecks == null ? null : JsonValues.member(localChecks, of.checkId());
+  private Map<String, CheckJson> localChecks() {
+    return client.get("/v1/agent/checks").as(new TypeReference<>() {});
+  }
+
+  private @Nullable CheckJson local(Intervention.Key of) {
+    return localChecks == null ? null : localChecks.get(of.checkId());
   }
 
   /** Waits until the catalog shows the change. Returns why it does not, or an empty text. */
@@ -69,22 +75,18 @@ final class InterventionEffect {
     if (answer.status() != 200) {
       return answer.status() < SERVER_ERROR;
     }
-    List<Value> checks = JsonValues.items(answer.json());
+    List<CheckJson> checks = answer.list(CheckJson.class);
     // Meanwhile it may have expired, or another operator may have changed it.
-    localChecks = client.get(LOCAL_CHECKS).json();
-    Value wanted = local(key);
-    for (Value each : checks) {
-      if (JsonValues.text(each, "CheckID").equals(key.checkId())) {
-        return wanted != null
-            && JsonValues.text(wanted, "Output").equals(JsonValues.text(each, "Output"));
+    localChecks = localChecks();
+    CheckJson wanted = local(key);
+    for (CheckJson each : checks) {
+      if (each.checkId().equals(key.checkId())) {
+        return wanted != null && wanted.output().equals(each.output());
       }
     }
     // The node of an agent has a check, unless it is hidden from the caller.
-    return wanted == null || checks.stream().noneMatch(InterventionEffect::isOfGossip);
-  }
-
-  private static boolean isOfGossip(Value check) {
-    return JsonValues.text(check, "CheckID").equals(Check.SERF_HEALTH);
+    return wanted == null
+        || checks.stream().noneMatch(each -> each.checkId().equals(Check.SERF_HEALTH));
   }
 
   /** Sentences about the other interventions that still apply to the service. */
@@ -99,13 +101,13 @@ final class InterventionEffect {
             new Intervention.Key(Intervention.Kind.MAINTENANCE, key.serviceId()),
             new Intervention.Key(Intervention.Kind.WEIGHT, key.serviceId()));
     for (Intervention.Key other : others) {
-      Value check = local(other);
+      CheckJson check = local(other);
       if (check != null) {
         found.add(
             "Still in force for the %s: %s. It ends with %s -disable."
                 .formatted(
                     other.serviceId().isEmpty() ? "node" : "service",
-                    JsonValues.text(check, "Output"),
+                    check.output(),
                     other.kind() == Intervention.Kind.WEIGHT ? "drain" : "maint"));
       }
     }
@@ -134,28 +136,20 @@ final class InterventionEffect {
 
   /** Of the healthy instances of the service; 0 if no other one is known. */
   private int highestOtherWeight() {
-    Value check = local(key);
+    CheckJson check = local(key);
     if (check == null || node.isEmpty()) {
       return 0;
     }
-    String name = ApiClient.encode(JsonValues.text(check, "ServiceName"));
+    String path = ApiClient.path("/v1/health/service/{}?passing", check.serviceName());
+    List<HealthJson> healthy = readable(() -> client.get(path).list(HealthJson.class));
     int highest = 0;
-    for (Value each : JsonValues.items(readable("/v1/health/service/" + name + "?passing"))) {
+    for (HealthJson each : healthy == null ? List.<HealthJson>of() : healthy) {
       boolean own =
-          text(each, "Node", "Node").equalsIgnoreCase(node)
-              && text(each, "Service", "ID").equals(key.serviceId());
+          each.node().node().equalsIgnoreCase(node) && each.service().id().equals(key.serviceId());
       if (!own) {
-        highest = Math.max(highest, Integer.parseInt(text(each, "Service", "Weights", "Passing")));
+        highest = Math.max(highest, each.service().weights().passing());
       }
     }
     return highest;
-  }
-
-  private static String text(Value of, String... path) {
-    Value found = of;
-    for (String name : path) {
-      found = found == null ? null : JsonValues.member(found, name);
-    }
-    return JsonValues.text(found);
   }
 }

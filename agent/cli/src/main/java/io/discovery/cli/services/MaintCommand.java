@@ -1,12 +1,9 @@
 package io.discovery.cli.services;
 
+import io.discovery.api.model.AgentJson.InterventionJson;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
-import io.discovery.command.JsonValues;
-import io.discovery.document.Value;
 import io.discovery.localstate.intervention.Intervention;
-import java.io.PrintWriter;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,7 +44,7 @@ public final class MaintCommand extends ApiVerb {
       throw usageError("-service requires either -enable or -disable.");
     }
     if (!enable && !disable) {
-      list(client(), out());
+      list();
       return;
     }
     String path =
@@ -57,13 +54,13 @@ public final class MaintCommand extends ApiVerb {
     client().put(path + "?enable=" + enable + (enable ? intervention.query() : ""));
     String now = "maintenance is now " + (enable ? "enabled" : "disabled");
     println(service.isEmpty() ? "Node " + now : "Service " + now + " for \"" + service + '"');
-    warn(
+    report(
         new InterventionEffect(
             client(), new Intervention.Key(Intervention.Kind.MAINTENANCE, service)));
   }
 
   /** As in Consul, the command succeeds without servers: scripts run it at boot and shutdown. */
-  private void warn(InterventionEffect effect) {
+  private void report(InterventionEffect effect) {
     String pending = effect.awaitCatalog();
     if (!pending.isEmpty()) {
       err().println(pending);
@@ -74,32 +71,28 @@ public final class MaintCommand extends ApiVerb {
   }
 
   /** Prints Consul's list, extended by author and end. */
-  private static void list(ApiClient client, PrintWriter out) {
-    List<Value> all = JsonValues.items(client.get("/v1/agent/interventions").json());
-    for (Value entry : all) {
-      String id = JsonValues.text(entry, "ServiceID");
-      if (id.isEmpty()) {
-        Value config = JsonValues.member(client.get("/v1/agent/self").json(), "Config");
-        out.println("Node:");
-        out.println("  Name:   " + (config == null ? "" : JsonValues.text(config, "NodeName")));
+  private void list() {
+    for (var each : client().get("/v1/agent/interventions").list(InterventionJson.class)) {
+      if (each.serviceId().isEmpty()) {
+        println("Node:");
+        line("Name", client().self().config().nodeName());
       } else {
-        out.println("Service:");
-        out.println("  ID:     " + id);
+        println("Service:");
+        line("ID", each.serviceId());
       }
-      if (JsonValues.text(entry, "Kind").equals("weight")) {
-        String weight = JsonValues.text(entry, "Weight");
-        out.println("  Weight: " + weight + (weight.equals("0") ? " (drained)" : ""));
+      if (each.kind().equals("weight")) {
+        line("Weight", each.weight() + (each.weight() == 0 ? " (drained)" : ""));
       }
-      line(out, "Reason", JsonValues.text(entry, "Reason"));
-      line(out, "Author", JsonValues.text(entry, "Author"));
-      line(out, "Until", JsonValues.text(entry, "Until"));
-      out.println();
+      line("Reason", each.reason());
+      line("Author", each.author());
+      line("Until", each.until());
+      println("");
     }
   }
 
-  private static void line(PrintWriter out, String name, String value) {
+  private void line(String name, String value) {
     if (!value.isEmpty()) {
-      out.println("  " + (name + ":       ").substring(0, 8) + value);
+      println("  %-8s%s".formatted(name + ":", value));
     }
   }
 }

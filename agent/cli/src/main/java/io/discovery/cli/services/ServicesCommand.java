@@ -1,14 +1,17 @@
 package io.discovery.cli.services;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import io.discovery.api.json.Json;
+import io.discovery.api.json.Json.OmitEmpty;
+import io.discovery.catalog.ServiceAddress;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.JsonValues;
 import io.discovery.command.VerbGroup;
 import io.discovery.document.Value;
+import io.discovery.document.ValueJson;
 import io.discovery.os.HostPort;
-import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -38,7 +41,9 @@ public final class ServicesCommand extends VerbGroup {
       if (single != null) {
         found.add(single);
       }
-      found.addAll(JsonValues.items(JsonValues.member(content, "services")));
+      if (JsonValues.member(content, "services") instanceof Value.Arr list) {
+        found.addAll(list.items());
+      }
       if (found.size() == before) {
         throw new ApiException("Error: " + file + " has neither \"service\" nor \"services\"");
       }
@@ -137,7 +142,7 @@ public final class ServicesCommand extends VerbGroup {
         return;
       }
       for (Value service : in(files)) {
-        register(JsonValues.text(service, "name"), JsonValues.write(service));
+        register(JsonValues.text(service, "name"), ValueJson.compact(service, Integer.MAX_VALUE));
       }
     }
 
@@ -146,45 +151,26 @@ public final class ServicesCommand extends VerbGroup {
       println("Registered service: " + service);
     }
 
-    private void writeTaggedAddresses(JsonGenerator out) throws IOException {
-      out.writeObjectFieldStart("TaggedAddresses");
-      for (Map.Entry<String, String> each : taggedAddresses.entrySet()) {
-        String given = each.getValue();
-        HostPort at =
-            given.matches("([^:]+|\\[.+]):[0-9]{1,5}")
-                ? HostPort.of(given)
-                : new HostPort(given, 0);
-        out.writeObjectFieldStart(each.getKey());
-        out.writeStringField("Address", at.host());
-        out.writeNumberField("Port", at.port());
-        out.writeEndObject();
-      }
-      out.writeEndObject();
+    private String definition() {
+      record Definition(
+          String name,
+          String id,
+          int port,
+          String address,
+          List<String> tags,
+          @OmitEmpty Map<String, ServiceAddress> taggedAddresses,
+          Map<String, String> meta) {}
+      Map<String, ServiceAddress> addresses = new LinkedHashMap<>();
+      taggedAddresses.forEach((role, given) -> addresses.put(role, address(given)));
+      Definition all =
+          new Definition(name, id.isEmpty() ? name : id, port, address, tags, addresses, meta);
+      return new String(Json.write(all), StandardCharsets.UTF_8);
     }
 
-    private String definition() {
-      return JsonValues.text(
-          out -> {
-            out.writeStartObject();
-            out.writeStringField("Name", name);
-            out.writeStringField("ID", id.isEmpty() ? name : id);
-            out.writeNumberField("Port", port);
-            out.writeStringField("Address", address);
-            out.writeArrayFieldStart("Tags");
-            for (String tag : tags) {
-              out.writeString(tag);
-            }
-            out.writeEndArray();
-            if (!taggedAddresses.isEmpty()) {
-              writeTaggedAddresses(out);
-            }
-            out.writeObjectFieldStart("Meta");
-            for (Map.Entry<String, String> each : meta.entrySet()) {
-              out.writeStringField(each.getKey(), each.getValue());
-            }
-            out.writeEndObject();
-            out.writeEndObject();
-          });
+    private static ServiceAddress address(String given) {
+      HostPort at =
+          given.matches("([^:]+|\\[.+]):[0-9]{1,5}") ? HostPort.of(given) : new HostPort(given, 0);
+      return new ServiceAddress(at.host(), at.port());
     }
   }
 }

@@ -1,16 +1,15 @@
 package io.discovery.cli.services;
 
+import io.discovery.api.model.ExplanationJson;
+import io.discovery.api.model.ExplanationJson.Instance;
+import io.discovery.api.model.ExplanationJson.Step;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
-import io.discovery.command.JsonValues;
-import io.discovery.command.TerminalText;
-import io.discovery.document.Value;
 import io.discovery.notify.NotifyCommand;
-import java.io.PrintWriter;
+import io.discovery.notify.NotifyJson.StatusJson;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -54,96 +53,66 @@ public final class WhyCommand extends ApiVerb {
 
   @Override
   protected void run() {
-    Value explanation =
-        client().get(ApiClient.path("/v1/agent/why/{}?node={}&tag={}", service, node, tag)).json();
-    List<Value> instances = JsonValues.items(JsonValues.member(explanation, "Instances"));
-    boolean excluded = cause(explanation) != null;
-    long answered = excluded ? 0 : instances.stream().filter(WhyCommand::isAnswered).count();
-    println(summary(JsonValues.text(explanation, "Service"), answered, instances.size()));
-    commonCauses(out(), explanation);
-    incidents(
-        out(), JsonValues.text(explanation, "Service"), JsonValues.text(explanation, "Datacenter"));
-    for (Value instance : instances) {
-      out().println();
-      print(out(), instance, all || instances.size() == 1);
-    }
+    String path = ApiClient.path("/v1/agent/why/{}?node={}&tag={}", service, node, tag);
+    ExplanationJson explanation = client().get(path).as(ExplanationJson.class);
+    List<Instance> instances = explanation.instances();
+    boolean excluded = cause(explanation.steps()) != null;
+    long answered = excluded ? 0 : instances.stream().filter(Instance::answered).count();
+    println(
+        explanation.service()
+            + (answered == 0
+                ? " is NOT answered."
+                : " is answered: " + answered + " of " + instances.size() + " instances."));
+    // These steps concern all instances.
+    explanation.steps().forEach(this::printCause);
+    incidents(explanation.service(), explanation.datacenter());
+    instances.forEach(each -> print(each, all || instances.size() == 1));
     failIf(answered == 0);
   }
 
   /** Only servers know them, and the explanation must not depend on a server. */
-  private void incidents(PrintWriter out, String name, String datacenter) {
+  private void incidents(String name, String datacenter) {
+    String path =
+        "/v1/notify/status?name="
+            + ApiClient.encode(name)
+            + (datacenter.isEmpty() ? "" : "&dc=" + ApiClient.encode(datacenter));
     try {
       NotifyCommand.print(
-          client()
-              .withReadTimeout(INCIDENTS_TIMEOUT)
-              .get(
-                  "/v1/notify/status?name="
-                      + ApiClient.encode(name)
-                      + (datacenter.isEmpty() ? "" : "&dc=" + ApiClient.encode(datacenter)))
-              .json(),
-          out);
+          client().withReadTimeout(INCIDENTS_TIMEOUT).get(path).as(StatusJson.class), out());
     } catch (ApiException e) {
       // No server answers, or it has a version without notifications.
     }
   }
 
-  private static String summary(String name, long answered, int instances) {
-    if (answered == 0) {
-      return name + " is NOT answered.";
-    }
-    return name + " is answered: " + answered + " of " + instances + " instances.";
+  private static @Nullable Step cause(List<Step> steps) {
+    return steps.stream().filter(each -> each.finding().equals(STOPS)).findFirst().orElse(null);
   }
 
-  private static boolean isAnswered(Value instance) {
-    return JsonValues.text(instance, "Answered").equals("true");
-  }
-
-  private static @Nullable Value cause(Value of) {
-    for (Value step : JsonValues.items(JsonValues.member(of, "Steps"))) {
-      if (JsonValues.text(step, "Finding").equals(STOPS)) {
-        return step;
-      }
-    }
-    return null;
-  }
-
-  /** Prints the steps that concern all instances. */
-  private static void commonCauses(PrintWriter out, Value explanation) {
-    for (Value step : JsonValues.items(JsonValues.member(explanation, "Steps"))) {
-      printCause(out, step);
-    }
-  }
-
-  private static void printCause(PrintWriter out, Value step) {
-    out.println("  cause    " + TerminalText.of(JsonValues.text(step, "Text")));
-    String remedy = JsonValues.text(step, "Mend");
-    if (!remedy.isEmpty()) {
-      out.println("  remedy   " + TerminalText.of(remedy));
+  private void printCause(Step step) {
+    show("  cause    " + step.text());
+    if (!step.mend().isEmpty()) {
+      show("  remedy   " + step.mend());
     }
   }
 
   @SuppressWarnings("ReferenceEquality") // the same step, not another one with equal content
-  private static void print(PrintWriter out, Value instance, boolean whole) {
-    Value cause = cause(instance);
-    String address = JsonValues.text(instance, "Address");
-    String id = JsonValues.text(instance, "ID");
-    out.println(
-        (id.isEmpty() ? "" : id + " on ")
-            + JsonValues.text(instance, "Node")
-            + (address.isEmpty() ? "" : " (" + address + ")")
+  private void print(Instance instance, boolean whole) {
+    Step cause = cause(instance.steps());
+    println(
+        "\n"
+            + (instance.id().isEmpty() ? "" : instance.id() + " on ")
+            + instance.node()
+            + (instance.address().isEmpty() ? "" : " (" + instance.address() + ")")
             + (cause == null ? ": answered" : ": NOT answered"));
     if (cause != null) {
-      printCause(out, cause);
+      printCause(cause);
     }
-    for (Value step : JsonValues.items(JsonValues.member(instance, "Steps"))) {
-      String finding = JsonValues.text(step, "Finding");
+    for (Step step : instance.steps()) {
+      String finding = step.finding();
       if (whole || cause != null || finding.equals("note")) {
-        out.printf(
-            Locale.ROOT,
-            "    %-4s  %-12s  %s%n",
-            finding.equals(STOPS) ? "STOP" : finding.equals("fine") ? "ok" : finding,
-            JsonValues.text(step, "Link"),
-            step == cause ? "the cause above" : TerminalText.of(JsonValues.text(step, "Text")));
+        String mark = finding.equals(STOPS) ? "STOP" : finding.equals("fine") ? "ok" : finding;
+        String text = step == cause ? "the cause above" : step.text();
+        show("    %-4s  %-12s  %s".formatted(mark, step.link(), text));
       }
     }
   }

@@ -5,16 +5,16 @@ import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
-import io.discovery.command.JsonValues;
 import io.discovery.command.Response;
-import io.discovery.command.TerminalText;
-import io.discovery.command.Verb;
-import io.discovery.document.Value;
+import io.discovery.command.VerbGroup;
+import io.discovery.git.GitJson.KeyChange;
+import io.discovery.git.GitJson.PlanJson;
+import io.discovery.git.GitJson.SourceJson;
+import io.discovery.git.GitJson.SourceProblem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -30,20 +30,14 @@ import picocli.CommandLine.Parameters;
       GitCommand.Status.class,
       GitCommand.Sync.class
     })
-public final class GitCommand extends Verb {
+public final class GitCommand extends VerbGroup {
   /** Longer than a server waits for the leader's fetch. */
   static final Duration TIMEOUT = Duration.ofMinutes(6);
 
   private static final int SHORT_ID = 12;
 
-  @Override
-  protected void run() {
-    throw usageError("Name a subcommand: accept, diff, forget, reset, status or sync.");
-  }
-
-  /** The beginning of the id in the member {@code Commit}. */
-  static String commit(Value of) {
-    String id = JsonValues.text(of, "Commit");
+  /** The beginning of the id of a commit. */
+  static String shortId(String id) {
     return id.substring(0, Math.min(id.length(), SHORT_ID));
   }
 
@@ -55,16 +49,14 @@ public final class GitCommand extends Verb {
       return super.client().withReadTimeout(TIMEOUT);
     }
 
-    List<Value> sources() {
-      return JsonValues.items(client().get("/v1/git/status").json());
+    List<SourceJson> sources() {
+      return client().get("/v1/git/status").list(SourceJson.class);
     }
 
     /** The given names; if there are none, those of all sources. */
     List<String> namesOrAll(List<String> given) {
       List<String> names =
-          given.isEmpty()
-              ? sources().stream().map(each -> JsonValues.text(each, "Name")).toList()
-              : given;
+          given.isEmpty() ? sources().stream().map(SourceJson::name).toList() : given;
       if (names.isEmpty()) {
         throw new ApiException(
             "No Git source is visible: add git_sync to the configuration of the servers.");
@@ -76,17 +68,13 @@ public final class GitCommand extends Verb {
     boolean fetch(String path) {
       Response answer = client().send("PUT", path);
       if (answer.status() != 200) {
-        warn(answer.status() == 409 ? answer.text() : String.valueOf(answer.refusal()));
+        warn(answer.status() == 409 ? answer.text() : answer.refusal());
         return false;
       }
-      Value source = answer.json();
+      SourceJson source = answer.as(SourceJson.class);
       show(
           "%s is at commit %s (%s), %s keys"
-              .formatted(
-                  JsonValues.text(source, "Name"),
-                  commit(source),
-                  JsonValues.text(source, "Subject"),
-                  JsonValues.text(source, "Keys")));
+              .formatted(source.name(), shortId(source.commit()), source.subject(), source.keys()));
       return true;
     }
   }
@@ -102,46 +90,41 @@ public final class GitCommand extends Verb {
     protected void run() {
       Columns table = new Columns("Name", "Prefix", "Commit", "Time", "Keys", "Edited", "State");
       List<String> findings = new ArrayList<>();
-      for (Value each : sources()) {
-        Value problem =
-            JsonValues.member(each, "Problem") instanceof Value.Obj found ? found : null;
+      for (SourceJson each : sources()) {
+
         table.row(
-            JsonValues.text(each, "Name"),
-            JsonValues.text(each, "Prefix"),
-            commit(each),
-            JsonValues.text(each, "Time"),
-            JsonValues.text(each, "Keys"),
-            JsonValues.text(each, "EditedKeys"),
-            state(each, problem));
-        addFindings(each, problem, findings);
+            each.name(),
+            each.prefix(),
+            shortId(each.commit()),
+            each.time(),
+            each.keys(),
+            each.editedKeys(),
+            state(each));
+        addFindings(each, findings);
       }
       table.print(out());
-      findings.forEach(each -> println("\n" + TerminalText.of(each)));
+      findings.forEach(each -> show("\n" + each));
       failIf(!findings.isEmpty());
     }
 
-    private static String state(Value source, @Nullable Value problem) {
+    private static String state(SourceJson source) {
+      SourceProblem problem = source.problem();
       if (problem == null) {
-        return commit(source).isEmpty() ? "not fetched yet" : "up to date";
+        return source.commit().isEmpty() ? "not fetched yet" : "up to date";
       }
-      String kind = JsonValues.text(problem, "Kind");
+      String kind = problem.kind();
       return kind.equals("waiting") ? "waits for accept" : "blocked: " + kind;
     }
 
-    private static void addFindings(Value source, @Nullable Value problem, List<String> findings) {
-      String name = JsonValues.text(source, "Name");
+    private static void addFindings(SourceJson source, List<String> findings) {
+      SourceProblem problem = source.problem();
+      String name = source.name();
       if (problem != null) {
-        String commit = commit(problem).isEmpty() ? "" : ", commit " + commit(problem);
-        String since =
-            JsonValues.text(problem, "Since").isEmpty()
-                ? ""
-                : ", since " + JsonValues.text(problem, "Since");
-        findings.add(name + commit + since + ": " + JsonValues.text(problem, "Text"));
+        String commit = problem.commit().isEmpty() ? "" : ", commit " + shortId(problem.commit());
+        String since = problem.since().isEmpty() ? "" : ", since " + problem.since();
+        findings.add(name + commit + since + ": " + problem.text());
       }
-      List<String> edited =
-          JsonValues.items(JsonValues.member(source, "Edited")).stream()
-              .map(JsonValues::text)
-              .toList();
+      List<String> edited = source.edited();
       if (!edited.isEmpty()) {
         findings.add(
             "%s has keys that were edited by hand; commit the change, or run %s:\n  %s"
@@ -194,26 +177,19 @@ public final class GitCommand extends Verb {
                 + commit
                 + ": discovery git status shows the commits that wait.");
       }
+      String query = "?commit=" + ApiClient.encode(commit);
       boolean all = true;
       for (String name : chosen) {
-        all &=
-            fetch(
-                "/v1/git/accept/"
-                    + ApiClient.encodePath(name)
-                    + "?commit="
-                    + ApiClient.encode(commit));
+        all &= fetch("/v1/git/accept/" + ApiClient.encodePath(name) + query);
       }
       failIf(!all);
     }
 
     private List<String> waiting() {
+      String prefix = commit.toLowerCase(Locale.ROOT);
       return sources().stream()
-          .filter(
-              each ->
-                  JsonValues.member(each, "Problem") instanceof Value.Obj problem
-                      && JsonValues.text(problem, "Commit")
-                          .startsWith(commit.toLowerCase(Locale.ROOT)))
-          .map(each -> JsonValues.text(each, "Name"))
+          .filter(each -> each.problem() != null && each.problem().commit().startsWith(prefix))
+          .map(SourceJson::name)
           .toList();
     }
   }
@@ -228,20 +204,15 @@ public final class GitCommand extends Verb {
     @Override
     protected void run() {
       for (String name : namesOrAll(names)) {
-        Value plan = client().get("/v1/git/diff/" + ApiClient.encodePath(name)).json();
-        List<Value> changes = JsonValues.items(JsonValues.member(plan, "Changes"));
-        int total = Integer.parseInt(JsonValues.text(plan, "Total"));
+        PlanJson plan =
+            client().get("/v1/git/diff/" + ApiClient.encodePath(name)).as(PlanJson.class);
+        List<KeyChange> changes = plan.changes();
+        int total = plan.total();
         show(
             "%s: commit %s by %s (%s) changes %d keys"
-                .formatted(
-                    name,
-                    commit(plan),
-                    JsonValues.text(plan, "Author"),
-                    JsonValues.text(plan, "Subject"),
-                    total));
+                .formatted(name, shortId(plan.commit()), plan.author(), plan.subject(), total));
         Columns table = Columns.plain();
-        changes.forEach(
-            each -> table.row(JsonValues.text(each, "Action"), JsonValues.text(each, "Key")));
+        changes.forEach(each -> table.row(each.action(), each.key()));
         table.print(out());
         if (total > changes.size()) {
           println("and " + (total - changes.size()) + " more");

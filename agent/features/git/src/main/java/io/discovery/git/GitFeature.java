@@ -9,6 +9,7 @@ import io.discovery.config.schema.FollowedValues;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 
 /** Keys from Git, in an agent. A client agent has only the routes, which it forwards. */
@@ -16,6 +17,11 @@ public final class GitFeature implements Feature {
   @Override
   public List<ConfigSection> sections() {
     return List.of(GitKeys.SECTION);
+  }
+
+  @Override
+  public Map<String, Class<?>> verbs() {
+    return Map.of("git", GitCommand.class);
   }
 
   @Override

@@ -5,13 +5,12 @@ import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
-import io.discovery.command.JsonValues;
 import io.discovery.command.TerminalText;
-import io.discovery.document.Value;
+import io.discovery.git.GitJson.HistoryJson;
+import io.discovery.git.GitJson.KeyVersion;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -38,53 +37,47 @@ public final class KvHistoryCommand extends ApiVerb {
   @Override
   protected void run() {
     String name = Arguments.key(key);
-    Value history =
-        client()
-            .withReadTimeout(GitCommand.TIMEOUT)
-            .get("/v1/git/history/" + ApiClient.encodePath(name) + "?limit=" + limit)
-            .json();
-    String source = JsonValues.text(history, "Source");
-    List<Value> versions = JsonValues.items(JsonValues.member(history, "Versions"));
+    String path = "/v1/git/history/" + ApiClient.encodePath(name) + "?limit=" + limit;
+    HistoryJson history =
+        client().withReadTimeout(GitCommand.TIMEOUT).get(path).as(HistoryJson.class);
+    String source = history.source();
+    List<KeyVersion> versions = history.versions();
     if (versions.isEmpty()) {
       throw new ApiException(
           "No commit of the Git source " + source + " has set the key " + name + ".");
     }
-    if (JsonValues.text(history, "Edited").equals("true")) {
+    if (history.edited()) {
       println(
           "The key was edited by hand since; "
               + ShellWords.of("discovery", "git", "reset", source)
               + " undoes that.\n");
     }
     String separator = "";
-    for (Value each : versions) {
+    for (KeyVersion each : versions) {
       String heading =
           String.join(
-              "  ",
-              GitCommand.commit(each),
-              JsonValues.text(each, "Time"),
-              JsonValues.text(each, "Author"),
-              JsonValues.text(each, "Subject"));
+              "  ", GitCommand.shortId(each.commit()), each.time(), each.author(), each.subject());
       out().print(TerminalText.of(separator + heading + "\n" + value(each).indent(4)));
       separator = "\n";
     }
-    if (JsonValues.text(history, "Complete").equals("false")) {
+    if (!history.complete()) {
       println("\nOlder commits are not shown.");
     }
     out().flush();
   }
 
-  private static String value(Value version) {
-    String size = JsonValues.text(version, "Size");
-    if (JsonValues.text(version, "Deleted").equals("true")) {
+  private static String value(KeyVersion version) {
+    int size = version.size();
+    if (version.deleted()) {
       return "(deleted)";
     }
-    if (size.equals("0")) {
+    if (size == 0) {
       return "(empty)";
     }
-    if (JsonValues.member(version, "Value") == null) {
-      return "(%s bytes; see %s in that commit)".formatted(size, JsonValues.text(version, "File"));
+    if (version.value().isEmpty()) {
+      return "(%s bytes; see %s in that commit)".formatted(size, version.file());
     }
-    byte[] bytes = Base64.getDecoder().decode(JsonValues.text(version, "Value"));
+    byte[] bytes = version.value().get();
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException e) {

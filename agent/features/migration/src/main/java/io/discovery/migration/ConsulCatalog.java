@@ -6,13 +6,17 @@ import io.discovery.catalog.Node;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.mirror.ConsulNode;
 import io.discovery.command.ApiClient;
-import io.discovery.document.Value;
+import io.discovery.command.Response;
+import io.discovery.migration.ConsulJson.CheckEntry;
+import io.discovery.migration.ConsulJson.InstanceEntry;
+import io.discovery.migration.ConsulJson.NodeEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The catalog behind one Consul agent. Each call asks for the indexes of checks, services and
@@ -71,7 +75,7 @@ final class ConsulCatalog {
     boolean changed = false;
     if (hasChanged(CHECKS)) {
       checks.clear();
-      ConsulEntries.items(consul.get(CHECKS).json()).forEach(this::add);
+      consul.list(CHECKS, CheckEntry.class).forEach(this::add);
       changed = true;
     }
     if (hasChanged(SERVICES)) {
@@ -80,7 +84,7 @@ final class ConsulCatalog {
     }
     if (hasChanged(NODES)) {
       nodes.clear();
-      ConsulEntries.items(consul.get(NODES).json()).forEach(n -> nodes.add(ConsulEntries.node(n)));
+      consul.list(NODES, NodeEntry.class).forEach(each -> nodes.add(each.mirrored()));
       changed = true;
     }
     if (changed) {
@@ -92,13 +96,12 @@ final class ConsulCatalog {
   }
 
   private boolean hasChanged(String path) throws ConsulFailure {
-    Long index = consul.get(path + NOTHING).index();
+    Long index = consul.get(path + NOTHING, Response::index);
     return index == 0 || !index.equals(indexes.put(path, index));
   }
 
-  private void add(Value json) {
-    Check check = ConsulEntries.check(json);
-    checksOf(ConsulEntries.text(json, "Node")).put(check.id(), check);
+  private void add(CheckEntry check) {
+    checksOf(check.node()).put(check.checkId(), check.mirrored());
   }
 
   private Map<String, Check> checksOf(String node) {
@@ -106,32 +109,30 @@ final class ConsulCatalog {
   }
 
   private void readServices() throws ConsulFailure {
-    Set<String> names = ConsulEntries.map(consul.get(SERVICES).json(), each -> each).keySet();
+    Set<String> names = new TreeSet<>(consul.get(SERVICES, ConsulJson::services).keySet());
     requireAtMost(names.size(), MAX_SERVICES, "services");
     services.clear();
     skipped.clear();
     instances = 0;
     for (String name : names) {
-      for (Value entry : instancesOf(name)) {
-        Value json = ConsulEntries.member(entry, "Service");
-        // Proxies and gateways of the service mesh have a kind.
-        if (ConsulEntries.text(json, "Kind").isEmpty()) {
-          String node = ConsulEntries.text(ConsulEntries.member(entry, "Node"), "Node");
-          Service service = ConsulEntries.service(json);
+      for (InstanceEntry entry : instancesOf(name)) {
+        if (entry.service().kind().isEmpty()) {
+          String node = entry.node().node();
+          Service service = entry.service().mirrored();
           services
               .computeIfAbsent(FoldedNames.fold(node), _ -> new TreeMap<>())
               .put(service.id(), service);
           checksOf(node).values().removeIf(each -> each.serviceId().equals(service.id()));
-          ConsulEntries.items(ConsulEntries.member(entry, "Checks")).forEach(this::add);
+          entry.checks().forEach(this::add);
           requireAtMost(++instances, MAX_ENTRIES, "instances");
         }
       }
     }
   }
 
-  private List<Value> instancesOf(String name) throws ConsulFailure {
+  private List<InstanceEntry> instancesOf(String name) throws ConsulFailure {
     try {
-      return ConsulEntries.items(consul.get("/v1/health/service/" + ApiClient.encode(name)).json());
+      return consul.list("/v1/health/service/" + ApiClient.encode(name), InstanceEntry.class);
     } catch (ConsulFailure e) {
       if (!e.isOfName()) {
         throw e;

@@ -2,12 +2,10 @@ package io.discovery.migration;
 
 import io.discovery.command.AgentUrl;
 import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
 import io.discovery.command.Connection;
 import io.discovery.command.Response;
-import io.discovery.document.DocumentException;
-import io.discovery.document.JsonDocument;
 import io.discovery.document.LogText;
-import io.discovery.document.Value;
 import io.discovery.document.secret.Secret;
 import io.discovery.document.url.HttpUrl;
 import java.io.ByteArrayOutputStream;
@@ -17,6 +15,8 @@ import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -36,12 +36,11 @@ public final class ConsulClient {
    * Bounds of one request.
    *
    * @param time for the whole answer
-   * @param bytes of the answer; parsed, it takes about ten times as much memory
+   * @param bytes of the answer
    */
   public record Limits(Duration time, int bytes) {}
 
-  /** An answer; see {@link Response}. */
-  public record Answer(Value json, long index, boolean filtered) {}
+  private record Permission(boolean allow) {}
 
   private final Connection connection;
   private final String datacenter;
@@ -87,9 +86,16 @@ public final class ConsulClient {
     }
   }
 
-  /** Reads a path; any status other than 200 is a failure. */
-  public Answer get(String path) throws ConsulFailure {
-    return ask(path, null);
+  /**
+   * Reads a path; any status other than 200 is a failure, and so is JSON that the reader refuses.
+   */
+  public <T> T get(String path, Function<Response, T> reader) throws ConsulFailure {
+    return ask(path, null, reader);
+  }
+
+  /** Like {@link #get}, for a list. */
+  public <T> List<T> list(String path, Class<T> element) throws ConsulFailure {
+    return get(path, response -> response.list(element));
   }
 
   /**
@@ -102,12 +108,14 @@ public final class ConsulClient {
     String question =
         "[{\"Resource\": \"%s\", \"Segment\": \"%s\", \"Access\": \"read\"}]"
             .formatted(resource, UNLIKELY_NAME);
-    Answer answer = ask("/v1/internal/acl/authorize", question.getBytes(StandardCharsets.UTF_8));
-    return ConsulEntries.items(answer.json()).stream()
-        .anyMatch(each -> ConsulEntries.member(each, "Allow") instanceof Value.Bool b && b.value());
+    return ask(
+        "/v1/internal/acl/authorize",
+        question.getBytes(StandardCharsets.UTF_8),
+        response -> response.list(Permission.class).stream().anyMatch(Permission::allow));
   }
 
-  private Answer ask(String path, byte @Nullable [] question) throws ConsulFailure {
+  private <T> T ask(String path, byte @Nullable [] question, Function<Response, T> reader)
+      throws ConsulFailure {
     String scope = datacenter.isEmpty() ? "" : (path.contains("?") ? "&" : "?") + "dc=";
     Response raw = send(path + scope + ApiClient.encode(datacenter), question);
     String what =
@@ -119,9 +127,8 @@ public final class ConsulClient {
       throw new ConsulFailure(raw.status(), what + "status " + raw.status() + " " + shown + remedy);
     }
     try {
-      return new Answer(
-          JsonDocument.read("response", raw.body(), limits.bytes()), raw.index(), raw.filtered());
-    } catch (DocumentException e) {
+      return reader.apply(raw);
+    } catch (ApiException e) {
       throw new ConsulFailure(what + "something other than JSON; check the address");
     }
   }

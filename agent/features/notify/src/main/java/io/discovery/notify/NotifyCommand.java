@@ -2,9 +2,12 @@ package io.discovery.notify;
 
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
-import io.discovery.command.JsonValues;
 import io.discovery.command.TerminalText;
-import io.discovery.document.Value;
+import io.discovery.notify.NotifyJson.Acknowledged;
+import io.discovery.notify.NotifyJson.FailureJson;
+import io.discovery.notify.NotifyJson.IncidentJson;
+import io.discovery.notify.NotifyJson.StatusJson;
+import io.discovery.notify.NotifyJson.TestJson;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,63 +41,45 @@ public final class NotifyCommand extends ApiVerb {
   @Override
   protected void run() {
     if (test) {
-      test(out());
+      test();
       return;
     }
     if (!contacts.isEmpty()) {
       throw usageError("Contacts need -test.");
     }
-    Value status = client().get("/v1/notify/status").json();
-    boolean configured = JsonValues.text(status, "Configured").equals("true");
+    StatusJson status = client().get("/v1/notify/status").as(StatusJson.class);
+    boolean configured = status.configured();
     if (!configured) {
-      println(
-          "Notifications are off on "
-              + JsonValues.text(status, "Server")
-              + ": set notify on all servers.");
-    } else if (JsonValues.items(JsonValues.member(status, "Incidents")).isEmpty()) {
+      println("Notifications are off on " + status.server() + ": set notify on all servers.");
+    } else if (status.incidents().isEmpty()) {
       println("No incident is open.");
     }
     print(status, out());
-    failIf(!configured || !JsonValues.items(JsonValues.member(status, "Failures")).isEmpty());
+    failIf(!configured || !status.failures().isEmpty());
   }
 
   /** Prints the incidents and failed deliveries of a status. */
-  public static void print(Value status, PrintWriter out) {
-    for (Value each : JsonValues.items(JsonValues.member(status, "Incidents"))) {
-      String contacts =
-          JsonValues.items(JsonValues.member(each, "Contacts")).stream()
-              .map(JsonValues::text)
-              .collect(Collectors.joining(", "));
-      line(
-          out,
-          "incident",
-          JsonValues.text(each, "Summary") + "; since " + JsonValues.text(each, "Since"));
+  public static void print(StatusJson status, PrintWriter out) {
+    for (IncidentJson each : status.incidents()) {
+      String contacts = String.join(", ", each.contacts());
+      line(out, "incident", each.summary() + "; since " + each.since());
       line(
           out,
           "message",
           contacts.isEmpty()
               ? "none, because it has no contacts"
-              : JsonValues.text(each, "Notified") + " for " + contacts);
-      if (JsonValues.member(each, "Acknowledged") instanceof Value.Obj given) {
-        line(
-            out,
-            "ack",
-            "by %s at %s: %s"
-                .formatted(
-                    JsonValues.text(given, "Author"),
-                    JsonValues.text(given, "Time"),
-                    JsonValues.text(given, "Reason")));
+              : each.notified() + " for " + contacts);
+      Acknowledged given = each.acknowledged();
+      if (given != null) {
+        line(out, "ack", "by %s at %s: %s".formatted(given.author(), given.time(), given.reason()));
       }
     }
-    for (Value each : JsonValues.items(JsonValues.member(status, "Failures"))) {
+    for (FailureJson each : status.failures()) {
       line(
           out,
           "problem",
           "notifications do not reach %s since %s: %s"
-              .formatted(
-                  JsonValues.text(each, "Contact"),
-                  JsonValues.text(each, "Since"),
-                  JsonValues.text(each, "Text")));
+              .formatted(each.contact(), each.since(), each.text()));
     }
   }
 
@@ -102,28 +87,20 @@ public final class NotifyCommand extends ApiVerb {
     out.println("  " + label + " ".repeat(9 - label.length()) + TerminalText.of(text));
   }
 
-  private void test(PrintWriter out) {
+  private void test() {
     String query =
         contacts.stream()
             .map(each -> "contact=" + ApiClient.encode(each))
             .collect(Collectors.joining("&"));
-    Value answer = client().withReadTimeout(TEST_TIMEOUT).put("/v1/notify/test?" + query).json();
-
-    boolean all = true;
-    for (Value each : JsonValues.items(JsonValues.member(answer, "Results"))) {
-      JsonValues.items(JsonValues.member(each, "Dialogue"))
-          .forEach(line -> out.println(TerminalText.of(JsonValues.text(line))));
-      String failure = JsonValues.text(each, "Failure");
-      all &= failure.isEmpty();
-      out.println(
-          TerminalText.of(
-              "%s: %s from %s%s"
-                  .formatted(
-                      JsonValues.text(each, "Contact"),
-                      failure.isEmpty() ? "delivered" : "NOT delivered",
-                      JsonValues.text(answer, "Server"),
-                      failure.isEmpty() ? "" : ": " + failure)));
+    TestJson answer =
+        client().withReadTimeout(TEST_TIMEOUT).put("/v1/notify/test?" + query).as(TestJson.class);
+    for (Notifications.TestResult each : answer.results()) {
+      each.dialogue().forEach(this::show);
+      String from = "delivered from " + answer.server();
+      show(
+          each.contact()
+              + (each.failure().isEmpty() ? ": " + from : ": NOT " + from + ": " + each.failure()));
+      failIf(!each.failure().isEmpty());
     }
-    failIf(!all);
   }
 }

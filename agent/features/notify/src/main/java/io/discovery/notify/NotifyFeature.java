@@ -7,12 +7,18 @@ import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.FollowedValues;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.util.List;
+import java.util.Map;
 
 /** Notifications, in an agent. A client agent has only the routes, which it forwards. */
 public final class NotifyFeature implements Feature {
   @Override
   public List<ConfigSection> sections() {
     return List.of(NotifyKeys.SECTION);
+  }
+
+  @Override
+  public Map<String, Class<?>> verbs() {
+    return Map.of("ack", AckCommand.class, "notify", NotifyCommand.class);
   }
 
   @Override

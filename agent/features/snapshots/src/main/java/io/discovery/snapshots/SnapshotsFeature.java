@@ -6,9 +6,11 @@ import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.schema.ConfigSection;
+import io.discovery.snapshots.verbs.SnapshotCommand;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 
 /** Saving and restoring the state, and the snapshots that a server takes automatically. */
@@ -16,6 +18,11 @@ public final class SnapshotsFeature implements Feature {
   @Override
   public List<ConfigSection> sections() {
     return List.of(SnapshotKeys.SECTION);
+  }
+
+  @Override
+  public Map<String, Class<?>> verbs() {
+    return Map.of("snapshot", SnapshotCommand.class);
   }
 
   @Override

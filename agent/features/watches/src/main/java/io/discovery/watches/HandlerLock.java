@@ -1,9 +1,9 @@
 package io.discovery.watches;
 
+import io.discovery.api.model.KvJson.Created;
+import io.discovery.api.model.KvJson.KeyJson;
+import io.discovery.api.model.KvJson.SessionJson;
 import io.discovery.command.Response;
-import io.discovery.document.DocumentException;
-import io.discovery.document.JsonDocument;
-import io.discovery.document.Value;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
@@ -44,7 +44,8 @@ final class HandlerLock {
     while (true) {
       Response answer = api.ask("GET", lockKey + "?index=" + index + "&wait=" + WAIT, "");
       index = answer.index();
-      String holder = answer.status() == 404 ? "" : member(answer, "Session");
+      String holder =
+          answer.list(KeyJson.class).stream().map(KeyJson::session).findFirst().orElse("");
       if (!holder.isEmpty() && isFromThisNode(holder)) {
         release(holder);
         continue;
@@ -61,14 +62,15 @@ final class HandlerLock {
 
   /** Whether a session is from before a restart of this agent: a node has one agent only. */
   private boolean isFromThisNode(String holder) throws IOException, InterruptedException {
-    return member(api.ask("GET", "/v1/session/info/" + holder, ""), "Node").equals(api.node());
+    return api.ask("GET", "/v1/session/info/" + holder, "").list(SessionJson.class).stream()
+        .anyMatch(each -> each.node().equals(api.node()));
   }
 
   private boolean take() throws IOException, InterruptedException {
     String request =
         "{\"Name\": \"discovery watch\", \"TTL\": \"%ds\", \"LockDelay\": \"0s\"}"
             .formatted(seconds);
-    session = member(api.ask("PUT", "/v1/session/create", request), "ID");
+    session = api.ask("PUT", "/v1/session/create", request).as(Created.class).id();
     if (api.ask("PUT", lockKey + "?acquire=" + session, api.node()).isTrue()) {
       return true;
     }
@@ -96,19 +98,5 @@ final class HandlerLock {
 
   private void release(String which) throws IOException, InterruptedException {
     var _ = api.ask("PUT", "/v1/session/destroy/" + which, "");
-  }
-
-  /** A member of the response's object, or of the first object in its list; empty if absent. */
-  private static String member(Response answer, String name) throws IOException {
-    try {
-      Value value = JsonDocument.read("answer", answer.body());
-      if (value instanceof Value.Arr list && !list.items().isEmpty()) {
-        value = list.items().getFirst();
-      }
-      Value.Member member = value instanceof Value.Obj object ? object.members().get(name) : null;
-      return member != null && member.value() instanceof Value.Text text ? text.text() : "";
-    } catch (DocumentException e) {
-      throw new IOException("the agent's response is not JSON: " + e.getMessage(), e);
-    }
   }
 }

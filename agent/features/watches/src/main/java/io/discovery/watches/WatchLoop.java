@@ -1,5 +1,6 @@
 package io.discovery.watches;
 
+import io.discovery.command.ApiException;
 import io.discovery.command.Response;
 import java.io.IOException;
 import java.util.concurrent.atomic.LongAdder;
@@ -45,7 +46,7 @@ final class WatchLoop implements Runnable {
             case AGENT -> follow(changes);
             case CLUSTER -> followWithLock();
           }
-        } catch (IOException e) {
+        } catch (IOException | ApiException e) {
           pauseAfter(e);
         }
       }
@@ -59,7 +60,7 @@ final class WatchLoop implements Runnable {
   /**
    * Pauses after a failure: no leader, no server, or too many requests. Only the first is logged.
    */
-  private void pauseAfter(IOException why) throws InterruptedException {
+  private void pauseAfter(Exception why) throws InterruptedException {
     LOG.log(
         pause == FIRST_PAUSE_MILLIS ? System.Logger.Level.INFO : System.Logger.Level.DEBUG,
         "watch paused watch=" + watch.title() + " why=" + why.getMessage() + "; it is retried");

@@ -1,19 +1,23 @@
 package io.discovery.migration.verbs;
 
+import io.discovery.api.json.Json;
+import io.discovery.api.model.AclJson.Link;
 import io.discovery.command.ApiClient;
-import io.discovery.command.JsonValues;
 import io.discovery.command.Response;
-import io.discovery.document.Value;
+import io.discovery.migration.verbs.ConsulState.Grantee;
+import io.discovery.migration.verbs.ConsulState.Policy;
 import io.discovery.migration.verbs.ImportRun.Outcome;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Imports policies and roles by name, and tokens with their accessors and secrets. What links to a
@@ -26,17 +30,22 @@ final class AclImport {
 
   private static final String MANAGEMENT_POLICY = "00000000-0000-0000-0000-000000000001";
   private static final String BUILT_IN = "00000000-0000-0000-0000-0000000000";
-  private static final String POLICIES = "Policies";
-  private static final String ROLES = "Roles";
   private static final String INCOMPLETE = "one of its policies or roles is refused";
+
+  private record Rules(String name, String description, String rules, List<String> datacenters) {
+    static Rules of(Policy of) {
+      return new Rules(of.name(), of.description(), of.rules(), of.datacenters());
+    }
+  }
 
   private final ImportRun run;
 
   /** Consul's ids of the policies and roles that are refused. */
   private final Set<String> refused = new HashSet<>();
 
-  private Map<String, Value> policies = Map.of();
-  private Map<String, Value> roles = Map.of();
+  /** The names of Consul's policies and roles by id. */
+  private final Map<String, String> names =
+      new HashMap<>(Map.of(MANAGEMENT_POLICY, "global-management"));
 
   AclImport(ImportRun run) {
     this.run = run;
@@ -52,71 +61,66 @@ final class AclImport {
     Response answer = run.ours.send("GET", "/v1/acl/policies");
     if (answer.status() == 401) {
       String why = ": ACLs are off here; set acl.enabled (docs/acl.md), and import again";
-      state.policies.forEach(each -> run.omitted("policies" + why, JsonValues.text(each, "Name")));
-      state.roles.forEach(each -> run.omitted("roles" + why, JsonValues.text(each, "Name")));
+      state.policies.forEach(each -> run.omitted("policies" + why, each.name()));
+      state.roles.forEach(each -> run.omitted("roles" + why, each.name()));
       state.tokens.forEach(each -> run.omitted("tokens" + why, name(each)));
       return;
     }
     run.kinds("policies", "roles", "tokens");
-    policies = JsonEntries.by("ID", state.policies);
-    roles = JsonEntries.by("ID", state.roles);
+    state.policies.forEach(each -> names.putIfAbsent(each.id(), each.name()));
+    state.roles.forEach(each -> names.put(each.id(), each.name()));
     // A policy from a file may have the same name, and cannot be changed.
-    Map<String, Value> ourPolicies =
-        JsonEntries.by(
-            "Name",
-            list("policies").stream().filter(p -> JsonValues.text(p, "File").isEmpty()).toList());
-    state.policies.forEach(each -> policy(each, ourPolicies));
-    Map<String, Value> ourRoles = JsonEntries.by("Name", list("roles"));
-    state.roles.forEach(each -> role(each, ourRoles));
-    Map<String, Value> ourTokens = JsonEntries.by("AccessorID", list("tokens"));
-    state.tokens.forEach(each -> token(each, ourTokens, now));
+    Map<String, Policy> ourPolicies =
+        ImportRun.by(
+            Policy::name,
+            answer.ok().list(Policy.class).stream().filter(each -> each.file().isEmpty()).toList());
+    state.policies.forEach(each -> policy(each, ourPolicies.get(each.name())));
+    Map<String, Grantee> ourRoles = ImportRun.by(Grantee::name, list("roles"));
+    state.roles.forEach(each -> role(each, ourRoles.get(each.name())));
+    Map<String, Grantee> ourTokens = ImportRun.by(Grantee::accessorId, list("tokens"));
+    state.tokens.forEach(each -> token(each, ourTokens.get(each.accessorId()), now));
   }
 
-  private List<Value> list(String kind) {
-    return JsonValues.items(run.ours.get("/v1/acl/" + kind).json());
+  private List<Grantee> list(String kind) {
+    return run.ours.get("/v1/acl/" + kind).list(Grantee.class);
   }
 
-  private void policy(Value theirs, Map<String, Value> existing) {
-    if (JsonValues.text(theirs, "ID").equals(MANAGEMENT_POLICY)) {
+  private void policy(Policy theirs, @Nullable Policy listed) {
+    if (theirs.id().equals(MANAGEMENT_POLICY)) {
       return;
     }
-    UnaryOperator<Value> content =
-        of -> JsonEntries.only(of, "Name", "Description", "Rules", "Datacenters");
-    String name = JsonValues.text(theirs, "Name");
-    Value listed = existing.get(name);
-    String path = "/v1/acl/policy" + (listed == null ? "" : "/" + JsonValues.text(listed, "ID"));
-    Value wanted = content.apply(theirs);
-    Outcome outcome =
-        Outcome.of(wanted, listed == null ? null : content.apply(run.ours.get(path).json()));
-    if (!run.write("policies", name, outcome, path, wanted)) {
-      refused.add(JsonValues.text(theirs, "ID"));
+    String path = "/v1/acl/policy" + (listed == null ? "" : "/" + listed.id());
+    Rules ours = listed == null ? null : run.ours.get(path).as(Rules.class);
+    Rules wanted = Rules.of(theirs);
+    if (!run.write("policies", theirs.name(), Outcome.of(wanted, ours), path, wanted)) {
+      refused.add(theirs.id());
     }
   }
 
-  private void role(Value theirs, Map<String, Value> existing) {
-    String name = JsonValues.text(theirs, "Name");
-    Value ours = existing.get(name);
-    Value wanted = grants(linkedByName(theirs));
-    Outcome outcome = Outcome.of(wanted, ours == null ? null : grants(ours));
-    String path = "/v1/acl/role" + (ours == null ? "" : "/" + JsonValues.text(ours, "ID"));
+  private void role(Grantee theirs, @Nullable Grantee ours) {
+    String name = theirs.name();
+
+    Map<String, Object> wanted = grants(theirs, link -> names.get(link.id()));
+    Outcome outcome = Outcome.of(wanted, ours == null ? null : grants(ours, Link::name));
+    String path = "/v1/acl/role" + (ours == null ? "" : "/" + ours.id());
     boolean there =
         isComplete(theirs)
             ? run.write("roles", name, outcome, path, wanted)
             : run.count("roles", name, outcome, INCOMPLETE);
     if (!there) {
-      refused.add(JsonValues.text(theirs, "ID"));
+      refused.add(theirs.id());
     }
   }
 
-  private void token(Value theirs, Map<String, Value> existing, long now) {
-    String accessor = JsonValues.text(theirs, "AccessorID");
+  private void token(Grantee theirs, @Nullable Grantee ours, long now) {
+    String accessor = theirs.accessorId();
     String name = name(theirs);
-    Value ours = existing.get(accessor);
-    Value wanted = grants(linkedByName(theirs));
-    Outcome outcome = Outcome.of(wanted, ours == null ? null : grants(ours));
-    if (!JsonValues.text(theirs, "AuthMethod").isEmpty()) {
+
+    Map<String, Object> wanted = grants(theirs, link -> names.get(link.id()));
+    Outcome outcome = Outcome.of(wanted, ours == null ? null : grants(ours, Link::name));
+    if (!theirs.authMethod().isEmpty()) {
       run.omitted("tokens from a login: there are no auth methods", name);
-    } else if (!JsonValues.text(theirs, "Rules").isEmpty()) {
+    } else if (!theirs.rules().isEmpty()) {
       run.omitted(LEGACY, name);
     } else if (isExpired(theirs, now)) {
       run.omitted("tokens that have expired", name);
@@ -129,8 +133,8 @@ final class AclImport {
     }
   }
 
-  private void create(Value theirs, Value grants) {
-    String secret = JsonValues.text(theirs, "SecretID");
+  private void create(Grantee theirs, Map<String, Object> grants) {
+    String secret = theirs.secretId();
     if (!secret.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
       String why =
           secret.equals("<hidden>")
@@ -140,11 +144,13 @@ final class AclImport {
       run.count("tokens", name(theirs), Outcome.NEW, why);
       return;
     }
-    Value body = grants;
-    for (String key : List.of("AccessorID", "SecretID", "Local", "ExpirationTime")) {
-      body = JsonEntries.with(body, key, JsonValues.member(theirs, key));
+    Map<String, Object> body = new HashMap<>(grants);
+    body.putAll(
+        Map.of("AccessorID", theirs.accessorId(), "SecretID", secret, "Local", theirs.local()));
+    if (!theirs.expirationTime().isEmpty()) {
+      body.put("ExpirationTime", theirs.expirationTime());
     }
-    String refusal = run.put("/v1/acl/token", body);
+    String refusal = run.put("/v1/acl/token", Json.write(body));
     if (!refusal.isEmpty() && isValidHere(secret)) {
       run.omitted("tokens whose secret is already that of another token here", name(theirs));
     } else {
@@ -157,15 +163,14 @@ final class AclImport {
     return run.ours.withToken(secret).send("GET", "/v1/acl/token/self").status() == 200;
   }
 
-  private static String name(Value token) {
-    String description = JsonValues.text(token, "Description");
-    return JsonValues.text(token, "AccessorID")
-        + (description.isEmpty() ? "" : " (" + description + ")");
+  private static String name(Grantee token) {
+    String description = token.description();
+    return token.accessorId() + (description.isEmpty() ? "" : " (" + description + ")");
   }
 
-  private static boolean isExpired(Value token, long now) {
+  private static boolean isExpired(Grantee token, long now) {
     try {
-      OffsetDateTime end = OffsetDateTime.parse(JsonValues.text(token, "ExpirationTime"));
+      OffsetDateTime end = OffsetDateTime.parse(token.expirationTime());
       // The year 1 is Go's time that is not set.
       return end.getYear() > 1 && end.toEpochSecond() <= now / 1000;
     } catch (DateTimeParseException e) {
@@ -174,50 +179,37 @@ final class AclImport {
     }
   }
 
-  private boolean isComplete(Value of) {
-    return List.of(POLICIES, ROLES).stream()
-        .flatMap(key -> JsonValues.items(JsonValues.member(of, key)).stream())
-        .noneMatch(link -> refused.contains(JsonValues.text(link, "ID")));
+  private boolean isComplete(Grantee of) {
+    return Stream.concat(of.policies().stream(), of.roles().stream())
+        .noneMatch(link -> refused.contains(link.id()));
   }
 
-  /** In a snapshot a link has only an id, and stays when its target is deleted. */
-  private Value linkedByName(Value of) {
-    Value linked = of;
-    for (String key : List.of(POLICIES, ROLES)) {
-      List<Value> links = new ArrayList<>();
-      for (Value link : JsonValues.items(JsonValues.member(of, key))) {
-        String id = JsonValues.text(link, "ID");
-        Value target = (key.equals(POLICIES) ? policies : roles).get(id);
-        if (id.equals(MANAGEMENT_POLICY)) {
-          links.add(
-              JsonEntries.with(JsonEntries.EMPTY, "Name", JsonEntries.text("global-management")));
-        } else if (target != null) {
-          links.add(target);
-        }
-      }
-      linked = JsonEntries.with(linked, key, JsonEntries.list(links));
-    }
-    return linked;
+  /**
+   * What a role or token says, without ids and in one order.
+   *
+   * @param name of the target of a link, or null. In a snapshot a link has only an id, and stays
+   *     when its target is deleted
+   */
+  private static Map<String, Object> grants(Grantee of, Function<Link, @Nullable String> name) {
+    Map<String, Object> grants = new HashMap<>();
+    grants.put("Name", of.name());
+    grants.put("Description", of.description());
+    grants.put("Policies", byName(of.policies(), name));
+    grants.put("Roles", byName(of.roles(), name));
+    grants.put("ServiceIdentities", sorted(of.serviceIdentities().stream()));
+    grants.put("NodeIdentities", sorted(of.nodeIdentities().stream()));
+    grants.values().removeAll(List.of("", List.of()));
+    return grants;
   }
 
-  /** What a role or token says, without ids and in one order. */
-  private static Value grants(Value of) {
-    Value grants = of;
-    for (String key : List.of(POLICIES, ROLES, "ServiceIdentities", "NodeIdentities")) {
-      boolean links = key.equals(POLICIES) || key.equals(ROLES);
-      List<Value> items =
-          JsonValues.items(JsonValues.member(of, key)).stream()
-              .map(
-                  each ->
-                      links
-                          ? JsonEntries.only(each, "Name")
-                          : JsonEntries.only(
-                              each, "ServiceName", "Datacenters", "NodeName", "Datacenter"))
-              .sorted(Comparator.comparing(JsonValues::write))
-              .toList();
-      grants = JsonEntries.with(grants, key, JsonEntries.list(items));
-    }
-    return JsonEntries.only(
-        grants, "Name", "Description", POLICIES, ROLES, "ServiceIdentities", "NodeIdentities");
+  private static List<Link> byName(List<Link> links, Function<Link, @Nullable String> name) {
+    return sorted(
+        links.stream()
+            .flatMap(each -> Stream.ofNullable(name.apply(each)))
+            .map(each -> new Link("", each)));
+  }
+
+  private static <T> List<T> sorted(Stream<T> records) {
+    return records.sorted(Comparator.comparing(Object::toString)).toList();
   }
 }

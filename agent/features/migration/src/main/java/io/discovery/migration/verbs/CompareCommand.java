@@ -1,17 +1,19 @@
 package io.discovery.migration.verbs;
 
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.discovery.api.json.Json;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
-import io.discovery.command.JsonValues;
+import io.discovery.command.Response;
 import io.discovery.command.TerminalText;
-import io.discovery.document.Value;
 import io.discovery.document.secret.Secret;
 import io.discovery.document.url.HttpUrl;
 import io.discovery.migration.ConsulClient;
 import io.discovery.migration.ConsulFailure;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -30,6 +32,10 @@ import picocli.CommandLine.Option;
 public final class CompareCommand extends ApiVerb {
   /** A difference must last this long; the mirror takes about a second to follow a change. */
   private static final Duration SETTLE = Duration.ofSeconds(3);
+
+  private record Self(@Nullable DnsSettings debugConfig) {}
+
+  private record DnsSettings(String dnsDomain, String dnsPort) {}
 
   @Mixin private ConsulAccess access;
 
@@ -70,20 +76,20 @@ public final class CompareCommand extends ApiVerb {
     Comparison.Api theirs =
         path -> {
           try {
-            return consul.get(path).json();
+            return consul.get(path, CompareCommand::requireJson);
           } catch (ConsulFailure e) {
             throw failed(e);
           }
         };
-    Comparison.Api ourApi = path -> ours.get(path).json();
+
     String option = "-consul-dns-addr";
     try (DnsProbe theirNames = probe(consulDns, consul.address(), theirs, option);
-        DnsProbe ourNames = probe(ourDns, ours.address(), ourApi, "-dns-addr")) {
-      String zone = domain != null ? domain : setting(theirs, "DNSDomain", "-domain");
+        DnsProbe ourNames = probe(ourDns, ours.address(), ours::get, "-dns-addr")) {
+      String zone = domain != null ? domain : settings(theirs, "-domain").dnsDomain();
       report(
           new Comparison(
               new Comparison.Side(theirs, theirNames),
-              new Comparison.Side(ourApi, ourNames),
+              new Comparison.Side(ours::get, ourNames),
               zone.replaceAll("^\\.|\\.$", "")));
     }
   }
@@ -120,7 +126,7 @@ public final class CompareCommand extends ApiVerb {
       }
       return new DnsProbe(ConsulAccess.url(given), option);
     }
-    String port = setting(api, "DNSPort", option);
+    String port = settings(api, option).dnsPort();
     if (!port.matches("[1-9][0-9]{0,4}")) {
       throw new ApiException(
           "The agent at %s serves no DNS; name one that does with %s."
@@ -133,13 +139,18 @@ public final class CompareCommand extends ApiVerb {
         option);
   }
 
-  private static String setting(Comparison.Api api, String key, String option) {
+  private static DnsSettings settings(Comparison.Api api, String option) {
     try {
-      Value config = JsonValues.member(api.get("/v1/agent/self"), "DebugConfig");
-      return config == null ? "" : JsonValues.text(config, key);
+      DnsSettings settings = api.get("/v1/agent/self").as(Self.class).debugConfig();
+      return settings == null ? new DnsSettings("", "") : settings;
     } catch (ApiException e) {
       throw new ApiException(e.getMessage() + " Give the DNS address with " + option + ".");
     }
+  }
+
+  private static Response requireJson(Response response) {
+    var _ = response.as(new TypeReference<Optional<Json.Raw>>() {});
+    return response;
   }
 
   private static ApiException failed(ConsulFailure e) {

@@ -4,9 +4,16 @@ import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Mirrored;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.JsonValues;
-import io.discovery.document.Value;
+import io.discovery.command.Response;
+import io.discovery.migration.ConsulJson;
+import io.discovery.migration.ConsulJson.CheckEntry;
+import io.discovery.migration.ConsulJson.InstanceEntry;
+import io.discovery.migration.ConsulJson.NodeEntry;
+import io.discovery.migration.ConsulJson.ServiceEntry;
+import io.discovery.migration.ConsulJson.WeightsEntry;
+import io.discovery.migration.verbs.ConsulState.Query;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,7 +39,7 @@ final class Comparison {
 
   /** Reads a path of the HTTP API. */
   interface Api {
-    Value get(String path);
+    Response get(String path);
   }
 
   /** Thrown by an {@link Api} that lists a name, but cannot be asked for it. */
@@ -80,21 +87,17 @@ final class Comparison {
     SortedMap<String, SortedSet<String>> services = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     SortedSet<String> nodes = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     for (Side side : List.of(consul, discovery)) {
-      JsonValues.members(side.api().get("/v1/catalog/services"))
+      ConsulJson.services(side.api().get("/v1/catalog/services"))
           .forEach(
-              (name, tags) ->
-                  services
-                      .computeIfAbsent(name, _ -> new TreeSet<>())
-                      .addAll(JsonValues.items(tags).stream().map(JsonValues::text).toList()));
-      Set<String> names =
-          JsonEntries.by("Node", JsonValues.items(side.api().get("/v1/catalog/nodes"))).keySet();
+              (name, tags) -> services.computeIfAbsent(name, _ -> new TreeSet<>()).addAll(tags));
+      List<NodeEntry> names = side.api().get("/v1/catalog/nodes").list(NodeEntry.class);
       if (names.isEmpty()) {
         // Two empty catalogs would be equal.
         throw new ApiException(
             "Cannot compare: %s shows no node; give a token that may read all nodes and services."
                 .formatted(side.equals(consul) ? "Consul" : "discovery"));
       }
-      nodes.addAll(names);
+      names.forEach(each -> nodes.add(each.node()));
     }
     services.remove(SERVERS);
     List<Question> questions = new ArrayList<>();
@@ -105,11 +108,10 @@ final class Comparison {
           tags.forEach(tag -> ask(questions, tag + "." + name + ".service", DnsProbe.Type.SRV));
         });
     nodes.forEach(name -> ask(questions, name + ".node", DnsProbe.Type.A, DnsProbe.Type.AAAA));
-    for (Value query : JsonValues.items(consul.api().get("/v1/query"))) {
-      Value plain = JsonEntries.only(query, "Template", "Session");
+    for (Query query : consul.api().get("/v1/query").list(Query.class)) {
       // A template has no name of its own to ask for, and a query of a session is not imported.
-      if (JsonValues.members(plain).isEmpty()) {
-        ask(questions, JsonValues.text(query, "Name") + ".query", DnsProbe.Type.SRV);
+      if (query.session().isEmpty() && Normalized.of(query.template()) == null) {
+        ask(questions, query.name() + ".query", DnsProbe.Type.SRV);
       }
     }
     return questions;
@@ -171,41 +173,33 @@ final class Comparison {
   /** What clients use of each instance, by node and id. */
   private static SortedMap<String, Map<String, String>> instances(Side side, String name) {
     SortedMap<String, Map<String, String>> instances = new TreeMap<>();
-    for (Value entry :
-        JsonValues.items(side.api().get("/v1/health/service/" + ApiClient.encode(name)))) {
-      Value node = JsonValues.members(entry).getOrDefault("Node", JsonEntries.EMPTY);
-      Value service = JsonValues.members(entry).getOrDefault("Service", JsonEntries.EMPTY);
-      if (!JsonValues.text(service, "Kind").isEmpty()) {
+    for (InstanceEntry entry :
+        side.api().get("/v1/health/service/" + ApiClient.encode(name)).list(InstanceEntry.class)) {
+      ServiceEntry service = entry.service();
+      if (!service.kind().isEmpty()) {
         // Proxies and gateways of the service mesh have no health list here.
         continue;
       }
-      CheckStatus status = CheckStatus.PASSING;
-      for (Value check : JsonValues.items(JsonValues.member(entry, "Checks"))) {
-        String text = JsonValues.text(check, "Status");
-        status = status.worst(CheckStatus.ofWireName(text).orElse(CheckStatus.CRITICAL));
-      }
-      Value meta = JsonValues.members(service).getOrDefault("Meta", JsonEntries.EMPTY);
-      if (JsonValues.text(meta, Mirrored.SOURCE).equals("consul")) {
-        meta = JsonEntries.with(meta, Mirrored.SOURCE, null);
-      }
-      String address = JsonValues.text(service, "Address");
+      CheckStatus status =
+          entry.checks().stream()
+              .map(CheckEntry::health)
+              .reduce(CheckStatus.PASSING, CheckStatus::worst);
+      Map<String, String> meta = new HashMap<>(service.meta());
+      meta.remove(Mirrored.SOURCE, "consul");
+      String address = service.address();
+      WeightsEntry weights = service.weights();
       Map<String, String> fields = new TreeMap<>();
       fields.put("the status", status.wireName());
-      fields.put("the address", address.isEmpty() ? JsonValues.text(node, "Address") : address);
-      fields.put("the port", JsonValues.text(service, "Port"));
+      fields.put("the address", address.isEmpty() ? entry.node().address() : address);
+      fields.put("the port", Long.toString(service.port()));
+      fields.put("the list of tags", new TreeSet<>(service.tags()).toString());
+      fields.put("the meta", new TreeMap<>(meta).toString());
       fields.put(
-          "the list of tags",
-          JsonValues.items(JsonValues.member(service, "Tags")).stream()
-              .map(JsonValues::text)
-              .distinct()
-              .sorted()
-              .toList()
-              .toString());
-      fields.put("the meta", "{" + JsonValues.pairs(meta, ", ") + "}");
-      fields.put(
-          "the weight", "{" + JsonValues.pairs(JsonValues.member(service, "Weights"), ", ") + "}");
-      String on = JsonValues.text(node, "Node").toLowerCase(Locale.ROOT);
-      instances.put(JsonValues.text(service, "ID") + " on " + on, fields);
+          "the weight",
+          weights == null
+              ? "{}"
+              : "{Passing=%s, Warning=%s}".formatted(weights.passing(), weights.warning()));
+      instances.put(service.id() + " on " + entry.node().node().toLowerCase(Locale.ROOT), fields);
     }
     return instances;
   }

@@ -1,11 +1,19 @@
 package io.discovery.migration.verbs;
 
+import io.discovery.api.json.Json;
+import io.discovery.api.model.AclJson.Link;
 import io.discovery.command.ApiException;
-import io.discovery.command.JsonValues;
-import io.discovery.document.Position;
-import io.discovery.document.Value;
 import io.discovery.gossip.wire.MalformedMessage;
 import io.discovery.gossip.wire.MessagePackValues;
+import io.discovery.migration.ConsulJson.CheckEntry;
+import io.discovery.migration.ConsulJson.NodeEntry;
+import io.discovery.migration.ConsulJson.ServiceEntry;
+import io.discovery.migration.verbs.ConsulState.Grantee;
+import io.discovery.migration.verbs.ConsulState.Intention;
+import io.discovery.migration.verbs.ConsulState.Key;
+import io.discovery.migration.verbs.ConsulState.Policy;
+import io.discovery.migration.verbs.ConsulState.Query;
+import io.discovery.migration.verbs.ConsulState.Session;
 import io.discovery.os.FileFailure;
 import io.discovery.snapshots.archive.ArchiveCorruption;
 import io.discovery.snapshots.archive.ArchiveOrigin;
@@ -13,16 +21,17 @@ import io.discovery.snapshots.archive.ArchiveReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +58,16 @@ final class ConsulSnapshot {
   /** Go counts the seconds of a time from the year 1. */
   private static final long GO_EPOCH = Instant.parse("0001-01-01T00:00:00Z").getEpochSecond();
 
+  /** There is one record for a node, and one for each of its services and checks. */
+  private record Registration(
+      String id,
+      String node,
+      String address,
+      Map<String, String> taggedAddresses,
+      Map<String, String> nodeMeta,
+      @Nullable ServiceEntry service,
+      @Nullable CheckEntry check) {}
+
   private final ConsulState state = new ConsulState();
 
   private ConsulSnapshot() {}
@@ -69,7 +88,7 @@ final class ConsulSnapshot {
       throw new ApiException(file + ": " + e.getMessage());
     } catch (IOException e) {
       throw new ApiException("Cannot read the snapshot: " + FileFailure.why(e));
-    } catch (MalformedMessage e) {
+    } catch (MalformedMessage | IllegalArgumentException e) {
       throw new ApiException(
           "The state in %s cannot be read: %s. Restore it in Consul, and import with -from."
               .formatted(file, e.getMessage()));
@@ -81,20 +100,19 @@ final class ConsulSnapshot {
     while (in.hasNext()) {
       int type = in.nextByte();
       Object record = in.next();
-      Value value = json("", record);
       switch (type) {
-        case REGISTRATION -> registration(value);
-        case KEY -> state.keys.add(key(record, value));
-        case SESSION -> state.sessions.add(value);
-        case QUERY -> state.queries.add(value);
-        case TOKEN -> state.tokens.add(value);
-        case POLICY -> state.policies.add(value);
-        case ROLE -> state.roles.add(value);
-        case LEGACY_TOKEN -> state.unsupported(AclImport.LEGACY, JsonValues.text(value, "Name"));
-        case INTENTION -> state.unsupported(ConsulState.INTENTIONS, intention(value));
+        case REGISTRATION -> registration(as(record, Registration.class));
+        case KEY -> state.keys.add(as(record, Key.class));
+        case SESSION -> state.sessions.add(as(record, Session.class));
+        case QUERY -> state.queries.add(as(record, Query.class));
+        case TOKEN -> state.tokens.add(as(record, Grantee.class));
+        case POLICY -> state.policies.add(as(record, Policy.class));
+        case ROLE -> state.roles.add(as(record, Grantee.class));
+        case LEGACY_TOKEN -> state.unsupported(AclImport.LEGACY, as(record, Link.class).name());
+        case INTENTION -> state.unsupported(as(record, Intention.class));
         case CONFIG_ENTRY -> state.unsupported(ConsulState.CONFIG_ENTRIES, "");
         case AUTH_METHOD ->
-            state.unsupported(ConsulState.AUTH_METHODS, JsonValues.text(value, "Name"));
+            state.unsupported(ConsulState.AUTH_METHODS, as(record, Link.class).name());
         default -> {
           if (type > LAST_KNOWN) {
             state.unsupported("records that Consul 1.8 does not have", "type " + type);
@@ -105,58 +123,41 @@ final class ConsulSnapshot {
     return state;
   }
 
-  static String intention(Value of) {
-    return JsonValues.text(of, "SourceName") + " to " + JsonValues.text(of, "DestinationName");
-  }
-
-  /** There is one record for a node, and one for each of its services and checks. */
-  private void registration(Value of) {
+  private void registration(Registration of) {
+    NodeEntry node =
+        new NodeEntry(of.id(), of.node(), of.address(), of.taggedAddresses(), of.nodeMeta());
     ConsulState.Machine machine =
-        state.nodes.computeIfAbsent(
-            JsonValues.text(of, "Node"),
-            _ ->
-                new ConsulState.Machine(
-                    JsonEntries.with(of, "Meta", JsonValues.member(of, "NodeMeta"))));
-    if (JsonValues.member(of, "Service") instanceof Value.Obj service) {
-      machine.services().add(service);
-    }
-    if (JsonValues.member(of, "Check") instanceof Value.Obj check) {
-      machine.checks().add(check);
-    }
+        state.nodes.computeIfAbsent(of.node(), _ -> new ConsulState.Machine(node));
+    Optional.ofNullable(of.service()).ifPresent(machine.services()::add);
+    Optional.ofNullable(of.check()).ifPresent(machine.checks()::add);
   }
 
-  private static Value key(@Nullable Object record, Value value) {
-    byte[] bytes =
-        record instanceof Map<?, ?> map && map.get("Value") instanceof byte[] raw
-            ? raw
-            : new byte[0];
-    return JsonEntries.with(
-        value, "Value", JsonEntries.text(Base64.getEncoder().encodeToString(bytes)));
+  private static <T> T as(@Nullable Object record, Class<T> type) {
+    return Json.read(Json.write(json(record)), type);
   }
 
-  private static Value json(String name, @Nullable Object value) {
-    Position at = Position.START;
+  /** The value as the API has it. MessagePack does not tell texts from bytes. */
+  private static @Nullable Object json(@Nullable Object value) {
     return switch (value) {
-      case null -> new Value.Null(at);
-      case Boolean flag -> new Value.Bool(at, flag);
-      case Long flags when name.equals("Flags") -> new Value.Num(at, Long.toUnsignedString(flags));
-      case Number number -> new Value.Num(at, number.toString());
-      case byte[] raw -> JsonEntries.text(new String(raw, StandardCharsets.UTF_8));
-      case List<?> list -> new Value.Arr(at, list.stream().map(each -> json("", each)).toList());
+      case byte[] raw -> new String(raw, StandardCharsets.UTF_8);
+      case Float number -> number.doubleValue();
+      case List<?> list -> list.stream().map(ConsulSnapshot::json).toList();
       case Map<?, ?> map -> {
-        LinkedHashMap<String, Value.Member> members = new LinkedHashMap<>();
-        map.forEach(
-            (key, each) -> {
-              boolean time = key.equals("ExpirationTime") && map.containsKey("AccessorID");
-              Value member =
-                  time && each instanceof byte[] raw
-                      ? JsonEntries.text(time(raw))
-                      : json(key.toString(), each);
-              members.put(key.toString(), new Value.Member(at, member));
-            });
-        yield new Value.Obj(at, members);
+        Map<String, @Nullable Object> members = new LinkedHashMap<>();
+        map.forEach((key, each) -> members.put(key.toString(), member(map, key.toString(), each)));
+        yield members;
       }
-      default -> throw new IllegalArgumentException("no value of MessagePack: " + value.getClass());
+      case null, default -> value;
+    };
+  }
+
+  private static @Nullable Object member(Map<?, ?> of, String name, @Nullable Object value) {
+    return switch (value) {
+      case byte[] raw when name.equals("Value") && of.get("Flags") instanceof Long -> raw;
+      case byte[] raw when name.equals("ExpirationTime") && of.containsKey("AccessorID") ->
+          time(raw);
+      case Long flags when name.equals("Flags") -> new BigInteger(Long.toUnsignedString(flags));
+      case null, default -> json(value);
     };
   }
 

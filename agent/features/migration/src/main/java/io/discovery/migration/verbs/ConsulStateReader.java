@@ -1,14 +1,25 @@
 package io.discovery.migration.verbs;
 
+import io.discovery.api.model.AclJson.Link;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
-import io.discovery.command.JsonValues;
-import io.discovery.document.Value;
+import io.discovery.command.Response;
 import io.discovery.migration.ConsulClient;
 import io.discovery.migration.ConsulFailure;
+import io.discovery.migration.ConsulJson;
+import io.discovery.migration.ConsulJson.CheckEntry;
+import io.discovery.migration.ConsulJson.NodeEntry;
+import io.discovery.migration.ConsulJson.NodeServices;
+import io.discovery.migration.verbs.ConsulState.Grantee;
+import io.discovery.migration.verbs.ConsulState.Intention;
+import io.discovery.migration.verbs.ConsulState.Key;
+import io.discovery.migration.verbs.ConsulState.Policy;
+import io.discovery.migration.verbs.ConsulState.Query;
+import io.discovery.migration.verbs.ConsulState.Session;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Reads the state of a running Consul cluster. */
 final class ConsulStateReader {
@@ -46,27 +57,25 @@ final class ConsulStateReader {
     consul.requireConsul();
     acls = aclsOfToken(parts);
     if (parts.contains(ConsulState.Part.KEYS)) {
-      state.keys.addAll(optional("/v1/kv/?recurse", 404));
+      state.keys.addAll(optional("/v1/kv/?recurse", Key.class, 404));
       checkComplete("key", state.keys);
-      state.sessions.addAll(list("/v1/session/list"));
+      state.sessions.addAll(list("/v1/session/list", Session.class));
     }
     if (parts.contains(ConsulState.Part.NODES)) {
       nodes();
     }
     if (parts.contains(ConsulState.Part.QUERIES)) {
-      state.queries.addAll(list("/v1/query"));
+      state.queries.addAll(list("/v1/query", Query.class));
       checkComplete("query", state.queries);
     }
     if (parts.contains(ConsulState.Part.ACLS) && acls == Acls.READABLE) {
       acls();
     }
     // Without the service mesh, or in an old version, Consul refuses these.
-    for (Value each : optional("/v1/connect/intentions", 403, 404, 500)) {
-      state.unsupported(ConsulState.INTENTIONS, ConsulSnapshot.intention(each));
-    }
+    optional("/v1/connect/intentions", Intention.class, 403, 404, 500).forEach(state::unsupported);
     for (String kind : CONFIG_KINDS) {
-      for (Value each : optional("/v1/config/" + kind, 400, 403, 404, 500)) {
-        state.unsupported(ConsulState.CONFIG_ENTRIES, kind + "/" + JsonValues.text(each, "Name"));
+      for (Link each : optional("/v1/config/" + kind, Link.class, 400, 403, 404, 500)) {
+        state.unsupported(ConsulState.CONFIG_ENTRIES, kind + "/" + each.name());
       }
     }
     return state;
@@ -95,7 +104,7 @@ final class ConsulStateReader {
 
   private Acls aclsOfToken(Set<ConsulState.Part> parts) throws ConsulFailure {
     try {
-      list("/v1/acl/policies");
+      list("/v1/acl/policies", Link.class);
       return Acls.READABLE;
     } catch (ConsulFailure e) {
       if (e.status() == 403 && parts.contains(ConsulState.Part.ACLS)) {
@@ -112,13 +121,13 @@ final class ConsulStateReader {
   }
 
   private void nodes() throws ConsulFailure {
-    for (Value node : list("/v1/catalog/nodes")) {
-      state.nodes.put(JsonValues.text(node, "Node"), new ConsulState.Machine(node));
+    for (NodeEntry node : list("/v1/catalog/nodes", NodeEntry.class)) {
+      state.nodes.put(node.node(), new ConsulState.Machine(node));
     }
     checkComplete("node", state.nodes.values());
-    checkComplete("service", JsonValues.members(get("/v1/catalog/services")).values());
-    for (Value check : list("/v1/health/state/any")) {
-      ConsulState.Machine machine = state.nodes.get(JsonValues.text(check, "Node"));
+    checkComplete("service", get("/v1/catalog/services", ConsulJson::services).values());
+    for (CheckEntry check : list("/v1/health/state/any", CheckEntry.class)) {
+      ConsulState.Machine machine = state.nodes.get(check.node());
       if (machine != null) {
         machine.checks().add(check);
       }
@@ -133,24 +142,24 @@ final class ConsulStateReader {
 
   private void services(ConsulState.Machine machine) throws ConsulFailure {
     try {
-      Value entry = get("/v1/catalog/node/" + id(machine.node(), "Node"));
-      machine.services().addAll(JsonValues.members(JsonValues.member(entry, "Services")).values());
+      get("/v1/catalog/node/" + ApiClient.encode(machine.node().node()), NodeServices::of)
+          .ifPresent(entry -> machine.services().addAll(entry.services().values()));
     } catch (ConsulFailure e) {
       if (!e.isOfName()) {
         throw e;
       }
-      state.unreadableNodes.add(JsonValues.text(machine.node(), "Node"));
+      state.unreadableNodes.add(machine.node().node());
     }
   }
 
   private void acls() throws ConsulFailure {
-    for (Value each : list("/v1/acl/policies")) {
-      state.policies.add(consul.get("/v1/acl/policy/" + id(each, "ID")).json());
+    for (Link each : list("/v1/acl/policies", Link.class)) {
+      state.policies.add(one("/v1/acl/policy/", each.id(), Policy.class));
     }
-    state.roles.addAll(optional("/v1/acl/roles", 404));
-    for (Value each : list("/v1/acl/tokens")) {
+    state.roles.addAll(optional("/v1/acl/roles", Grantee.class, 404));
+    for (Grantee each : list("/v1/acl/tokens", Grantee.class)) {
       try {
-        state.tokens.add(consul.get("/v1/acl/token/" + id(each, "AccessorID")).json());
+        state.tokens.add(one("/v1/acl/token/", each.accessorId(), Grantee.class));
       } catch (ConsulFailure e) {
         // That is Consul's status for a token that has expired since the list was read.
         if (e.status() != 403) {
@@ -158,30 +167,34 @@ final class ConsulStateReader {
         }
       }
     }
-    for (Value each : optional("/v1/acl/auth-methods", 404)) {
-      state.unsupported(ConsulState.AUTH_METHODS, JsonValues.text(each, "Name"));
+    for (Link each : optional("/v1/acl/auth-methods", Link.class, 404)) {
+      state.unsupported(ConsulState.AUTH_METHODS, each.name());
     }
   }
 
-  private static String id(Value of, String key) {
-    return ApiClient.encode(JsonValues.text(of, key));
+  private <T> T one(String path, String id, Class<T> type) throws ConsulFailure {
+    return consul.get(path + ApiClient.encode(id), response -> response.as(type));
   }
 
-  private List<Value> list(String path) throws ConsulFailure {
-    return JsonValues.items(get(path));
+  private <T> List<T> list(String path, Class<T> element) throws ConsulFailure {
+    return get(path, response -> response.list(element));
   }
 
-  private Value get(String path) throws ConsulFailure {
+  private <T> T get(String path, Function<Response, T> reader) throws ConsulFailure {
     filtered = false;
-    ConsulClient.Answer answer = consul.get(path);
-    filtered = answer.filtered();
-    return answer.json();
+    return consul.get(
+        path,
+        response -> {
+          filtered = response.filtered();
+          return reader.apply(response);
+        });
   }
 
   /** A list that is empty if Consul answers with one of these statuses. */
-  private List<Value> optional(String path, Integer... statuses) throws ConsulFailure {
+  private <T> List<T> optional(String path, Class<T> element, Integer... statuses)
+      throws ConsulFailure {
     try {
-      return list(path);
+      return list(path, element);
     } catch (ConsulFailure e) {
       if (List.of(statuses).contains(e.status())) {
         return List.of();

@@ -1,12 +1,10 @@
 package io.discovery.migration.verbs;
 
+import io.discovery.api.json.Json;
 import io.discovery.command.ApiClient;
-import io.discovery.command.JsonValues;
 import io.discovery.command.Response;
 import io.discovery.command.TerminalText;
-import io.discovery.document.Value;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -28,9 +26,9 @@ final class ImportRun {
     EQUAL,
     REFUSED;
 
-    /** Compares two results of {@link JsonEntries#only}; ours is null if there is none. */
-    static Outcome of(Value theirs, @Nullable Value ours) {
-      return ours == null ? NEW : JsonEntries.isSame(theirs, ours) ? EQUAL : CHANGED;
+    /** Compares the content of two entries; ours is null if there is none. */
+    static <T> Outcome of(T theirs, @Nullable T ours) {
+      return ours == null ? NEW : theirs.equals(ours) ? EQUAL : CHANGED;
     }
   }
 
@@ -68,13 +66,16 @@ final class ImportRun {
         : "status " + answer.status() + " (" + answer.text().strip() + ")";
   }
 
-  String put(String path, Value body) {
-    return put(path, JsonValues.write(body).getBytes(StandardCharsets.UTF_8));
+  /** The entries of a list by one of their members. */
+  static <T> Map<String, T> by(Function<T, String> key, List<T> entries) {
+    Map<String, T> found = new LinkedHashMap<>();
+    entries.forEach(each -> found.put(key.apply(each), each));
+    return found;
   }
 
   /** Writes an entry unless it is equal, and counts it. Returns whether it is there now. */
-  boolean write(String kind, String name, Outcome outcome, String path, Value body) {
-    return count(kind, name, outcome, outcome == Outcome.EQUAL ? "" : put(path, body));
+  boolean write(String kind, String name, Outcome outcome, String path, Object body) {
+    return count(kind, name, outcome, outcome == Outcome.EQUAL ? "" : put(path, Json.write(body)));
   }
 
   /**

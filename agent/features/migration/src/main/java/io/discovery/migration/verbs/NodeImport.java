@@ -1,16 +1,19 @@
 package io.discovery.migration.verbs;
 
+import io.discovery.api.json.Json;
 import io.discovery.catalog.Check;
 import io.discovery.catalog.Mirrored;
 import io.discovery.command.ApiClient;
-import io.discovery.command.JsonValues;
-import io.discovery.document.Durations;
-import io.discovery.document.Position;
-import io.discovery.document.Value;
 import io.discovery.localstate.CheckOutput;
+import io.discovery.migration.ConsulJson.CheckEntry;
+import io.discovery.migration.ConsulJson.NodeEntry;
+import io.discovery.migration.ConsulJson.NodeServices;
+import io.discovery.migration.ConsulJson.ServiceEntry;
 import io.discovery.migration.verbs.ImportRun.Outcome;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Imports the nodes that have no agent, with their services and checks. A node that is mirrored is
@@ -27,9 +30,8 @@ final class NodeImport {
     this.run = run;
   }
 
-  static boolean hasAgent(List<Value> checks) {
-    return checks.stream()
-        .anyMatch(each -> JsonValues.text(each, "CheckID").equals(Check.SERF_HEALTH));
+  static boolean hasAgent(List<CheckEntry> checks) {
+    return checks.stream().anyMatch(each -> each.checkId().equals(Check.SERF_HEALTH));
   }
 
   void copy(ConsulState state) {
@@ -53,49 +55,55 @@ final class NodeImport {
         "nodes with a Consul agent: their own agents register them, and until then consul_mirror"
             + " answers their services",
         name);
-    for (Value check : machine.checks()) {
-      String id = JsonValues.text(check, "CheckID");
+    for (CheckEntry check : machine.checks()) {
+      String id = check.checkId();
       if (id.equals("_node_maintenance") || id.startsWith("_service_maintenance:")) {
         run.omitted(
             "maintenances: they end with Consul's agent; repeat them with `discovery maint`",
-            (name + " " + JsonValues.text(check, "ServiceID")).strip());
+            (name + " " + check.serviceId()).strip());
       }
     }
   }
 
   private void copy(String name, ConsulState.Machine theirs) {
-    Value entry = run.ours.get("/v1/catalog/node/" + ApiClient.encode(name)).json();
-    List<Value> checks =
-        JsonValues.items(run.ours.get("/v1/health/node/" + ApiClient.encode(name)).json());
+    NodeServices found =
+        NodeServices.of(run.ours.get("/v1/catalog/node/" + ApiClient.encode(name))).orElse(null);
+    List<CheckEntry> checks =
+        run.ours.get("/v1/health/node/" + ApiClient.encode(name)).list(CheckEntry.class);
     if (hasAgent(checks)) {
       run.omitted("nodes that have an agent of discovery: define their services there", name);
       return;
     }
-    Value node = node(theirs.node());
-    Value found = JsonValues.member(entry, "Node");
-    Map<String, Value> ourChecks = JsonEntries.by("CheckID", checks);
-    Value registration =
-        JsonEntries.with(
-            JsonEntries.with(node, "Meta", null), "NodeMeta", JsonValues.member(node, "Meta"));
+    Map<String, CheckEntry> ourChecks = ImportRun.by(CheckEntry::checkId, checks);
+    Map<String, Object> node = registration(theirs.node());
     Part whole =
-        new Part("", registration, Outcome.of(node, found == null ? null : node(found)), theirs);
+        new Part(
+            "", node, Outcome.of(node, found == null ? null : registration(found.node())), theirs);
     // A new node comes first, with the checks that apply to its services. A mirrored one comes
     // last: once it has no marker, the mirror removes the services that still have one.
     if (found == null && !write(NODES, name, whole, ourChecks)) {
       return;
     }
-    Map<String, Value> ourServices = JsonValues.members(JsonValues.member(entry, "Services"));
-    Value on = JsonEntries.only(node, "Node", "Address");
-    on = JsonEntries.with(on, "SkipNodeUpdate", new Value.Bool(Position.START, true));
-    for (Value each : theirs.services()) {
-      String id = JsonValues.text(each, "ID");
-      if (JsonValues.text(each, "Kind").isEmpty()) {
-        Value ours = ourServices.get(id);
-        Outcome outcome = Outcome.of(service(each), ours == null ? null : service(ours));
-        Part part = new Part(id, JsonEntries.with(on, "Service", service(each)), outcome, theirs);
-        write(SERVICES, name + "/" + id, part, ourChecks);
+    for (ServiceEntry each : theirs.services()) {
+      if (each.kind().isEmpty()) {
+        Outcome outcome = Outcome.of(each, found == null ? null : found.services().get(each.id()));
+        Map<String, Object> service =
+            Map.of(
+                "Node",
+                name,
+                "Address",
+                theirs.node().address(),
+                "SkipNodeUpdate",
+                true,
+                "Service",
+                each);
+        write(
+            SERVICES,
+            name + "/" + each.id(),
+            new Part(each.id(), service, outcome, theirs),
+            ourChecks);
       } else {
-        run.omitted("proxies and gateways: there is no service mesh", name + "/" + id);
+        run.omitted("proxies and gateways: there is no service mesh", name + "/" + each.id());
       }
     }
     if (found != null) {
@@ -110,78 +118,63 @@ final class NodeImport {
    * @param outcome without regard to its checks
    */
   private record Part(
-      String serviceId, Value registration, Outcome outcome, ConsulState.Machine machine) {}
+      String serviceId,
+      Map<String, Object> registration,
+      Outcome outcome,
+      ConsulState.Machine machine) {}
 
-  private boolean write(String kind, String name, Part part, Map<String, Value> ourChecks) {
-    List<Value> checks =
+  private boolean write(String kind, String name, Part part, Map<String, CheckEntry> ourChecks) {
+    List<CheckEntry> checks =
         part.machine().checks().stream()
-            .filter(each -> JsonValues.text(each, "ServiceID").equals(part.serviceId()))
-            .map(NodeImport::check)
+            .filter(each -> each.serviceId().equals(part.serviceId()))
+            .map(NodeImport::stored)
             .toList();
     String marker = Mirrored.markerId(part.serviceId());
     boolean differs = ourChecks.containsKey(marker);
     if (differs) {
-      Value node = JsonEntries.only(part.registration(), "Node");
-      String refusal =
-          run.put(
-              "/v1/catalog/deregister",
-              JsonEntries.with(node, "CheckID", JsonEntries.text(marker)));
+      Map<String, String> request = Map.of("Node", part.machine().node().node(), "CheckID", marker);
+      String refusal = run.put("/v1/catalog/deregister", Json.write(request));
       if (!refusal.isEmpty()) {
         return run.count(kind, name, Outcome.CHANGED, refusal);
       }
     }
-    for (Value each : checks) {
-      Value ours = ourChecks.get(JsonValues.text(each, "CheckID"));
-      differs |= ours == null || !JsonEntries.isSame(each, check(ours));
+    for (CheckEntry each : checks) {
+      CheckEntry ours = ourChecks.get(each.checkId());
+      differs |= ours == null || !each.equals(stored(ours));
     }
     Outcome outcome = differs && part.outcome() == Outcome.EQUAL ? Outcome.CHANGED : part.outcome();
-    Value body = JsonEntries.with(part.registration(), "Checks", JsonEntries.list(checks));
+    Map<String, Object> body = new HashMap<>(part.registration());
+    body.put("Checks", checks);
     return run.write(kind, name, outcome, REGISTER, body);
   }
 
-  private static Value node(Value of) {
-    return JsonEntries.only(of, "ID", "Node", "Address", "TaggedAddresses", "Meta");
-  }
-
-  private static Value service(Value of) {
-    return JsonEntries.only(
-        of,
+  private static Map<String, Object> registration(NodeEntry of) {
+    Map<String, String> addresses = new TreeMap<>(of.taggedAddresses());
+    addresses.values().removeIf(String::isEmpty);
+    return Map.of(
         "ID",
-        "Service",
-        "Tags",
+        of.id(),
+        "Node",
+        of.node(),
         "Address",
-        "Port",
+        of.address(),
         "TaggedAddresses",
-        "Meta",
-        "Weights",
-        "EnableTagOverride");
+        addresses,
+        "NodeMeta",
+        of.meta());
   }
 
   /** The check as our catalog stores it. */
-  private static Value check(Value of) {
-    String name = JsonValues.text(of, "Name").isEmpty() ? "CheckID" : "Name";
-    Value check = JsonEntries.with(of, "Name", JsonValues.member(of, name));
-    check =
-        JsonEntries.with(
-            check, "Output", JsonEntries.text(CheckOutput.head(JsonValues.text(of, "Output"))));
-    if (JsonValues.member(of, "Definition") instanceof Value.Obj given) {
-      Value definition = given;
-      for (String key : List.of("Interval", "Timeout", "DeregisterCriticalServiceAfter")) {
-        // The API writes a duration as text, a snapshot in nanoseconds.
-        if (JsonValues.member(given, key) instanceof Value.Text text) {
-          definition = JsonEntries.with(definition, key, nanoseconds(text));
-        }
-      }
-      check = JsonEntries.with(check, "Definition", definition);
-    }
-    return JsonEntries.only(
-        check, "CheckID", "Name", "Status", "Notes", "Output", "ServiceID", "Type", "Definition");
-  }
-
-  /** What is no duration stays, so that the agent refuses it with the reason. */
-  private static Value nanoseconds(Value.Text text) {
-    return Durations.parse(text.text())
-        .<Value>map(time -> new Value.Num(text.at(), Long.toString(time.toNanos())))
-        .orElse(text);
+  private static CheckEntry stored(CheckEntry of) {
+    return new CheckEntry(
+        "",
+        of.checkId(),
+        of.name().isEmpty() ? of.checkId() : of.name(),
+        of.status(),
+        of.notes(),
+        CheckOutput.head(of.output()),
+        of.serviceId(),
+        of.type(),
+        Normalized.of(of.definition(), "Interval", "Timeout", "DeregisterCriticalServiceAfter"));
   }
 }

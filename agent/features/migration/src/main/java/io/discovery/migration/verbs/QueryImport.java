@@ -1,15 +1,24 @@
 package io.discovery.migration.verbs;
 
+import io.discovery.api.json.Json;
+import io.discovery.api.json.Json.OmitEmpty;
 import io.discovery.command.ApiClient;
-import io.discovery.command.JsonValues;
-import io.discovery.document.Value;
+import io.discovery.migration.verbs.ConsulState.Query;
 import io.discovery.migration.verbs.ImportRun.Outcome;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Imports prepared queries with their ids, which clients and DNS names may contain. */
 final class QueryImport {
   private static final String KIND = "queries";
   private static final String HIDDEN = "<hidden>";
+
+  private record Content(
+      String name,
+      String token,
+      @OmitEmpty Json.@Nullable Raw service,
+      @OmitEmpty Json.@Nullable Raw dns,
+      @OmitEmpty Json.@Nullable Raw template) {}
 
   private final ImportRun run;
 
@@ -22,32 +31,36 @@ final class QueryImport {
     if (state.queries.isEmpty()) {
       return;
     }
-    Map<String, Value> existing =
-        JsonEntries.by("ID", JsonValues.items(run.ours.get("/v1/query").json()));
-    for (Value each : state.queries) {
-      String id = JsonValues.text(each, "ID");
-      String name = JsonValues.text(each, "Name").isEmpty() ? id : JsonValues.text(each, "Name");
-      Value ours = existing.get(id);
+    Map<String, Query> existing =
+        ImportRun.by(Query::id, run.ours.get("/v1/query").list(Query.class));
+    for (Query each : state.queries) {
+      String id = each.id();
+      String name = each.name().isEmpty() ? id : each.name();
+      Query ours = existing.get(id);
       Outcome outcome = Outcome.of(compared(each), ours == null ? null : compared(ours));
-      if (!JsonValues.text(each, "Session").isEmpty()) {
+      if (!each.session().isEmpty()) {
         run.omitted("prepared queries that end with their session", name);
-      } else if (outcome != Outcome.EQUAL && JsonValues.text(each, "Token").equals(HIDDEN)) {
+      } else if (outcome != Outcome.EQUAL && each.token().equals(HIDDEN)) {
         String why = "Consul hides its token; give a management token with -consul-token-file";
         run.count(KIND, name, outcome, why);
       } else {
         String path = "/v1/query/" + ApiClient.encode(id) + "?create";
-        run.write(KIND, name, outcome, path, content(each));
+        run.write(KIND, name, outcome, path, content(each, each.token()));
       }
     }
   }
 
-  private static Value content(Value of) {
-    return JsonEntries.only(of, "Name", "Token", "Service", "DNS", "Template");
+  private static Content content(Query of, String token) {
+    return new Content(
+        of.name(),
+        token,
+        Normalized.of(of.service()),
+        Normalized.of(of.dns()),
+        Normalized.of(of.template()));
   }
 
   /** Only a hash of a query's token is stored here, so only its presence can be compared. */
-  private static Value compared(Value of) {
-    boolean hasToken = !JsonValues.text(of, "Token").isEmpty();
-    return content(JsonEntries.with(of, "Token", JsonEntries.text(hasToken ? HIDDEN : "")));
+  private static Content compared(Query of) {
+    return content(of, of.token().isEmpty() ? "" : HIDDEN);
   }
 }

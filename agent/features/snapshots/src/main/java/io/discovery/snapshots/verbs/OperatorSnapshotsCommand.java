@@ -2,10 +2,9 @@ package io.discovery.snapshots.verbs;
 
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
-import io.discovery.command.JsonValues;
-import io.discovery.document.Value;
+import io.discovery.snapshots.ServerSnapshotsJson;
+import io.discovery.snapshots.ServerSnapshotsJson.Stored;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
 /** {@code operator snapshots}: state of the automatic backups. */
@@ -19,37 +18,26 @@ public final class OperatorSnapshotsCommand extends ApiVerb {
 
   @Override
   protected void run() {
-    List<Value> servers = JsonValues.items(client().get("/v1/snapshot/list").json());
+    List<ServerSnapshotsJson> servers =
+        client().get("/v1/snapshot/list").list(ServerSnapshotsJson.class);
     Columns table = new Columns("Server", "Last", "Size", "Kept", "Next", "Directory");
-    boolean overdue = false;
-    for (Value server : servers) {
-      List<Value> kept = JsonValues.items(JsonValues.member(server, "Snapshots"));
-      Value last = last(kept);
-      boolean late = JsonValues.text(server, "Overdue").equals("true");
-      overdue |= late;
+    for (ServerSnapshotsJson each : servers) {
+      Stored last = each.snapshots().stream().filter(Stored::verified).findFirst().orElse(null);
+      boolean overdue = each.overdue().orElse(false);
+      failIf(overdue);
       table.row(
-          JsonValues.text(server, "Server"),
-          last == null ? "none" : JsonValues.text(last, "Time"),
-          last == null ? "" : JsonValues.text(last, "Size"),
-          Integer.toString(kept.size()),
-          late ? "overdue" : JsonValues.text(server, "Due"),
-          JsonValues.text(server, "Directory"));
+          each.server(),
+          last == null ? "none" : last.time(),
+          last == null ? "" : last.size(),
+          each.snapshots().size(),
+          overdue ? "overdue" : each.due(),
+          each.directory());
     }
     table.print(out());
-    for (Value server : servers) {
-      String problem = JsonValues.text(server, "Trouble");
-      if (!problem.isEmpty()) {
-        show(JsonValues.text(server, "Server") + ": " + problem);
+    for (ServerSnapshotsJson each : servers) {
+      if (!each.trouble().isEmpty()) {
+        show(each.server() + ": " + each.trouble());
       }
     }
-    failIf(overdue);
-  }
-
-  /** Returns the newest complete snapshot. */
-  private static @Nullable Value last(List<Value> kept) {
-    return kept.stream()
-        .filter(each -> JsonValues.text(each, "Verified").equals("true"))
-        .findFirst()
-        .orElse(null);
   }
 }

@@ -1,8 +1,8 @@
 package io.discovery.snapshots.verbs;
 
+import io.discovery.api.json.Json;
 import io.discovery.command.ApiException;
 import io.discovery.command.FormatOption;
-import io.discovery.command.JsonValues;
 import io.discovery.command.Verb;
 import io.discovery.os.FileFailure;
 import io.discovery.snapshots.archive.Archive;
@@ -12,10 +12,12 @@ import io.discovery.snapshots.archive.ArchiveOrigin;
 import io.discovery.snapshots.archive.ArchiveReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -65,19 +67,10 @@ final class SnapshotInspectCommand extends Verb {
     }
   }
 
-  private static String json(ArchiveMeta meta) {
-    return JsonValues.text(
-        out -> {
-          out.writeStartObject();
-          out.writeObjectFieldStart("Meta");
-          out.writeStringField("ID", meta.id());
-          out.writeNumberField("Size", meta.size());
-          out.writeNumberField("Index", meta.index());
-          out.writeNumberField("Term", meta.term());
-          out.writeNumberField("Version", meta.version());
-          out.writeEndObject();
-          out.writeEndObject();
-        });
+  private static String json(ArchiveMeta of) {
+    record Meta(String id, long size, long index, long term, long version) {}
+    Meta meta = new Meta(of.id(), of.size(), of.index(), of.term(), of.version());
+    return new String(Json.write(Map.of("Meta", meta)), StandardCharsets.UTF_8);
   }
 
   /** The file does not exist or cannot be read. */

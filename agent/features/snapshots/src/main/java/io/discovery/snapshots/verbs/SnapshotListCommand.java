@@ -2,8 +2,8 @@ package io.discovery.snapshots.verbs;
 
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
-import io.discovery.command.JsonValues;
-import io.discovery.document.Value;
+import io.discovery.snapshots.ServerSnapshotsJson;
+import io.discovery.snapshots.ServerSnapshotsJson.Stored;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,46 +19,25 @@ import picocli.CommandLine.Command;
     })
 final class SnapshotListCommand extends ApiVerb {
 
-  private record Row(String name, String[] cells) {}
+  private record Row(String server, Stored snapshot) {}
 
   @Override
   protected void run() {
-    List<Value> servers = JsonValues.items(client().get("/v1/snapshot/list").json());
     List<Row> rows = new ArrayList<>();
-    for (Value server : servers) {
-      String name = JsonValues.text(server, "Server");
-      for (Value each : JsonValues.items(JsonValues.member(server, "Snapshots"))) {
-        rows.add(row(name, each));
-      }
-      String problem = JsonValues.text(server, "Trouble");
-      if (!problem.isEmpty()) {
-        warn(name + ": " + problem);
+    for (var server : client().get("/v1/snapshot/list").list(ServerSnapshotsJson.class)) {
+      server.snapshots().forEach(each -> rows.add(new Row(server.server(), each)));
+      if (!server.trouble().isEmpty()) {
+        warn(server.server() + ": " + server.trouble());
       }
     }
-    rows.sort(Comparator.comparing(Row::name).reversed());
+    rows.sort(Comparator.comparing(row -> row.snapshot().name(), Comparator.reverseOrder()));
     Columns table = new Columns("Name", "Time", "Size", "Index", "Server", "Cluster", "Verified");
-    rows.forEach(each -> table.row(each.cells()));
+    for (Row row : rows) {
+      Stored of = row.snapshot();
+      String cluster = !of.verified() ? "" : of.current() ? "current" : "earlier";
+      String verified = of.verified() ? "yes" : "no, damaged";
+      table.row(of.name(), of.time(), of.size(), of.index(), row.server(), cluster, verified);
+    }
     table.print(out());
-  }
-
-  private static Row row(String server, Value of) {
-    String name = JsonValues.text(of, "Name");
-    boolean verified = isTrue(of, "Verified");
-    String cluster = !verified ? "" : isTrue(of, "Current") ? "current" : "earlier";
-    return new Row(
-        name,
-        new String[] {
-          name,
-          JsonValues.text(of, "Time"),
-          JsonValues.text(of, "Size"),
-          JsonValues.text(of, "Index"),
-          server,
-          cluster,
-          verified ? "yes" : "no, damaged"
-        });
-  }
-
-  private static boolean isTrue(Value of, String key) {
-    return JsonValues.text(of, key).equals("true");
   }
 }
