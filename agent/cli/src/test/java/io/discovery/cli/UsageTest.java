@@ -30,6 +30,13 @@ class UsageTest {
     assertTrue(out.toString().contains("Usage: discovery kv get"), out.toString());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"ack", "compare", "git", "import", "notify", "snapshot", "watch"})
+  void theVerbsOfFeaturesAreFoundByName(String verb) {
+    assertEquals(0, Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), verb, "-h"));
+    assertTrue(out.toString().startsWith("Usage: discovery " + verb + " "), out.toString());
+  }
+
   @Test
   void helpIsAlsoACommand() {
     assertEquals(0, Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), "help"));

@@ -3,7 +3,6 @@ package io.discovery.cli.members;
 import io.discovery.api.model.AgentJson.EventJson;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiVerb;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -58,8 +57,6 @@ public final class EventCommand extends ApiVerb {
     }
     String path =
         ApiClient.path("/v1/event/fire/{}?node={}&service={}&tag={}", name, node, service, tag);
-    byte[] body = String.join("", payload).getBytes(StandardCharsets.UTF_8);
-    String id = client().put(path, body).as(EventJson.class).id();
-    println("Event ID: " + id);
+    println("Event ID: " + client().put(path, String.join("", payload)).as(EventJson.class).id());
   }
 }

@@ -1,6 +1,5 @@
 package io.discovery.cli.members;
 
-import io.discovery.api.json.Json;
 import io.discovery.api.model.OperatorJson.KeyringJson;
 import io.discovery.api.model.OperatorJson.RotationJson;
 import io.discovery.command.ApiException;
@@ -8,6 +7,7 @@ import io.discovery.command.ApiVerb;
 import io.discovery.command.Deadline;
 import io.discovery.command.Response;
 import io.discovery.gossip.keys.Key;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -135,7 +135,8 @@ public final class KeyringCommand extends ApiVerb {
     }
     println("==> " + doing + "...");
 
-    client().send(method, PATH + query, Json.write(Map.of("Key", key.base64()))).ok();
+    byte[] body = "{\"Key\": \"%s\"}".formatted(key.base64()).getBytes(StandardCharsets.UTF_8);
+    client().send(method, PATH + query, body).ok();
   }
 
   private void list(String query, Function<KeyringJson, Map<String, Integer>> which) {

@@ -124,8 +124,7 @@ public final class WatchCommand extends ApiVerb {
   private void print(WatchQuery query, Response answer) {
     String shown = query.shown(answer.okOr(404).status(), answer.body());
     // The API returns a key as a list with one entry; as in Consul, only the entry is printed.
-    String text = query.type() == WatchQuery.Type.KEY ? shown.replace("\n    ", "\n") : shown;
-    println(text);
+    println(query.type() == WatchQuery.Type.KEY ? shown.replace("\n    ", "\n") : shown);
   }
 
   private void run(String change, long index) throws InterruptedException {

@@ -27,9 +27,6 @@ final class SnapshotRestoreCommand extends ApiVerb {
   /** Every server writes all of the data to its log before the response. */
   private static final Duration READ_TIMEOUT = Duration.ofMinutes(10);
 
-  private static final int OK = 200;
-  private static final int NOT_FOUND = 404;
-
   @Parameters(
       arity = "0..*",
       paramLabel = "FILE|NAME",
@@ -40,11 +37,12 @@ final class SnapshotRestoreCommand extends ApiVerb {
   @Override
   protected void run() {
     Path file = SnapshotCommand.file(arguments);
+    ApiClient client = client().withReadTimeout(READ_TIMEOUT);
     if (file.getNameCount() == 1 && !file.isAbsolute() && Files.notExists(file)) {
-      restore(client(), file.toString());
+      restore(client, file.toString());
     } else {
       try (InputStream in = Files.newInputStream(file)) {
-        restore(client(), in, Files.size(file));
+        restore(client, in, Files.size(file));
       } catch (IOException e) {
         throw SnapshotInspectCommand.cannotOpen(e);
       }
@@ -54,23 +52,20 @@ final class SnapshotRestoreCommand extends ApiVerb {
 
   /** Restores an automatic snapshot of a server. */
   private static void restore(ApiClient client, String name) {
-    Response answer =
-        client
-            .withReadTimeout(READ_TIMEOUT)
-            .send("PUT", "/v1/snapshot/restore/" + ApiClient.encode(name));
-    if (answer.status() == NOT_FOUND) {
+    Response answer = client.send("PUT", "/v1/snapshot/restore/" + ApiClient.encode(name));
+    if (answer.status() == 404) {
       throw new ApiException(
           "Error restoring snapshot: there is no file %s here, and %s"
               .formatted(name, answer.text().strip()));
     }
-    if (answer.status() != OK) {
+    if (answer.status() != 200) {
       throw new ApiException("Error restoring snapshot: " + answer.refusal());
     }
   }
 
   private static void restore(ApiClient client, InputStream in, long length) {
     try {
-      client.withReadTimeout(READ_TIMEOUT).upload("/v1/snapshot", in, length);
+      client.upload("/v1/snapshot", in, length);
     } catch (ApiException e) {
       throw new ApiException("Error restoring snapshot: " + e.getMessage());
     }
