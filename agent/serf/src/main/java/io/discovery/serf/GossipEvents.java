@@ -138,7 +138,7 @@ final class GossipEvents implements GossipThread.Events {
           LOG.log(
               System.Logger.Level.DEBUG,
               () -> "query received name=" + queried.name() + " from=" + queried.from());
-      case Output.Event.Replied _ -> {}
+
       case Output.Event.KeysAnswered answer -> {
         KeyAnswers question = keyQueries.get(answer.id());
         if (question != null) {

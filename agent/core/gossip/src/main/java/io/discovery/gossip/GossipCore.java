@@ -4,17 +4,14 @@ import io.discovery.gossip.Output.Event.Change;
 import io.discovery.gossip.keys.KeyRequest;
 import io.discovery.gossip.message.Coordinate;
 import io.discovery.gossip.message.Endpoint;
-import io.discovery.gossip.message.Limits;
 import io.discovery.gossip.message.Message;
 import io.discovery.gossip.message.SerfMessage;
 import io.discovery.gossip.swim.MemberTable;
 import io.discovery.gossip.wire.MalformedMessage;
-import io.discovery.gossip.wire.MessageSize;
 import io.discovery.gossip.wire.Overhead;
 import io.discovery.gossip.wire.Payloads;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,13 +80,13 @@ public final class GossipCore {
         serf.statuses.report(Change.UPDATED, MemberTable.SELF);
       }
       case Input.Fire fire -> serf.events.fire(fire);
-      case Input.Query query -> serf.ask(query.query(), new UserQuery(query.id()));
-      case Input.AskKeys ask -> serf.ask(keyQuery(ask), new KeyQuery(ask.id()));
+
+      case Input.AskKeys ask -> askKeys(ask);
       case Input.Rekey rekey -> {
         serf.keys.rekey(rekey.keyring());
         serf.swim.reserve(rekey.keyring().encrypts() ? Overhead.ENCRYPTION : 0);
       }
-      case Input.Reply reply -> serf.queryHandler.reply(now, reply);
+
       case Input.ConnectionLost lost -> {
         int member = serf.swim.members().find(lost.node());
         if (member >= 0) {
@@ -121,34 +118,13 @@ public final class GossipCore {
     }
   }
 
-  private static SerfQuery keyQuery(Input.AskKeys ask) {
+  private void askKeys(Input.AskKeys ask) {
     KeyRequest request = ask.request();
-    return new SerfQuery(
+    serf.ask(
         Payloads.queryName(request),
         Payloads.keyRequest(request),
-        List.of(),
-        false,
         ask.relayFactor(),
-        0);
-  }
-
-  private final class UserQuery implements PendingQueries.Replies {
-    private final long id;
-
-    UserQuery(long id) {
-      this.id = id;
-    }
-
-    @Override
-    public void replied(SerfMessage.Response response) {
-      serf.effects.report(
-          new Output.Event.Replied(id, response.from(), response.ack(), response.payload()));
-    }
-
-    @Override
-    public void ended() {
-      serf.effects.report(new Output.Event.QueryEnded(id));
-    }
+        new KeyQuery(ask.id()));
   }
 
   private final class KeyQuery implements PendingQueries.Replies {
@@ -193,11 +169,6 @@ public final class GossipCore {
     return member < 0 ? null : serf.statuses.member(member);
   }
 
-  /** Returns the local health score (Lifeguard §4.1); 0 is healthy. */
-  public int healthScore() {
-    return serf.swim.healthScore();
-  }
-
   /**
    * Returns the network coordinate of this member; see {@link
    * io.discovery.gossip.coordinate.CoordinateSpace}.
@@ -233,29 +204,5 @@ public final class GossipCore {
         serf.events.time() - 1,
         serf.queryHandler.clock().time() - 1,
         others);
-  }
-
-  /**
-   * Returns why these tags are too large for a member, as a text for operators, or null if they are
-   * allowed.
-   */
-  public static @Nullable String refusal(Map<String, String> tags) {
-    int size = Payloads.tags(tags).length;
-    return size <= Limits.TAGS_BYTES
-        ? null
-        : "the tags take " + size + " bytes; the limit is " + Limits.TAGS_BYTES;
-  }
-
-  /**
-   * Returns why an event is too large to be sent, as a text for operators, or null if it is
-   * allowed.
-   */
-  public static @Nullable String refusal(Input.Fire fire) {
-    int size =
-        MessageSize.of(
-            new SerfMessage.Event(Long.MAX_VALUE, fire.name(), fire.payload(), fire.coalesce()));
-    return size <= Limits.EVENT_BYTES
-        ? null
-        : "the event takes " + size + " bytes; the limit is " + Limits.EVENT_BYTES;
   }
 }

@@ -92,14 +92,6 @@ public sealed interface Input {
   record Fire(String name, byte[] payload, boolean coalesce) implements Input {}
 
   /**
-   * Sends a query to members. Each answer is an {@link Output.Event.Replied}, the end an {@link
-   * Output.Event.QueryEnded}.
-   *
-   * @param id identifies this query among those that have not ended
-   */
-  record Query(long id, SerfQuery query) implements Input {}
-
-  /**
    * Sends a key request to all members. Each answer is an {@link Output.Event.KeysAnswered}, the
    * end an {@link Output.Event.QueryEnded}.
    *
@@ -110,13 +102,6 @@ public sealed interface Input {
 
   /** The keys of this member were changed locally, not by a request of another member. */
   record Rekey(Keyring keyring) implements Input {}
-
-  /**
-   * The answer to an {@link Output.Event.Queried}.
-   *
-   * @param query {@link Output.Event.Queried#query}
-   */
-  record Reply(long query, byte[] payload) implements Input {}
 
   /**
    * A connection to that member was closed the way it is when the process at its other end is

@@ -5,8 +5,6 @@ import io.discovery.gossip.message.Message;
 import io.discovery.gossip.message.SerfMessage;
 import io.discovery.gossip.wire.MalformedMessage;
 import io.discovery.gossip.wire.Payloads;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -33,11 +31,6 @@ final class NameConflictVote implements PendingQueries.Replies {
     this.other = other;
     this.effects = effects;
     this.ended = ended;
-  }
-
-  SerfQuery query() {
-    return new SerfQuery(
-        QUERY, self.node().getBytes(StandardCharsets.UTF_8), List.of(), false, 0, 0);
   }
 
   @Override

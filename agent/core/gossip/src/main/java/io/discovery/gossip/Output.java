@@ -78,24 +78,15 @@ public record Output(
     record Fired(long time, String name, byte[] payload, boolean coalesce) implements Event {}
 
     /**
-     * A query whose filters match this member. {@link Input.Reply} answers it.
-     *
-     * @param until deadline for the answer, by the clock of the steps, ns
+     * A query of an application whose filters match this member. It is acknowledged if the sender
+     * asks for that, but not answered.
      */
-    record Queried(long query, String name, byte[] payload, String from, long until)
-        implements Event {}
-
-    /**
-     * An answer to an {@link Input.Query}, or an acknowledgement of it.
-     *
-     * @param ack whether it is only the acknowledgement
-     */
-    record Replied(long id, String from, boolean ack, byte[] payload) implements Event {}
+    record Queried(String name, String from) implements Event {}
 
     /** The answer of one member to an {@link Input.AskKeys}. */
     record KeysAnswered(long id, String from, KeyAnswer answer) implements Event {}
 
-    /** An {@link Input.Query} or {@link Input.AskKeys} has ended; later answers are ignored. */
+    /** An {@link Input.AskKeys} has ended; later answers are ignored. */
     record QueryEnded(long id) implements Event {}
 
     /**

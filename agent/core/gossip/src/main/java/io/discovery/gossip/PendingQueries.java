@@ -8,6 +8,7 @@ import io.discovery.gossip.swim.Swim;
 import io.discovery.gossip.swim.Timing;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -18,7 +19,7 @@ final class PendingQueries {
   /** Limit of concurrent queries; a further one ends at once, without an answer. */
   private static final int MAX_RUNNING = 256;
 
-  /** Default timeout, as a multiple of the time in which most members receive a broadcast. */
+  /** Timeout, as a multiple of the time in which most members receive a broadcast. */
   private static final int TIMEOUT_MULTIPLIER = 16;
 
   /** Ids have 31 bits, because some implementations read no more. */
@@ -55,31 +56,32 @@ final class PendingQueries {
   }
 
   /**
-   * Registers a query.
+   * Registers a query to all members.
    *
+   * @param relayFactor number of other members that forward each answer as well
    * @return the message to send to all members; null if the query has ended already
    */
-  SerfMessage.@Nullable Query begin(SerfQuery request, Replies replies) {
+  SerfMessage.@Nullable Query begin(String name, byte[] payload, int relayFactor, Replies replies) {
     if (running.size() >= MAX_RUNNING) {
       replies.ended();
       return null;
     }
     Message.Alive self = swim.members().facts(MemberTable.SELF);
-    long nanos = request.timeoutNanos() > 0 ? request.timeoutNanos() : defaultTimeoutNanos();
+    long nanos = timeoutNanos();
     SerfMessage.Query query =
         new SerfMessage.Query(
             clock.time(),
             swim.random(IDS),
             self.endpoint(),
             self.node(),
-            request.filters(),
-            request.ack(),
-            true,
-            request.relayFactor(),
+            List.of(),
+            /* ack= */ false,
+            /* broadcast= */ true,
+            relayFactor,
             nanos,
-            request.name(),
-            request.payload());
-    long until = now + Math.min(nanos, Long.MAX_VALUE - now);
+            name,
+            payload);
+    long until = now + nanos;
     running.put(
         query.time(), new Running(query.id(), until, new HashSet<>(), new HashSet<>(), replies));
     alarm.setAtLatest(until);
@@ -112,7 +114,7 @@ final class PendingQueries {
     ended.values().forEach(query -> query.replies.ended());
   }
 
-  private long defaultTimeoutNanos() {
+  private long timeoutNanos() {
     double decades = Math.ceil(Math.log10(swim.members().live() + 1.0));
     return timing.gossipIntervalNanos() * TIMEOUT_MULTIPLIER * (long) Math.max(1, decades);
   }

@@ -9,8 +9,6 @@ import io.discovery.gossip.swim.MemberTable;
 import io.discovery.gossip.swim.Swim;
 import io.discovery.gossip.wire.MessageSize;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +27,6 @@ final class QueryHandler {
   /** Queries of one Lamport time; further ones are dropped. */
   private static final int MAX_PER_TIME = 64;
 
-  /** Limit of queries that the application has not answered; the oldest is dropped. */
-  private static final int MAX_UNANSWERED = 1_024;
-
   /** First version of memberlist's protocol in which members relay answers. */
   private static final int RELAY_VERSION = 5;
 
@@ -49,15 +44,6 @@ final class QueryHandler {
   /** Indexed by Lamport time modulo the length. */
   private final @Nullable Seen[] recent = new Seen[RECENT];
 
-  private final Map<Long, Unanswered> unanswered =
-      new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Long, Unanswered> eldest) {
-          return size() > MAX_UNANSWERED;
-        }
-      };
-
-  private long ids;
   private long from;
 
   /**
@@ -78,8 +64,6 @@ final class QueryHandler {
 
   private record Seen(long time, Set<Long> ids) {}
 
-  private record Unanswered(SerfMessage.Query query, long until) {}
-
   LamportClock clock() {
     return clock;
   }
@@ -91,7 +75,7 @@ final class QueryHandler {
     }
   }
 
-  void received(long now, SerfMessage.Query query) {
+  void received(SerfMessage.Query query) {
     if (!isNew(query)) {
       return;
     }
@@ -110,19 +94,8 @@ final class QueryHandler {
       if (answer != null) {
         respond(query, false, answer);
       }
-      return;
-    }
-    long id = ids++;
-    long until = now + Math.min(query.timeoutNanos(), Long.MAX_VALUE - now);
-    unanswered.put(id, new Unanswered(query, until));
-    effects.report(
-        new Output.Event.Queried(id, query.name(), query.payload(), query.sourceNode(), until));
-  }
-
-  void reply(long now, Input.Reply reply) {
-    Unanswered unansweredQuery = unanswered.remove(reply.query());
-    if (unansweredQuery != null && now <= unansweredQuery.until) {
-      respond(unansweredQuery.query, false, reply.payload());
+    } else {
+      effects.report(new Output.Event.Queried(query.name(), query.sourceNode()));
     }
   }
 

@@ -113,10 +113,10 @@ final class SerfLayer implements MembershipDelegate, InternalQueryHandler {
   }
 
   /** Sends a query to all members, this one included. */
-  void ask(SerfQuery query, PendingQueries.Replies replies) {
-    SerfMessage.Query message = pendingQueries.begin(query, replies);
+  void ask(String name, byte[] payload, int relayFactor, PendingQueries.Replies replies) {
+    SerfMessage.Query message = pendingQueries.begin(name, payload, relayFactor, replies);
     if (message != null) {
-      queryHandler.received(now, message);
+      queryHandler.received(message);
     }
   }
 
@@ -183,13 +183,10 @@ final class SerfLayer implements MembershipDelegate, InternalQueryHandler {
   public void nameConflict(Message.Alive other) {
     if (!voting) {
       voting = true;
+      Message.Alive self = swim.members().facts(MemberTable.SELF);
       NameConflictVote vote =
-          new NameConflictVote(
-              swim.members().facts(MemberTable.SELF),
-              other.endpoint(),
-              effects::report,
-              () -> voting = false);
-      ask(vote.query(), vote);
+          new NameConflictVote(self, other.endpoint(), effects::report, () -> voting = false);
+      ask(NameConflictVote.QUERY, self.node().getBytes(StandardCharsets.UTF_8), 0, vote);
     }
   }
 
@@ -227,7 +224,7 @@ final class SerfLayer implements MembershipDelegate, InternalQueryHandler {
       case SerfMessage.JoinIntent intent -> intents.received(intent);
       case SerfMessage.LeaveIntent intent -> intents.received(intent);
       case SerfMessage.Event event -> events.received(event);
-      case SerfMessage.Query query -> queryHandler.received(now, query);
+      case SerfMessage.Query query -> queryHandler.received(query);
       case SerfMessage.Response response -> pendingQueries.received(response);
       case SerfMessage.Relay relay -> queryHandler.relay(relay);
     }

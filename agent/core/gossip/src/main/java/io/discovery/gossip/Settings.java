@@ -2,6 +2,7 @@ package io.discovery.gossip;
 
 import io.discovery.gossip.keys.Keyring;
 import io.discovery.gossip.message.Endpoint;
+import io.discovery.gossip.message.Limits;
 import io.discovery.gossip.swim.SwimRules;
 import io.discovery.gossip.swim.Timing;
 import java.util.Map;
@@ -11,7 +12,7 @@ import java.util.Map;
  *
  * @param name unique in the pool, at most 128 characters
  * @param endpoint address for packets and streams that is published to other members
- * @param tags that this member publishes; must be accepted by {@link GossipCore#refusal}. {@link
+ * @param tags that this member publishes; encoded at most {@link Limits#TAGS_BYTES}. {@link
  *     Member#ID} distinguishes machines of the same name
  * @param seed of all random choices; must differ between members and between starts
  * @param keyring must be the one that packets are encrypted with

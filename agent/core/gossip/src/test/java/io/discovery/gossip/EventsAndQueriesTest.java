@@ -2,8 +2,6 @@ package io.discovery.gossip;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.gossip.Output.Event.Fired;
@@ -11,12 +9,15 @@ import io.discovery.gossip.Output.Event.KeysAnswered;
 import io.discovery.gossip.Output.Event.Queried;
 import io.discovery.gossip.Output.Event.QueryEnded;
 import io.discovery.gossip.Output.Event.Rekeyed;
-import io.discovery.gossip.Output.Event.Replied;
 import io.discovery.gossip.keys.Key;
 import io.discovery.gossip.keys.KeyRequest;
 import io.discovery.gossip.keys.Keyring;
+import io.discovery.gossip.message.Endpoint;
+import io.discovery.gossip.message.Message;
+import io.discovery.gossip.message.SerfMessage;
 import io.discovery.gossip.message.SerfMessage.Filter;
 import io.discovery.gossip.simulation.ScriptedPool;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -51,33 +52,44 @@ class EventsAndQueriesTest {
   }
 
   @Test
-  void tooLargeEventsAndTagsAreRefusedWithTheLimit() {
-    Input.Fire large = new Input.Fire("deploy", new byte[600], false);
-    String refusal = GossipCore.refusal(large);
-    assertNotNull(refusal);
-    assertTrue(refusal.endsWith("the limit is 512"), refusal);
-    assertNull(GossipCore.refusal(new Input.Fire("deploy", new byte[400], false)));
-    assertNull(GossipCore.refusal(Map.of("role", "node")));
-    assertNotNull(GossipCore.refusal(Map.of("role", "x".repeat(600))));
-  }
-
-  @Test
-  void onlyMatchingMembersAnswerAQuery() {
+  void onlyMatchingMembersReportAQuery() {
     ScriptedPool pool = ScriptedPool.of("A", "B", "C", "D");
     pool.deliver("B", new Input.Retag(Map.of("role", "web-1")));
     pool.run(1);
-    Filter webs = new Filter.Tag("role", "^web-[0-9]+$");
-    SerfQuery load = new SerfQuery("load", bytes("?"), List.of(webs), true, 2, 0);
-    pool.deliver("A", new Input.Query(1, load));
+    pool.deliver("D", queryForWebServers(pool.endpoint("A")));
     pool.run(1);
     assertEquals(List.of(), pool.events("C", Queried.class));
-    Queried asked = pool.events("B", Queried.class).getFirst();
-    pool.deliver("B", new Input.Reply(asked.query(), bytes("0.7")));
-    pool.run(5);
-    List<Replied> replies = pool.events("A", Replied.class);
-    assertEquals(List.of(true, false), replies.stream().map(Replied::ack).toList());
-    assertArrayEquals(bytes("0.7"), replies.getLast().payload());
-    assertEquals(List.of(new QueryEnded(1)), pool.events("A", QueryEnded.class));
+    assertEquals(List.of(new Queried("load", "A")), pool.events("B", Queried.class));
+  }
+
+  @Test
+  void onlyMatchingMembersAcknowledgeAQuery() {
+    assertEquals(
+        List.of(true), responses("web-1").stream().map(SerfMessage.Response::ack).toList());
+    assertEquals(List.of(), responses("printer"));
+  }
+
+  /** What a member with this role sends to the source of {@link #queryForWebServers}. */
+  private static List<SerfMessage.Response> responses(String role) {
+    Endpoint here = new Endpoint(InetAddress.getLoopbackAddress(), 8301);
+    Endpoint source = new Endpoint(here.address(), 8302);
+    Settings settings =
+        Settings.lan("B", here, Map.of("role", role), 1, Keyring.NONE, MembershipPolicy.OPEN);
+    Output output =
+        new GossipCore(settings, GossipSnapshot.NOTHING).step(0, queryForWebServers(source));
+    return output.packets().stream()
+        .filter(packet -> packet.to().equals(source))
+        .map(packet -> (Message.User) packet.messages().getFirst())
+        .map(message -> (SerfMessage.Response) message.content())
+        .toList();
+  }
+
+  private static Input queryForWebServers(Endpoint source) {
+    List<Filter> webs = List.of(new Filter.Tag("role", "^web-[0-9]+$"));
+    SerfMessage query =
+        new SerfMessage.Query(
+            1, 1, source, "A", webs, true, true, 2, 5_000_000_000L, "load", bytes("?"));
+    return new Input.Received(source, List.of(new Message.User(query)));
   }
 
   @Test
@@ -92,6 +104,7 @@ class EventsAndQueriesTest {
     pool.deliver("A", new Input.AskKeys(1, new KeyRequest.Use(NEW), 0));
     pool.run(5);
     assertTrue(pool.events("A", KeysAnswered.class).stream().noneMatch(a -> a.answer().done()));
+    assertEquals(List.of(new QueryEnded(1)), pool.events("A", QueryEnded.class));
     pool.deliver("A", new Input.AskKeys(2, new KeyRequest.Install(NEW), 0));
     pool.run(5);
     pool.deliver("A", new Input.AskKeys(3, new KeyRequest.List(), 0));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.gossip.keys.KeyRequest;
 import io.discovery.gossip.keys.Keyring;
 import io.discovery.gossip.message.Endpoint;
 import io.discovery.gossip.message.Message;
@@ -167,13 +168,16 @@ class HostileMemberTest {
             new Message.User(new SerfMessage.LeaveIntent(last, "C", false))));
     pool.run(5);
     pool.events("D", Output.Event.Fired.class);
-    pool.events("D", Output.Event.Queried.class);
     pool.deliver("B", new Input.Fire("deploy", NOTHING, false));
-    pool.deliver("B", new Input.Query(1, new SerfQuery("load", NOTHING, List.of(), true, 0, 0)));
+    pool.deliver("B", new Input.AskKeys(1, new KeyRequest.List(), 0));
     pool.deliver("B", new Input.Leave());
     pool.run(10);
     assertEquals(1, pool.events("D", Output.Event.Fired.class).size());
-    assertEquals(1, pool.events("D", Output.Event.Queried.class).size());
+    assertEquals(
+        1,
+        pool.events("B", Output.Event.KeysAnswered.class).stream()
+            .filter(answer -> answer.from().equals("D"))
+            .count());
     assertEquals(Member.Status.LEFT, pool.status("D", "B"));
     assertEquals(Member.Status.ALIVE, pool.status("D", "C"));
   }

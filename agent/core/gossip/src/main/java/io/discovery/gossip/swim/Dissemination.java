@@ -76,11 +76,6 @@ public final class Dissemination {
     return member >= 0 && context.members.isCrowded() && !context.members.hasAnswered(member);
   }
 
-  /** Returns the number of queued broadcasts. */
-  public int queued(Kind kind) {
-    return queue(kind).count();
-  }
-
   void reserve(int bytes) {
     reserved = bytes;
   }

@@ -86,11 +86,6 @@ public final class Swim {
     return context.members;
   }
 
-  /** Returns the local health score; 0 is healthy. */
-  public int healthScore() {
-    return context.awareness.score();
-  }
-
   /** Returns the queues of broadcasts. */
   public Dissemination dissemination() {
     return dissemination;
