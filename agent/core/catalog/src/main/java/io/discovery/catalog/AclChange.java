@@ -3,7 +3,6 @@ package io.discovery.catalog;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +23,7 @@ final class AclChange {
 
   static ApplyResult apply(Snapshot at, Command.Acl command) {
     if (command instanceof Command.AclBootstrap c && !c.configured() && at.acl().isBootstrapped()) {
-      return new ApplyResult(at, Apply.CONFLICT, Set.of());
+      return ApplyResult.conflict(at);
     }
     AclChange change = new AclChange(at.acl(), at.index());
     String refusal = change.execute(command);
@@ -33,11 +32,11 @@ final class AclChange {
       refusal = AclLimits.refusal(at.acl(), after);
     }
     if (refusal != null) {
-      return new ApplyResult(at, new Command.Result.Refused(refusal), Set.of());
+      return ApplyResult.refused(at, refusal);
     }
     return change.changed
-        ? new ApplyResult(at.with(after), Apply.DONE, Set.of(new Topic.Acls()))
-        : new ApplyResult(at, Apply.DONE, Set.of());
+        ? ApplyResult.done(at.with(after), new Topic.Acls())
+        : ApplyResult.done(at);
   }
 
   private @Nullable String execute(Command.Acl command) {

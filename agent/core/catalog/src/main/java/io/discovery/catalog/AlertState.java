@@ -3,7 +3,6 @@ package io.discovery.catalog;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
@@ -45,9 +44,7 @@ public record AlertState(
           case AlertCommands.Acknowledge c -> state.acknowledged(at.index(), c);
           case AlertCommands.Delivery c -> state.delivered(c);
         };
-    return next == null
-        ? new ApplyResult(at, Apply.CONFLICT, Set.of())
-        : new ApplyResult(at.with(next), Apply.DONE, Set.of());
+    return next == null ? ApplyResult.conflict(at) : ApplyResult.done(at.with(next));
   }
 
   private AlertState decided(long index, AlertCommands.Decide c) {

@@ -1,11 +1,11 @@
 package io.discovery.catalog;
 
 import io.discovery.invariant.Invariant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Defines the effect of each command, as a pure function of (snapshot, index, cluster time,
@@ -49,42 +49,35 @@ public final class Apply {
 
   /** Executes a command, either by itself or as part of a transaction at the same index. */
   static ApplyResult execute(Snapshot before, long index, long time, Command command) {
+    Snapshot at = before.at(index, time);
     return switch (command) {
-      case Command.Register c -> registry(before, index, time, change -> change.register(c));
-      case Command.DeregisterNode c ->
-          registry(before, index, time, change -> change.removeNode(c.node()));
+      case Command.Register c -> registry(at, change -> change.register(c));
+      case Command.DeregisterNode c -> registry(at, change -> change.removeNode(c.node()));
       case Command.DeregisterService c ->
-          registry(before, index, time, change -> change.removeService(c.node(), c.serviceId()));
+          registry(at, change -> change.removeService(c.node(), c.serviceId()));
       case Command.DeregisterCheck c ->
-          registry(before, index, time, change -> change.removeCheck(c.node(), c.checkId()));
+          registry(at, change -> change.removeCheck(c.node(), c.checkId()));
       case Command.UpdateCoordinate c ->
-          new ApplyResult(
-              before.at(index, time).with(before.registry().located(c.node(), c.coordinate())),
-              DONE,
-              Set.of());
-      case Command.KvPut c -> put(before, index, time, c);
-      case Command.KvDelete c -> delete(before, index, time, c);
-      case Command.KvDeleteTree c -> {
-        List<String> keys = new ArrayList<>();
-        before.kv().below(c.prefix()).forEach(entry -> keys.add(entry.value().key()));
-        yield deleted(before, index, time, keys);
-      }
-      case Command.SessionCreate c -> sessions(before.at(index, time), s -> s.create(c.session()));
-      case Command.SessionDestroy c ->
-          sessions(before.at(index, time), s -> s.destroy(c.session()));
-      case Command.SessionExpire c -> sessions(before.at(index, time), s -> s.expire(c));
-      case Command.KvAcquire c -> Locking.acquire(before.at(index, time), c);
-      case Command.KvRelease c -> Locking.release(before.at(index, time), c);
-      case Command.AutopilotSet c -> autopilot(before.at(index, time), c);
-      case Command.GossipKeysSet c -> gossipKeys(before.at(index, time), c);
-      case Command.Acl c -> AclChange.apply(before.at(index, time), c);
-      case Command.Alert c -> AlertState.apply(before.at(index, time), c);
-      case Command.Query c -> QueryChange.apply(before.at(index, time), c);
-      case Command.Git c -> GitChange.apply(before.at(index, time), c);
-      case Command.Transaction c -> TransactionApplier.apply(before.at(index, time), c);
-      case Command.RestoreBegin c -> Restore.begin(before, index, time, c);
-      case Command.RestorePart c -> Restore.part(before, index, time, c);
-      case Command.RestoreEnd c -> Restore.end(before, index, time, c);
+          ApplyResult.done(at.with(at.registry().located(c.node(), c.coordinate())));
+      case Command.KvPut c -> put(at, c);
+      case Command.KvDelete c -> delete(at, c);
+      case Command.KvDeleteTree c ->
+          deleted(at, at.kv().below(c.prefix()).stream().map(each -> each.value().key()).toList());
+      case Command.SessionCreate c -> sessions(at, s -> s.create(c.session()));
+      case Command.SessionDestroy c -> sessions(at, s -> s.destroy(c.session()));
+      case Command.SessionExpire c -> sessions(at, s -> s.expire(c));
+      case Command.KvAcquire c -> Locking.acquire(at, c);
+      case Command.KvRelease c -> Locking.release(at, c);
+      case Command.AutopilotSet c -> autopilot(at, c);
+      case Command.GossipKeysSet c -> gossipKeys(at, c);
+      case Command.Acl c -> AclChange.apply(at, c);
+      case Command.Alert c -> AlertState.apply(at, c);
+      case Command.Query c -> QueryChange.apply(at, c);
+      case Command.Git c -> GitChange.apply(at, c);
+      case Command.Transaction c -> TransactionApplier.apply(at, c);
+      case Command.RestoreBegin c -> Restore.begin(at, c);
+      case Command.RestorePart c -> Restore.part(at, c);
+      case Command.RestoreEnd c -> Restore.end(at, c);
     };
   }
 
@@ -102,82 +95,69 @@ public final class Apply {
     return before.at(index, before.clusterTime()).withFeatureLevel(level);
   }
 
-  private interface Step {
-    Command.Result on(RegistryChange change);
-  }
-
-  private static ApplyResult registry(Snapshot before, long index, long time, Step step) {
-    RegistryChange change = new RegistryChange(before.registry(), index, before.featureLevel());
-    Command.Result result = step.on(change);
+  private static ApplyResult registry(Snapshot at, Function<RegistryChange, Command.Result> step) {
+    RegistryChange change = new RegistryChange(at.registry(), at.index(), at.featureLevel());
+    Command.Result result = step.apply(change);
     if (result instanceof Command.Result.Refused) {
-      return new ApplyResult(before.at(index, time), result, Set.of());
+      return new ApplyResult(at, result, Set.of());
     }
     Set<Topic> changed = new HashSet<>(change.topics());
-    SessionChange sessions = new SessionChange(before.at(index, time).with(change.finish()));
+    SessionChange sessions = new SessionChange(at.with(change.finish()));
     sessions.endInvalid(changed);
     changed.addAll(sessions.topics());
     return new ApplyResult(sessions.finish(), result, changed);
   }
 
-  private interface SessionStep {
-    Command.Result on(SessionChange change);
-  }
-
-  private static ApplyResult sessions(Snapshot at, SessionStep step) {
+  private static ApplyResult sessions(Snapshot at, Function<SessionChange, Command.Result> step) {
     SessionChange change = new SessionChange(at);
-    Command.Result result = step.on(change);
+    Command.Result result = step.apply(change);
     return new ApplyResult(change.finish(), result, change.topics());
   }
 
-  private static ApplyResult put(Snapshot before, long index, long time, Command.KvPut c) {
-    Versioned<KvEntry> old = before.kv().find(c.key());
+  private static ApplyResult put(Snapshot at, Command.KvPut c) {
+    Versioned<KvEntry> old = at.kv().find(c.key());
     if (casFails(c.cas(), old == null ? 0 : old.modifyIndex())) {
-      return unchanged(before, index, time, CONFLICT);
+      return ApplyResult.conflict(at);
     }
     String session = old == null ? "" : old.value().session();
     long lockIndex = old == null ? 0 : old.value().lockIndex();
-    return Locking.stored(
-        before.at(index, time), new KvEntry(c.key(), c.value(), c.flags(), lockIndex, session));
+    return Locking.stored(at, new KvEntry(c.key(), c.value(), c.flags(), lockIndex, session));
   }
 
   private static ApplyResult autopilot(Snapshot at, Command.AutopilotSet c) {
     Versioned<AutopilotSettings> old = at.autopilot();
     return casFails(c.cas(), old == null ? 0 : old.modifyIndex())
-        ? new ApplyResult(at, CONFLICT, Set.of())
-        : new ApplyResult(at.with(c.settings()), DONE, Set.of());
+        ? ApplyResult.conflict(at)
+        : ApplyResult.done(at.with(c.settings()));
   }
 
   private static ApplyResult gossipKeys(Snapshot at, Command.GossipKeysSet c) {
     long version = at.gossipKeys().version();
     return version == c.expectedVersion() && c.keys().version() > version
-        ? new ApplyResult(at.with(c.keys()), DONE, Set.of())
-        : new ApplyResult(at, CONFLICT, Set.of());
+        ? ApplyResult.done(at.with(c.keys()))
+        : ApplyResult.conflict(at);
   }
 
-  private static ApplyResult delete(Snapshot before, long index, long time, Command.KvDelete c) {
-    Versioned<KvEntry> old = before.kv().find(c.key());
+  private static ApplyResult delete(Snapshot at, Command.KvDelete c) {
+    Versioned<KvEntry> old = at.kv().find(c.key());
     // Deleting an absent key succeeds even with an index to compare: the key is gone, as requested.
     if (old == null) {
-      return unchanged(before, index, time, DONE);
+      return ApplyResult.done(at);
     }
     if (casFails(c.cas(), old.modifyIndex())) {
-      return unchanged(before, index, time, CONFLICT);
+      return ApplyResult.conflict(at);
     }
-    return deleted(before, index, time, List.of(c.key()));
+    return deleted(at, List.of(c.key()));
   }
 
-  private static ApplyResult deleted(Snapshot before, long index, long time, List<String> keys) {
+  private static ApplyResult deleted(Snapshot at, List<String> keys) {
     if (keys.isEmpty()) {
-      return unchanged(before, index, time, DONE);
+      return ApplyResult.done(at);
     }
     Set<Topic> changed = new HashSet<>();
     keys.forEach(key -> changed.add(new Topic.Key(key)));
-    KvStore kv = before.kv().minus(keys, index);
-    return new ApplyResult(before.at(index, time).with(kv), DONE, changed);
-  }
-
-  private static ApplyResult unchanged(Snapshot s, long index, long time, Command.Result result) {
-    return new ApplyResult(s.at(index, time), result, Set.of());
+    KvStore kv = at.kv().minus(keys, at.index());
+    return new ApplyResult(at.with(kv), DONE, changed);
   }
 
   private static boolean casFails(OptionalLong cas, long modifyIndex) {

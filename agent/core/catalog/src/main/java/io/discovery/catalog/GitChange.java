@@ -36,7 +36,8 @@ final class GitChange {
     GitState git = at.git();
     boolean known = git.sources().containsKey(command.source());
     if (!known && git.sources().size() >= GitState.MAX_SOURCES) {
-      return change.refused(
+      return ApplyResult.refused(
+          at,
           "the cluster has %d Git sources already: remove one with discovery git forget"
               .formatted(GitState.MAX_SOURCES));
     }
@@ -44,14 +45,15 @@ final class GitChange {
       case GitCommands.Stage c -> change.stage(c);
       case GitCommands.Publish c -> change.publish(c);
       case GitCommands.Report c -> change.report(c);
-      case GitCommands.Reset _ -> known ? change.reset() : done(at);
-      case GitCommands.Forget c -> done(at.with(new GitState(git.sources().minus(c.source()))));
+      case GitCommands.Reset _ -> known ? change.reset() : ApplyResult.done(at);
+      case GitCommands.Forget c ->
+          ApplyResult.done(at.with(new GitState(git.sources().minus(c.source()))));
     };
   }
 
   private ApplyResult stage(GitCommands.Stage c) {
     if (c.termStart() != at.termStart() || (c.part() != 0 && c.part() != source.staged().parts())) {
-      return conflict(at);
+      return ApplyResult.conflict(at);
     }
     GitSource.Keys changes = c.part() == 0 ? GitSource.Keys.NONE : source.staged().changes();
     for (GitKey each : c.changes()) {
@@ -60,22 +62,22 @@ final class GitChange {
     // A commit may delete all old keys and add as many new ones.
     if (changes.byName().size() > 2 * GitState.MAX_KEYS
         || changes.bytes() > 2 * GitState.MAX_BYTES) {
-      return refused("the commit has more changes than a Git source can have");
+      return ApplyResult.refused(at, "the commit has more changes than a Git source can have");
     }
-    return done(with(source.with(new GitSource.Staged(c.part() + 1, changes))));
+    return ApplyResult.done(with(source.with(new GitSource.Staged(c.part() + 1, changes))));
   }
 
   private ApplyResult publish(GitCommands.Publish c) {
     if (c.termStart() != at.termStart()) {
       // What is staged belongs to the present leader.
-      return conflict(at);
+      return ApplyResult.conflict(at);
     }
     GitSource.Staged staged = c.parts() == 0 ? GitSource.Staged.NONE : source.staged();
     Collection<GitKey> changes = staged.changes().byName().values();
     if (c.baseIndex() != source.index()
         || c.parts() != staged.parts()
         || (!c.overwrite() && changes.stream().anyMatch(this::overwritesOther))) {
-      return conflict(with(source.with(GitSource.Staged.NONE)));
+      return ApplyResult.conflict(with(source.with(GitSource.Staged.NONE)));
     }
     GitState git = at.git();
     TreeMap<String, GitKey> owned = new TreeMap<>();
@@ -133,7 +135,7 @@ final class GitChange {
     GitProblem problem = c.problem();
     GitSource.Reported before = source.problem();
     long since = before == null ? at.clusterTime() : before.sinceMillis();
-    return done(
+    return ApplyResult.done(
         with(
             source
                 .with(GitSource.Staged.NONE)
@@ -181,17 +183,5 @@ final class GitChange {
 
   private Snapshot with(GitSource next) {
     return at.with(at.git().with(name, next));
-  }
-
-  private ApplyResult refused(String why) {
-    return new ApplyResult(at, new Command.Result.Refused(why), Set.of());
-  }
-
-  private static ApplyResult done(Snapshot next) {
-    return new ApplyResult(next, Apply.DONE, Set.of());
-  }
-
-  private static ApplyResult conflict(Snapshot next) {
-    return new ApplyResult(next, Apply.CONFLICT, Set.of());
   }
 }

@@ -1,6 +1,5 @@
 package io.discovery.catalog;
 
-import java.util.Set;
 
 /**
  * Locks and unlocks keys for sessions. {@link KvEntry#lockIndex} rises with each new holder, so
@@ -18,25 +17,20 @@ final class Locking {
     // The delay also applies to a session that holds the key since a restore: the client that held
     // it before may not have noticed yet.
     if (at.lockDelays().holds(c.key())) {
-      return conflict(at);
+      return ApplyResult.conflict(at);
     }
     if (c.session().isEmpty()) {
-      return new ApplyResult(
-          at,
-          new Command.Result.Refused("missing session: create a session and acquire with its id"),
-          Set.of());
+      return ApplyResult.refused(at, "missing session: create a session and acquire with its id");
     }
     if (at.sessions().find(c.session()) == null) {
-      return new ApplyResult(
+      return ApplyResult.refused(
           at,
-          new Command.Result.Refused(
-              "invalid session \""
-                  + c.session()
-                  + "\": it has ended or never existed; create a session and acquire again"),
-          Set.of());
+          "invalid session \""
+              + c.session()
+              + "\": it has ended or never existed; create a session and acquire again");
     }
     if (!holder.isEmpty() && !holder.equals(c.session())) {
-      return conflict(at);
+      return ApplyResult.conflict(at);
     }
     long before = old == null ? 0 : old.value().lockIndex();
     long lockIndex = holder.isEmpty() ? before + 1 : before;
@@ -49,23 +43,19 @@ final class Locking {
   static ApplyResult release(Snapshot at, Command.KvRelease c) {
     Versioned<KvEntry> old = at.kv().find(c.key());
     if (old == null || c.session().isEmpty() || !old.value().session().equals(c.session())) {
-      return conflict(at);
+      return ApplyResult.conflict(at);
     }
     return stored(at, new KvEntry(c.key(), c.value(), c.flags(), old.value().lockIndex(), ""));
-  }
-
-  private static ApplyResult conflict(Snapshot at) {
-    return new ApplyResult(at, Apply.CONFLICT, Set.of());
   }
 
   /** Stores the entry, unless an equal one is stored already. */
   static ApplyResult stored(Snapshot at, KvEntry entry) {
     Versioned<KvEntry> old = at.kv().find(entry.key());
     if (old != null && old.value().equals(entry)) {
-      return new ApplyResult(at, Apply.DONE, Set.of());
+      return ApplyResult.done(at);
     }
     long created = old == null ? at.index() : old.createIndex();
     KvStore kv = at.kv().plus(new Versioned<>(entry, created, at.index()));
-    return new ApplyResult(at.with(kv), Apply.DONE, Set.of(new Topic.Key(entry.key())));
+    return ApplyResult.done(at.with(kv), new Topic.Key(entry.key()));
   }
 }

@@ -28,12 +28,11 @@ public final class QueryChange {
     QueryChange change = new QueryChange(at);
     String refusal = change.run(command);
     if (refusal != null) {
-      return new ApplyResult(at, new Command.Result.Refused(refusal), Set.of());
+      return ApplyResult.refused(at, refusal);
     }
     return change.next == at.queries()
-        ? new ApplyResult(at, Apply.DONE, Set.of())
-        : new ApplyResult(
-            at.with(change.next.at(at.index())), Apply.DONE, Set.of(new Topic.Queries()));
+        ? ApplyResult.done(at)
+        : ApplyResult.done(at.with(change.next.at(at.index())), new Topic.Queries());
   }
 
   /** Whether the declaration would be accepted, and change nothing. */

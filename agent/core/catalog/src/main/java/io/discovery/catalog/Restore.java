@@ -1,6 +1,5 @@
 package io.discovery.catalog;
 
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,22 +20,23 @@ final class Restore {
   /** The year 9999. A later time is invalid, and would leave the clock no range to count. */
   private static final long LATEST_TIME_MILLIS = 253_402_300_799_999L;
 
-  private static final Set<Topic> EVERYTHING = Set.of(new Topic.Everything());
+  private static final String SUPERSEDED =
+      "another restore has begun since, or this one was cancelled: restore again";
 
   private Restore() {}
 
-  static ApplyResult begin(Snapshot before, long index, long time, Command.RestoreBegin c) {
-    return done(before.at(index, time).with(PendingRestore.begin(c.id())), Set.of());
+  static ApplyResult begin(Snapshot at, Command.RestoreBegin c) {
+    return ApplyResult.done(at.with(PendingRestore.begin(c.id())));
   }
 
-  static ApplyResult part(Snapshot before, long index, long time, Command.RestorePart c) {
-    PendingRestore restoring = before.restoring();
+  static ApplyResult part(Snapshot at, Command.RestorePart c) {
+    PendingRestore restoring = at.restoring();
     if (restoring == null || !restoring.id().equals(c.id())) {
-      return refused(before.at(index, time), superseded());
+      return ApplyResult.refused(at, SUPERSEDED);
     }
     if (c.number() != restoring.parts()) {
       return cancelled(
-          before.at(index, time),
+          at,
           "part %d of the state was expected, but part %d arrived: restore again"
               .formatted(restoring.parts(), c.number()));
     }
@@ -44,12 +44,10 @@ final class Restore {
     try {
       next = restoring.plus(c.content());
     } catch (IllegalArgumentException e) {
-      return cancelled(before.at(index, time), String.valueOf(e.getMessage()));
+      return cancelled(at, String.valueOf(e.getMessage()));
     }
-    String why = next.hasHeader() ? incompatibility(next.partial(), before) : null;
-    return why == null
-        ? done(before.at(index, time).with(next), Set.of())
-        : cancelled(before.at(index, time), why);
+    String why = next.hasHeader() ? incompatibility(next.partial(), at) : null;
+    return why == null ? ApplyResult.done(at.with(next)) : cancelled(at, why);
   }
 
   /**
@@ -71,22 +69,21 @@ final class Restore {
     return null;
   }
 
-  static ApplyResult end(Snapshot before, long index, long time, Command.RestoreEnd c) {
-    PendingRestore restoring = before.restoring();
+  static ApplyResult end(Snapshot at, Command.RestoreEnd c) {
+    PendingRestore restoring = at.restoring();
     if (restoring == null || !restoring.id().equals(c.id())) {
-      return refused(before.at(index, time), superseded());
+      return ApplyResult.refused(at, SUPERSEDED);
     }
     if (c.parts() != restoring.parts() || !c.digest().equals(restoring.digest())) {
-      return cancelled(
-          before.at(index, time), "parts of the state are missing or damaged: restore again");
+      return cancelled(at, "parts of the state are missing or damaged: restore again");
     }
     Snapshot restored;
     try {
       restored = restoring.complete();
     } catch (IllegalArgumentException e) {
-      return cancelled(before.at(index, time), String.valueOf(e.getMessage()));
+      return cancelled(at, String.valueOf(e.getMessage()));
     }
-    return done(replace(before.at(index, time), restored, c.endSessions()), EVERYTHING);
+    return ApplyResult.done(replace(at, restored, c.endSessions()), new Topic.Everything());
   }
 
   private static Snapshot replace(Snapshot before, Snapshot restored, boolean endSessions) {
@@ -113,19 +110,7 @@ final class Restore {
     return next.with(restored.git().restored(index, next.kv()));
   }
 
-  private static String superseded() {
-    return "another restore has begun since, or this one was cancelled: restore again";
-  }
-
-  private static ApplyResult done(Snapshot next, Set<Topic> changed) {
-    return new ApplyResult(next, new Command.Result.Done(), changed);
-  }
-
   private static ApplyResult cancelled(Snapshot next, String why) {
-    return refused(next.with((PendingRestore) null), why);
-  }
-
-  private static ApplyResult refused(Snapshot next, String why) {
-    return new ApplyResult(next, new Command.Result.Refused(why), Set.of());
+    return ApplyResult.refused(next.with((PendingRestore) null), why);
   }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -168,12 +169,9 @@ final class TransactionApplier {
     };
   }
 
-  private interface Wrapper<T> {
-    Found wrap(Versioned<T> entry);
-  }
-
-  private static <T> List<Found> one(@Nullable Versioned<T> entry, Wrapper<T> wrapper) {
-    return entry == null ? List.of() : List.of(wrapper.wrap(entry));
+  private static <T> List<Found> one(
+      @Nullable Versioned<T> entry, Function<Versioned<T>, Found> wrap) {
+    return entry == null ? List.of() : List.of(wrap.apply(entry));
   }
 
   /** Removes the values, which the client did not request and which may be long. */
