@@ -1,5 +1,6 @@
 package io.discovery.acl;
 
+import io.discovery.catalog.AclState;
 import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Check;
 import io.discovery.catalog.Command;
@@ -13,6 +14,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -56,8 +58,7 @@ public record AuditedChange(String action, String object, long oldIndex) {
           one("autopilot.write", "", Optional.ofNullable(before.autopilot()));
       case Command.RestoreEnd _ ->
           List.of(new AuditedChange("snapshot.restore", "", before.index()));
-      case Command.Acl c ->
-          List.of(new AuditedChange("acl.write", c.subject(), before.acl().modifyIndexOf(c)));
+      case Command.Acl c -> acl(c, before.acl());
       case Command.Transaction c ->
           c.operations().stream()
               .map(Operation::change)
@@ -75,6 +76,25 @@ public record AuditedChange(String action, String object, long oldIndex) {
       case Command.RestoreBegin _, Command.RestorePart _, Command.SessionExpire _, Command.Git _ ->
           List.of();
     };
+  }
+
+  private static List<AuditedChange> acl(Command.Acl command, AclState before) {
+    return switch (command) {
+      case Command.AclBootstrap c -> acl("token", c.token().accessorId(), before.tokens());
+      case Command.TokenCreate c -> acl("token", c.token().accessorId(), before.tokens());
+      case Command.TokenUpdate c -> acl("token", c.accessorId(), before.tokens());
+      case Command.TokenDelete c -> acl("token", c.accessorId(), before.tokens());
+      case Command.PolicySet c -> acl("policy", c.policy().id(), before.policies());
+      case Command.PolicyDelete c -> acl("policy", c.id(), before.policies());
+      case Command.RoleSet c -> acl("role", c.role().id(), before.roles());
+      case Command.RoleDelete c -> acl("role", c.id(), before.roles());
+      case Command.DeclarePolicies c -> acl("policy files of", c.server(), before.declarations());
+    };
+  }
+
+  private static <T> List<AuditedChange> acl(
+      String kind, String id, Map<String, Versioned<T>> entries) {
+    return one("acl.write", kind + " " + id, Optional.ofNullable(entries.get(id)));
   }
 
   /** Names the query, because its id is a secret if it has no name. */

@@ -130,23 +130,6 @@ public record AclState(
     return datacenters.isEmpty() || datacenters.stream().anyMatch(datacenter::equalsIgnoreCase);
   }
 
-  /** Modify index of the entry that the command changes; 0 if it does not exist. */
-  public long modifyIndexOf(Command.Acl command) {
-    Versioned<?> entry =
-        switch (command) {
-          case Command.AclBootstrap c -> tokens.get(c.token().accessorId());
-          case Command.TokenCreate c -> tokens.get(c.token().accessorId());
-          case Command.TokenUpdate c -> tokens.get(c.accessorId());
-          case Command.TokenDelete c -> tokens.get(c.accessorId());
-          case Command.PolicySet c -> policies.get(c.policy().id());
-          case Command.PolicyDelete c -> policies.get(c.id());
-          case Command.RoleSet c -> roles.get(c.role().id());
-          case Command.RoleDelete c -> roles.get(c.id());
-          case Command.DeclarePolicies c -> declarations.get(c.server());
-        };
-    return entry == null ? 0 : entry.modifyIndex();
-  }
-
   /** The last declaration of a server, with the last good policies of its broken files. */
   public List<AclPolicy> declaredBy(String server) {
     Versioned<List<AclPolicy>> declared = declarations.get(server);

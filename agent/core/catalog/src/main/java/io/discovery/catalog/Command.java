@@ -216,10 +216,7 @@ public sealed interface Command {
           QueryCommands.Declare {}
 
   /** A change of {@link AclState}. No such command contains a secret. */
-  sealed interface Acl extends Command {
-    /** What is changed, such as "token ACCESSOR", for the audit log. */
-    String subject();
-  }
+  sealed interface Acl extends Command {}
 
   /**
    * Creates the management token of a server's configuration, unless a token has this secret, and
@@ -238,78 +235,30 @@ public sealed interface Command {
    * @param configured see {@link #initialManagement}; if false, the result is a conflict once
    *     bootstrapping has ended
    */
-  record AclBootstrap(AclToken token, boolean configured) implements Acl {
-
-    @Override
-    public String subject() {
-      return "token " + token.accessorId();
-    }
-  }
+  record AclBootstrap(AclToken token, boolean configured) implements Acl {}
 
   /** Creates a token, and removes those that had expired at its creation time. */
-  record TokenCreate(AclToken token) implements Acl {
-
-    @Override
-    public String subject() {
-      return "token " + token.accessorId();
-    }
-  }
+  record TokenCreate(AclToken token) implements Acl {}
 
   /** Changes an existing token. */
-  record TokenUpdate(String accessorId, String description, AclGrants grants) implements Acl {
-
-    @Override
-    public String subject() {
-      return "token " + accessorId;
-    }
-  }
+  record TokenUpdate(String accessorId, String description, AclGrants grants) implements Acl {}
 
   /** Deletes a token if it exists. */
-  record TokenDelete(String accessorId) implements Acl {
-
-    @Override
-    public String subject() {
-      return "token " + accessorId;
-    }
-  }
+  record TokenDelete(String accessorId) implements Acl {}
 
   /** Creates a policy, or replaces an existing one that is not from a file. */
-  record PolicySet(AclPolicy policy, boolean create) implements Acl {
-
-    @Override
-    public String subject() {
-      return "policy " + policy.id();
-    }
-  }
+  record PolicySet(AclPolicy policy, boolean create) implements Acl {}
 
   /**
    * Deletes a policy if it exists. One from a file returns when a server declares a change of it.
    */
-  record PolicyDelete(String id) implements Acl {
-
-    @Override
-    public String subject() {
-      return "policy " + id;
-    }
-  }
+  record PolicyDelete(String id) implements Acl {}
 
   /** Creates a role, or replaces an existing one. */
-  record RoleSet(AclRole role, boolean create) implements Acl {
-
-    @Override
-    public String subject() {
-      return "role " + role.id();
-    }
-  }
+  record RoleSet(AclRole role, boolean create) implements Acl {}
 
   /** Deletes a role if it exists. */
-  record RoleDelete(String id) implements Acl {
-
-    @Override
-    public String subject() {
-      return "role " + id;
-    }
-  }
+  record RoleDelete(String id) implements Acl {}
 
   /**
    * Declares all policies in the files of one server. Only the differences from that server's
@@ -323,11 +272,6 @@ public sealed interface Command {
     public DeclarePolicies {
       policies = List.copyOf(policies);
       brokenFiles = List.copyOf(brokenFiles);
-    }
-
-    @Override
-    public String subject() {
-      return "policy files of " + server;
     }
   }
 
