@@ -1,5 +1,7 @@
 package io.discovery.catalog;
 
+import static io.discovery.catalog.SnapshotCodec.versioned;
+
 import io.discovery.catalog.wire.AclWire;
 import io.discovery.catalog.wire.SnapshotHeader;
 import io.discovery.catalog.wire.SnapshotRecord;
@@ -108,7 +110,7 @@ final class AclCodec {
   }
 
   private static SnapshotRecord record(Versioned<?> version, AclWire.Stored.Builder entry) {
-    return SnapshotCodec.versioned(version).setAcl(entry).build();
+    return versioned(version).setAcl(entry).build();
   }
 
   /** The state before the first record of a snapshot. */
@@ -162,9 +164,5 @@ final class AclCodec {
       throw new IllegalArgumentException(
           "snapshot has a token twice, or a damaged built-in ACL entry");
     }
-  }
-
-  private static <T> Versioned<T> versioned(SnapshotRecord record, T value) {
-    return SnapshotCodec.Reader.versioned(record, value);
   }
 }

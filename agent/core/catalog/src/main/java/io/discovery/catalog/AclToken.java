@@ -1,7 +1,6 @@
 package io.discovery.catalog;
 
 import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 
 /**
  * A token without its secret. Times are wall-clock times in ms since the epoch: cluster time stops
@@ -42,7 +41,7 @@ public record AclToken(
 
   /** SHA-256 of a secret, hexadecimal. Secrets are random UUIDs, so they need no salt. */
   public static String hash(String secret) {
-    return HexFormat.of().formatHex(Sha256.of(secret.getBytes(StandardCharsets.UTF_8)));
+    return Sha256.hex(secret.getBytes(StandardCharsets.UTF_8));
   }
 
   /** A token that allows everything and never expires. */

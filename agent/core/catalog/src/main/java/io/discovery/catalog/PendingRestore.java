@@ -44,7 +44,7 @@ public record PendingRestore(
 
   /** The digest before the first part. */
   public static String initialDigest(String id) {
-    return hex(Sha256.of(id.getBytes(StandardCharsets.UTF_8)));
+    return Sha256.hex(id.getBytes(StandardCharsets.UTF_8));
   }
 
   /**
@@ -55,11 +55,7 @@ public record PendingRestore(
   public static String digest(String before, byte[] part) {
     MessageDigest sha256 = Sha256.newDigest();
     sha256.update(HexFormat.of().parseHex(before));
-    return hex(sha256.digest(part));
-  }
-
-  private static String hex(byte[] bytes) {
-    return HexFormat.of().formatHex(bytes);
+    return HexFormat.of().formatHex(sha256.digest(part));
   }
 
   /** Whether the header of the state has arrived. */

@@ -1,8 +1,9 @@
 package io.discovery.catalog;
 
+import static io.discovery.catalog.SnapshotCodec.versioned;
+
 import io.discovery.catalog.wire.Queries;
 import io.discovery.catalog.wire.SnapshotRecord;
-import java.util.HexFormat;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -101,7 +102,7 @@ final class QueryCodec {
 
   /** Identifies the content of a query. Maps are sorted, so equal queries have equal bytes. */
   static String digest(PreparedQuery query) {
-    return HexFormat.of().formatHex(Sha256.of(encode(query).toByteArray()));
+    return Sha256.hex(encode(query).toByteArray());
   }
 
   /** One record for each query. */
@@ -109,7 +110,7 @@ final class QueryCodec {
     return state.byId().values().stream()
         .map(
             each ->
-                SnapshotCodec.versioned(each)
+                versioned(each)
                     .setQuery(
                         Queries.Stored.newBuilder()
                             .setQuery(encode(each.value()))
@@ -127,7 +128,6 @@ final class QueryCodec {
         || (query.isNamed() && state.withName(query.name()) != null)) {
       throw new IllegalArgumentException("snapshot has an invalid prepared query");
     }
-    return state.plus(
-        SnapshotCodec.Reader.versioned(record, query), TreePMap.from(m.getDeclarationsMap()));
+    return state.plus(versioned(record, query), TreePMap.from(m.getDeclarationsMap()));
   }
 }

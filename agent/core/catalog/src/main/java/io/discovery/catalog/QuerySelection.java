@@ -55,8 +55,8 @@ public record QuerySelection(
     datacenters = List.copyOf(datacenters);
     ignoredChecks = List.copyOf(ignoredChecks);
     tags = List.copyOf(tags);
-    nodeMeta = Collections.unmodifiableSortedMap(new TreeMap<>(nodeMeta));
-    serviceMeta = Collections.unmodifiableSortedMap(new TreeMap<>(serviceMeta));
+    nodeMeta = SortedMaps.copy(nodeMeta);
+    serviceMeta = SortedMaps.copy(serviceMeta);
     given = Collections.unmodifiableSortedSet(new TreeSet<>(given));
   }
 

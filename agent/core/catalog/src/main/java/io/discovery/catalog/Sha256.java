@@ -2,6 +2,7 @@ package io.discovery.catalog;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 
 /** SHA-256, without the checked exception of the JDK. */
 public final class Sha256 {
@@ -19,5 +20,10 @@ public final class Sha256 {
   /** Returns the 32 bytes of the hash. */
   public static byte[] of(byte[] bytes) {
     return newDigest().digest(bytes);
+  }
+
+  /** Returns the hash in hexadecimal digits. */
+  public static String hex(byte[] bytes) {
+    return HexFormat.of().formatHex(of(bytes));
   }
 }

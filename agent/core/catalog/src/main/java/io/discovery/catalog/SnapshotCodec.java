@@ -36,8 +36,7 @@ public final class SnapshotCodec {
                             ServiceIndex.newBuilder().setName(s.name()).setIndex(s.index()))
                         .build());
     Stream<SnapshotRecord> keys =
-        snapshot.kv().entries().values().stream()
-            .map(e -> versioned(e).setKv(ModelCodec.encode(e.value())).build());
+        snapshot.kv().entries().values().stream().map(SnapshotCodec::keyRecord);
     Stream<SnapshotRecord> sessions =
         snapshot.sessions().all().values().stream()
             .map(s -> versioned(s).setSession(ModelCodec.encode(s.value())).build());
@@ -125,32 +124,33 @@ public final class SnapshotCodec {
     }
     SnapshotRecord node = versioned(entry.node()).setNode(record).build();
     Stream<SnapshotRecord> services =
-        entry.services().values().stream()
-            .map(
-                s ->
-                    versioned(s)
-                        .setService(
-                            NodeScoped.newBuilder()
-                                .setNode(name)
-                                .setService(ModelCodec.encode(s.value())))
-                        .build());
-    Stream<SnapshotRecord> checks =
-        entry.checks().values().stream()
-            .map(
-                c ->
-                    versioned(c)
-                        .setCheck(
-                            NodeScoped.newBuilder()
-                                .setNode(name)
-                                .setCheck(ModelCodec.encode(c.value())))
-                        .build());
+        entry.services().values().stream().map(s -> serviceRecord(name, s));
+    Stream<SnapshotRecord> checks = entry.checks().values().stream().map(c -> checkRecord(name, c));
     return Stream.of(Stream.of(node), services, checks).flatMap(part -> part);
+  }
+
+  static SnapshotRecord serviceRecord(String node, Versioned<Service> service) {
+    var on = NodeScoped.newBuilder().setNode(node).setService(ModelCodec.encode(service.value()));
+    return versioned(service).setService(on).build();
+  }
+
+  static SnapshotRecord checkRecord(String node, Versioned<Check> check) {
+    var on = NodeScoped.newBuilder().setNode(node).setCheck(ModelCodec.encode(check.value()));
+    return versioned(check).setCheck(on).build();
+  }
+
+  static SnapshotRecord keyRecord(Versioned<KvEntry> key) {
+    return versioned(key).setKv(ModelCodec.encode(key.value())).build();
   }
 
   static SnapshotRecord.Builder versioned(Versioned<?> value) {
     return SnapshotRecord.newBuilder()
         .setCreateIndex(value.createIndex())
         .setModifyIndex(value.modifyIndex());
+  }
+
+  static <T> Versioned<T> versioned(SnapshotRecord record, T value) {
+    return new Versioned<>(value, record.getCreateIndex(), record.getModifyIndex());
   }
 
   /** Decodes a snapshot from its records, in their order. Used by one thread. */
@@ -308,10 +308,6 @@ public final class SnapshotCodec {
         throw new IllegalArgumentException("snapshot record refers to a missing node");
       }
       return entry;
-    }
-
-    static <T> Versioned<T> versioned(SnapshotRecord record, T value) {
-      return new Versioned<>(value, record.getCreateIndex(), record.getModifyIndex());
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.discovery.catalog;
 
+import static io.discovery.catalog.SnapshotCodec.versioned;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.discovery.catalog.Operation.Expected;
@@ -8,7 +10,6 @@ import io.discovery.catalog.Operation.Found;
 import io.discovery.catalog.Operation.Subject;
 import io.discovery.catalog.wire.Entry;
 import io.discovery.catalog.wire.NodeRecord;
-import io.discovery.catalog.wire.NodeScoped;
 import io.discovery.catalog.wire.OnNode;
 import io.discovery.catalog.wire.SnapshotRecord;
 import io.discovery.catalog.wire.TransactionResult;
@@ -134,14 +135,7 @@ public final class TransactionCodec {
     switch (result) {
       case Command.Result.Done done -> done.found().forEach(each -> m.addFound(encode(each)));
       case Command.Result.Conflict conflict ->
-          conflict
-              .faults()
-              .forEach(
-                  each ->
-                      m.addFaults(
-                          io.discovery.catalog.wire.Fault.newBuilder()
-                              .setOperation(each.operation())
-                              .setWhy(each.why())));
+          conflict.faults().forEach(each -> m.addFaults(encode(each)));
       case Command.Result.Refused _ -> {}
     }
     return m.build().toByteArray();
@@ -164,27 +158,22 @@ public final class TransactionCodec {
             .toList());
   }
 
+  private static io.discovery.catalog.wire.Fault.Builder encode(Fault fault) {
+    return io.discovery.catalog.wire.Fault.newBuilder()
+        .setOperation(fault.operation())
+        .setWhy(fault.why());
+  }
+
   private static SnapshotRecord encode(Found found) {
-    SnapshotRecord.Builder m =
-        SnapshotRecord.newBuilder()
-            .setCreateIndex(found.entry().createIndex())
-            .setModifyIndex(found.entry().modifyIndex());
-    switch (found) {
-      case Found.Key f -> m.setKv(ModelCodec.encode(f.entry().value()));
-      case Found.OfNode f ->
-          m.setNode(NodeRecord.newBuilder().setNode(ModelCodec.encode(f.entry().value())));
-      case Found.OfService f ->
-          m.setService(
-              NodeScoped.newBuilder()
-                  .setNode(f.node())
-                  .setService(ModelCodec.encode(f.entry().value())));
-      case Found.OfCheck f ->
-          m.setCheck(
-              NodeScoped.newBuilder()
-                  .setNode(f.node())
-                  .setCheck(ModelCodec.encode(f.entry().value())));
-    }
-    return m.build();
+    return switch (found) {
+      case Found.Key f -> SnapshotCodec.keyRecord(f.entry());
+      case Found.OfNode f -> {
+        var node = NodeRecord.newBuilder().setNode(ModelCodec.encode(f.entry().value()));
+        yield versioned(f.entry()).setNode(node).build();
+      }
+      case Found.OfService f -> SnapshotCodec.serviceRecord(f.node(), f.entry());
+      case Found.OfCheck f -> SnapshotCodec.checkRecord(f.node(), f.entry());
+    };
   }
 
   private static Found decode(SnapshotRecord m) {
@@ -200,9 +189,5 @@ public final class TransactionCodec {
               m.getCheck().getNode(), versioned(m, ModelCodec.decode(m.getCheck().getCheck())));
       default -> throw new IllegalArgumentException("a result of a newer version");
     };
-  }
-
-  private static <T> Versioned<T> versioned(SnapshotRecord m, T value) {
-    return new Versioned<>(value, m.getCreateIndex(), m.getModifyIndex());
   }
 }
