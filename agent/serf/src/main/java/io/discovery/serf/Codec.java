@@ -10,7 +10,7 @@ import io.discovery.gossip.message.StreamMessage;
 import io.discovery.gossip.wire.MalformedMessage;
 import io.discovery.gossip.wire.Packets;
 import io.discovery.gossip.wire.StreamMessageReader;
-import io.discovery.gossip.wire.StreamMessages;
+import io.discovery.gossip.wire.StreamMessageWriter;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -88,7 +88,7 @@ final class Codec {
   }
 
   byte[] encode(StreamMessage message) {
-    return StreamMessages.encode(message, outgoing(), nonce());
+    return StreamMessageWriter.encode(message, outgoing(), nonce());
   }
 
   /** Returns a reader for one stream. */

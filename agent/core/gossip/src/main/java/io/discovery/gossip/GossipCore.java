@@ -10,6 +10,7 @@ import io.discovery.gossip.swim.MemberTable;
 import io.discovery.gossip.wire.MalformedMessage;
 import io.discovery.gossip.wire.Overhead;
 import io.discovery.gossip.wire.Payloads;
+import io.discovery.invariant.Invariant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,9 +44,7 @@ public final class GossipCore {
    * @param now nanoseconds of a monotonic clock that began at 0 or later; never less than before
    */
   public Output step(long now, Input input) {
-    if (now < this.now) {
-      throw new IllegalStateException("invariant broken: time must not decrease");
-    }
+    Invariant.check(now >= this.now, "time must not decrease");
     this.now = now;
     serf.moveTo(now);
     if (input instanceof Input.TimeOfDay time) {

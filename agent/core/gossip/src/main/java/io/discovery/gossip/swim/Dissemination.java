@@ -6,6 +6,7 @@ import io.discovery.gossip.message.Message;
 import io.discovery.gossip.message.StreamMessage.Condition;
 import io.discovery.gossip.wire.MessageSize;
 import io.discovery.gossip.wire.Overhead;
+import io.discovery.invariant.Invariant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -152,10 +153,6 @@ public final class Dissemination {
   }
 
   private Broadcasts queue(Kind kind) {
-    Broadcasts queue = queues.get(kind);
-    if (queue == null) {
-      throw new IllegalStateException("invariant broken: each kind of broadcast has a queue");
-    }
-    return queue;
+    return Invariant.present(queues.get(kind), "queue of a kind of broadcasts");
   }
 }

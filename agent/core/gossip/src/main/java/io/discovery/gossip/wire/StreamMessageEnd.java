@@ -32,7 +32,7 @@ final class StreamMessageEnd {
         return false;
       }
       if (bytes[0] == MessageType.ENCRYPTED) {
-        extent.expectBytes(StreamMessages.HEAD - 1);
+        extent.expectBytes(StreamMessageWriter.HEAD - 1);
       } else {
         extent.expect(1);
       }

@@ -105,8 +105,8 @@ public final class StreamMessageReader {
     byte[] plain = bytes;
     int size = end.place();
     if (plain[0] == MessageType.ENCRYPTED) {
-      byte[] head = Arrays.copyOf(bytes, StreamMessages.HEAD);
-      plain = Encryption.decrypt(bytes, StreamMessages.HEAD, size, head, keyring);
+      byte[] head = Arrays.copyOf(bytes, StreamMessageWriter.HEAD);
+      plain = Encryption.decrypt(bytes, StreamMessageWriter.HEAD, size, head, keyring);
       size = plain.length;
     }
     if (size > 0 && plain[0] == MessageType.COMPRESSED) {

@@ -1,12 +1,18 @@
 package io.discovery.gossip.wire;
 
+import io.discovery.gossip.keys.Keyring;
 import io.discovery.gossip.message.Message;
 import io.discovery.gossip.message.SerfState;
 import io.discovery.gossip.message.StreamMessage;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 
-/** Encodes messages for streams. Each begins with its type. */
-final class StreamMessageWriter {
+/** Encodes messages for streams; {@link StreamMessageReader} decodes them. */
+public final class StreamMessageWriter {
+  /** Head of an encrypted message: its type and its length. */
+  static final int HEAD = 5;
+
   /** The conditions in the order of their numbers on the wire. */
   static final List<StreamMessage.Condition> CONDITIONS =
       List.of(
@@ -19,6 +25,29 @@ final class StreamMessageWriter {
 
   private StreamMessageWriter() {}
 
+  /**
+   * Returns all bytes that this side sends on the stream.
+   *
+   * @param keyring the first key encrypts; without keys the message is not encrypted
+   * @param nonce {@link Packets#NONCE_BYTES} bytes, never used before; ignored without keys
+   */
+  public static byte[] encode(StreamMessage message, Keyring keyring, byte[] nonce) {
+    byte[] plain = Compression.pack(write(message));
+    if (!keyring.encrypts()) {
+      return plain;
+    }
+    byte[] head =
+        ByteBuffer.allocate(HEAD)
+            .put((byte) MessageType.ENCRYPTED)
+            .putInt(Overhead.ENCRYPTION + plain.length)
+            .array();
+    byte[] encrypted = Encryption.encrypt(plain, head, keyring, nonce);
+    byte[] all = Arrays.copyOf(head, HEAD + encrypted.length);
+    System.arraycopy(encrypted, 0, all, HEAD, encrypted.length);
+    return all;
+  }
+
+  /** Returns the message before compression and encryption. It begins with its type. */
   static byte[] write(StreamMessage message) {
     return switch (message) {
       case StreamMessage.StreamPing ping ->

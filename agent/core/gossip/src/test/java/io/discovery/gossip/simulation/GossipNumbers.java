@@ -9,7 +9,7 @@ import io.discovery.gossip.message.Message;
 import io.discovery.gossip.message.StreamMessage;
 import io.discovery.gossip.wire.MessageSize;
 import io.discovery.gossip.wire.Overhead;
-import io.discovery.gossip.wire.StreamMessages;
+import io.discovery.gossip.wire.StreamMessageWriter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -146,7 +146,7 @@ final class GossipNumbers implements World.Observer {
   @Override
   public void sentOnStream(StreamMessage message) {
     if (measuring) {
-      streamBytes += StreamMessages.encode(message, Keyring.NONE, new byte[0]).length;
+      streamBytes += StreamMessageWriter.encode(message, Keyring.NONE, new byte[0]).length;
     }
   }
 }

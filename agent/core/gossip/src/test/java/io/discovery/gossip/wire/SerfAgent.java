@@ -99,14 +99,14 @@ final class SerfAgent implements AutoCloseable {
   void send(StreamMessage.OneWay message) throws IOException {
     try (Socket stream = new Socket(endpoint.address(), endpoint.port())) {
       stream.setSoTimeout(TIMEOUT_MILLIS);
-      stream.getOutputStream().write(StreamMessages.encode(message, keyring, nonce()));
+      stream.getOutputStream().write(StreamMessageWriter.encode(message, keyring, nonce()));
       stream.getInputStream().readAllBytes();
     }
   }
 
   /** Returns the answer to a message on a stream. */
   StreamMessage request(StreamMessage message) throws IOException, MalformedMessage {
-    return request(StreamMessages.encode(message, keyring, nonce()));
+    return request(StreamMessageWriter.encode(message, keyring, nonce()));
   }
 
   StreamMessage request(byte[] bytes) throws IOException, MalformedMessage {

@@ -113,7 +113,8 @@ class SerfAgentTest {
   void itReportsWhyItRefusesAStream() throws Exception {
     try (SerfAgent agent = start(RecordedMessage.KEYRING)) {
       byte[] plain =
-          StreamMessages.encode(joining(agent.here()), Keyring.NONE, new byte[Packets.NONCE_BYTES]);
+          StreamMessageWriter.encode(
+              joining(agent.here()), Keyring.NONE, new byte[Packets.NONCE_BYTES]);
 
       StreamMessage.Refused refused =
           assertInstanceOf(StreamMessage.Refused.class, agent.request(plain));

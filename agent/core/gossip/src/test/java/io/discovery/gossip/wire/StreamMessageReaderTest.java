@@ -46,7 +46,7 @@ class StreamMessageReaderTest {
     for (int i = 0; i < 1_000; i++) {
       StreamMessage message = generator.streamMessage();
       Keyring keyring = i % 2 == 0 ? RecordedMessage.KEYRING : Keyring.NONE;
-      byte[] bytes = StreamMessages.encode(message, keyring, NONCE);
+      byte[] bytes = StreamMessageWriter.encode(message, keyring, NONCE);
       StreamMessageReader reader = new StreamMessageReader(keyring, true);
 
       StreamMessage read = null;
@@ -81,7 +81,7 @@ class StreamMessageReaderTest {
   @Test
   void bytesAfterAMessageAreIgnored() throws MalformedMessage {
     byte[] bytes =
-        StreamMessages.encode(
+        StreamMessageWriter.encode(
             new StreamMessage.Pong(new Message.Ack(1, new byte[0])), Keyring.NONE, NONCE);
     StreamMessageReader reader = new StreamMessageReader(Keyring.NONE, true);
 
