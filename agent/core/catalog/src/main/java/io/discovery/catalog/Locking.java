@@ -1,6 +1,5 @@
 package io.discovery.catalog;
 
-
 /**
  * Locks and unlocks keys for sessions. {@link KvEntry#lockIndex} rises with each new holder, so
  * other systems can tell the writes of the current holder from late writes of its predecessors.
