@@ -25,6 +25,9 @@ class LoadedClassesTest {
   /** The packages of such libraries. */
   private static final Pattern LAZY = Pattern.compile("org\\.(xbill|slf4j|eclipse\\.jgit)\\.");
 
+  /** The JDK generates a class for each type switch that runs, and no cache keeps it. */
+  private static final int MOST_TYPE_SWITCHES = 70;
+
   private final int serverPort = Ports.free();
   private final int gossipPort = Ports.free();
 
@@ -34,10 +37,10 @@ class LoadedClassesTest {
     Path clients = Distribution.directory("classes-client");
     try (Agent server = start(servers, "127.0.0.1", "\"server\": true, \"bootstrap_expect\": 1")) {
       awaitPassingCheck(server, "127.0.0.1");
-      assertClasses(servers, 8_000, 120);
+      assertClasses(servers, 8_300, 120);
       try (Agent client = start(clients, "127.0.0.2", "\"retry_join\": [\"127.0.0.1\"]")) {
         awaitPassingCheck(client, "127.0.0.2");
-        assertClasses(clients, 6_500, 120);
+        assertClasses(clients, 6_700, 120);
       }
     }
   }
@@ -69,8 +72,11 @@ class LoadedClassesTest {
   private static void assertClasses(Path directory, int mostCached, int mostOthers)
       throws IOException {
     List<String> all = Files.readAllLines(directory.resolve("classes.log"));
-    List<String> others = all.stream().filter(line -> !line.contains("shared objects")).toList();
-    int cached = all.size() - others.size();
+    List<String> uncached = all.stream().filter(line -> !line.contains("shared objects")).toList();
+    List<String> others = uncached.stream().filter(line -> !line.contains("$$TypeSwitch")).toList();
+    int cached = all.size() - uncached.size();
+    int switches = uncached.size() - others.size();
+    assertTrue(switches <= MOST_TYPE_SWITCHES, switches + " type switches run during a start");
     System.out.printf(
         "%s: %d classes from the cache, %d others%n",
         directory.getFileName(), cached, others.size());

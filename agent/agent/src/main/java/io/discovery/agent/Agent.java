@@ -42,6 +42,7 @@ public final class Agent {
    *     the process during this call
    */
   public static int run(AgentOptions options, PrintWriter err) {
+    RecordWarmUp.start();
     AgentConfig config;
     try {
       config = read(options);
