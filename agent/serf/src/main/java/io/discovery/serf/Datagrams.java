@@ -13,6 +13,7 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 
 /**
  * Sends and receives packets. Only the gossip thread uses it, except for {@link #bind} and {@link
@@ -42,16 +43,6 @@ final class Datagrams implements AutoCloseable {
     this.channel = channel;
   }
 
-  /** Receives the packets. */
-  interface Handler {
-    /**
-     * Handles one packet.
-     *
-     * @param packet valid until the call returns
-     */
-    void handle(Endpoint from, ByteBuffer packet);
-  }
-
   static Datagrams bind(InetSocketAddress at) throws IOException {
     DatagramChannel channel =
         DatagramChannel.open(
@@ -73,8 +64,8 @@ final class Datagrams implements AutoCloseable {
     channel.register(selector, SelectionKey.OP_READ);
   }
 
-  /** Reads the packets that have arrived. */
-  void receive(Handler handler) throws IOException {
+  /** Reads the packets that have arrived. Each is valid until its handler returns. */
+  void receive(BiConsumer<Endpoint, ByteBuffer> handler) throws IOException {
     for (int i = 0; i < MAX_PER_ITERATION; i++) {
       received.clear();
       if (!(channel.receive(received) instanceof InetSocketAddress from)) {
@@ -82,7 +73,7 @@ final class Datagrams implements AutoCloseable {
       }
       packetsIn.increment();
       bytesIn.add(received.flip().remaining());
-      handler.handle(new Endpoint(from.getAddress(), from.getPort()), received);
+      handler.accept(new Endpoint(from.getAddress(), from.getPort()), received);
     }
   }
 

@@ -11,6 +11,7 @@ import io.discovery.gossip.keys.Keyring;
 import io.discovery.gossip.message.Coordinate;
 import io.discovery.gossip.message.Endpoint;
 import io.discovery.gossip.swim.SwimRules;
+import io.discovery.os.Failures;
 import io.discovery.raft.log.StorageFull;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
@@ -27,7 +28,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,9 +47,8 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
   private final BackgroundWriter writer;
   private final GossipEvents events;
   private final JoinAddresses addresses;
-  private final Consumer<String> fatal;
+  private final JoinRetry joinRetry;
   private volatile @Nullable GossipThread thread;
-  private volatile @Nullable JoinRetry joinRetry;
 
   /** Receives events. It is called on the gossip thread and must return at once. */
   public interface Listener {
@@ -71,7 +71,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
     events = new GossipEvents(settings, listener, writer);
     addresses = new JoinAddresses(settings, access, events, this::post);
     encryption = new GossipEncryption(settings, store, writer, events);
-    fatal = listener::fatal;
+    joinRetry = new JoinRetry(settings.joins(), addresses, listener::fatal);
   }
 
   /**
@@ -87,18 +87,16 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
     // Older versions have stored only the snapshot.
     before.others().forEach(each -> known().invite(each.address()));
     GossipThread started =
-        GossipThread.start(
+        new GossipThread(
             settings.listen(),
             keys -> new GossipCore(member(keys), events.snapshot()),
             codec,
             new SenderPolicy(settings, access.enforcement(), known(), addresses::resolveAgain),
             events);
+    started.start();
     thread = started;
     encryption.started(started);
-    List<String> others = before.others().stream().map(Endpoint::toString).toList();
-    JoinRetry retry = new JoinRetry(settings.joins(), others, addresses, fatal);
-    joinRetry = retry;
-    retry.start();
+    joinRetry.start(before.others().stream().map(Endpoint::toString).toList());
   }
 
   private Settings member(Keyring keyring) {
@@ -126,7 +124,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
 
   /** Returns all members by name, this one included; the list is empty before the start. */
   public List<Member> members() {
-    return events.members().members();
+    return events.members();
   }
 
   @Override
@@ -162,13 +160,15 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
   }
 
   private void post(Input input) throws GossipFailure {
+    if (!offer(input)) {
+      throw isOn() ? GossipFailure.ofBusy() : new GossipFailure(OFF);
+    }
+  }
+
+  /** Passes an input to the core; returns false if it is not started or too busy. */
+  private boolean offer(Input input) {
     GossipThread running = thread;
-    if (running == null) {
-      throw new GossipFailure(OFF);
-    }
-    if (!running.post(input)) {
-      throw GossipFailure.ofBusy();
-    }
+    return running != null && running.post(input);
   }
 
   private static <T> CompletionStage<T> failed(String why) {
@@ -192,11 +192,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
    * name.
    */
   public CompletionStage<SortedMap<String, Coordinate>> coordinates() {
-    GossipThread running = thread;
-    if (running == null) {
-      return failed(OFF);
-    }
-    return running.ask(
+    return onCore(
         core -> {
           SortedMap<String, Coordinate> found = new TreeMap<>();
           for (Member each : members()) {
@@ -212,21 +208,20 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
 
   /** The coordinate of this member. */
   public CompletionStage<Coordinate> coordinate() {
+    return onCore(core -> core.coordinate());
+  }
+
+  private <T> CompletionStage<T> onCore(Function<GossipCore, T> question) {
     GossipThread running = thread;
-    return running == null ? failed(OFF) : running.ask(core -> core.coordinate());
+    return running == null ? failed(OFF) : running.ask(question);
   }
 
   /** Sends an event to all members. Completes when this one has processed it as well. */
   public CompletionStage<@Nullable Void> fire(UserEvent event) {
-    GossipThread running = thread;
-    CompletionStage<@Nullable Void> fired =
-        done(new Input.Fire(event.wireName(), event.encode(), false));
-    return running == null
-        ? fired
-        : fired
-            // The core runs this after it has processed the event.
-            .thenCompose(_ -> running.ask(_ -> true).exceptionally(_ -> false))
-            .thenCompose(_ -> events.filtered());
+    return done(new Input.Fire(event.wireName(), event.encode(), false))
+        // The core runs this after it has processed the event.
+        .thenCompose(_ -> onCore(_ -> true).exceptionally(_ -> false))
+        .thenCompose(_ -> events.filtered());
   }
 
   private CompletionStage<@Nullable Void> done(Input input) {
@@ -252,8 +247,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
   private static List<String> take(
       GossipThread running, @Nullable Keyring kept, @Nullable Throwable failure) {
     if (failure != null) {
-      Throwable why = failure.getCause() == null ? failure : failure.getCause();
-      return List.of(why.getMessage() + "; the previous keys stay in use");
+      return List.of(Failures.reason(failure) + "; the previous keys stay in use");
     }
     if (kept != null) {
       running.use(kept);
@@ -324,14 +318,10 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
    * agent is probed at once.
    */
   public void connectionLost(UUID id) {
-    GossipThread running = thread;
-    if (running == null) {
-      return;
-    }
     for (Member each : members()) {
       if (each.status() == Member.Status.ALIVE
           && id.toString().equals(each.tags().get(Member.ID))) {
-        boolean _ = running.post(new Input.ConnectionLost(each.name()));
+        boolean _ = offer(new Input.ConnectionLost(each.name()));
       }
     }
   }
@@ -341,10 +331,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
    * status of the other if necessary.
    */
   public void connectionRestored(String node) {
-    GossipThread running = thread;
-    if (running != null) {
-      boolean _ = running.post(new Input.ConnectionRestored(node));
-    }
+    boolean _ = offer(new Input.ConnectionRestored(node));
   }
 
   /**
@@ -366,20 +353,13 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
   }
 
   private CompletionStage<@Nullable Void> end(Input input) {
-    GossipThread running = thread;
-    if (running == null || !running.post(input)) {
-      return CompletableFuture.completedStage(null);
-    }
-    return events.left();
+    return offer(input) ? events.left() : CompletableFuture.completedStage(null);
   }
 
   /** Stops without leaving; the other members will detect a failure. */
   @Override
   public void close() {
-    JoinRetry retry = joinRetry;
-    if (retry != null) {
-      retry.close();
-    }
+    joinRetry.close();
     GossipThread running = thread;
     if (running != null) {
       running.close();

@@ -148,7 +148,7 @@ public final class GossipEncryption {
   /** This member could not read the others, so each side may consider the other failed. */
   private void rejoin(GossipThread running) {
     List<Endpoint> servers =
-        events.members().members().stream()
+        events.members().stream()
             .filter(
                 each ->
                     Tags.isServer(each)

@@ -6,8 +6,8 @@ import io.discovery.gossip.Member;
 import io.discovery.gossip.Output;
 import io.discovery.gossip.wire.MalformedMessage;
 import io.discovery.runtime.Threads;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -61,8 +61,8 @@ final class GossipEvents implements GossipThread.Events {
     this.writer = writer;
   }
 
-  MemberList members() {
-    return members;
+  List<Member> members() {
+    return members.members();
   }
 
   KnownAddresses known() {
@@ -88,9 +88,14 @@ final class GossipEvents implements GossipThread.Events {
 
   /** Whether no other member is alive. */
   boolean isAlone() {
-    return members.members().stream()
-        .noneMatch(
-            each -> each.status() == Member.Status.ALIVE && !each.name().equals(settings.node()));
+    return alive().stream().allMatch(settings.node()::equals);
+  }
+
+  private List<String> alive() {
+    return members().stream()
+        .filter(each -> each.status() == Member.Status.ALIVE)
+        .map(Member::name)
+        .toList();
   }
 
   /** Returns the identifier of the next request. */
@@ -105,13 +110,7 @@ final class GossipEvents implements GossipThread.Events {
 
   /** Completes with the answers to the key request with that identifier. */
   CompletableFuture<KeyReport> answered(long id) {
-    TreeSet<String> alive = new TreeSet<>();
-    for (Member each : members.members()) {
-      if (each.status() == Member.Status.ALIVE) {
-        alive.add(each.name());
-      }
-    }
-    return keyQueries.computeIfAbsent(id, _ -> new KeyAnswers(alive)).report();
+    return keyQueries.computeIfAbsent(id, _ -> new KeyAnswers(alive())).report();
   }
 
   /** Forgets the request with that identifier, because it was not sent or has failed. */

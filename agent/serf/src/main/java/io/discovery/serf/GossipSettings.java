@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Identity and configuration of this member.
@@ -48,6 +49,11 @@ public record GossipSettings(
     public Joins {
       startJoin = List.copyOf(startJoin);
       retryJoin = List.copyOf(retryJoin);
+    }
+
+    /** Returns the addresses of both lists, each once. */
+    List<String> all() {
+      return Stream.concat(startJoin.stream(), retryJoin.stream()).distinct().toList();
     }
   }
 

@@ -82,55 +82,42 @@ final class GossipThread implements AutoCloseable {
   private long timeOfDayAt;
   private long wakeAt;
 
-  private GossipThread(
-      Datagrams datagrams,
-      Streams streams,
-      Selector selector,
-      Function<Keyring, GossipCore> cores,
-      Codec codec,
-      SenderPolicy policy,
-      Events events) {
-    this.policy = policy;
-    this.datagrams = datagrams;
-    this.streams = streams;
-    this.selector = selector;
-    this.cores = cores;
-    core = cores.apply(codec.keyring());
-    this.codec = codec;
-    this.events = events;
-  }
-
   /**
-   * Opens the port and starts the thread.
+   * Opens the port.
    *
    * @param cores creates a core that continues from the last snapshot, with these keys
    * @throws IOException if the port is in use for packets or for streams
    */
-  static GossipThread start(
+  GossipThread(
       InetSocketAddress at,
       Function<Keyring, GossipCore> cores,
       Codec codec,
       SenderPolicy policy,
       Events events)
       throws IOException {
-    Streams streams = Streams.bind(at);
-    Datagrams datagrams;
+    this.cores = cores;
+    this.codec = codec;
+    this.policy = policy;
+    this.events = events;
+    streams = Streams.bind(at);
     try {
       datagrams = Datagrams.bind(at);
     } catch (IOException e) {
       streams.close();
       throw e;
     }
-    Selector selector = Selector.open();
+    selector = Selector.open();
     streams.register(selector);
     datagrams.register(selector);
-    GossipThread started =
-        new GossipThread(datagrams, streams, selector, cores, codec, policy, events);
+    core = cores.apply(codec.keyring());
+  }
+
+  /** Starts the thread. */
+  void start() {
     // So the member list contains this member as soon as this method returns.
-    started.updateTimeOfDay();
-    events.iterationEnded(started.core);
-    started.thread = Threads.start("gossip", started::run);
-    return started;
+    updateTimeOfDay();
+    events.iterationEnded(core);
+    thread = Threads.start("gossip", this::run);
   }
 
   /** Passes an input to the core. Returns false if too many tasks wait. */
@@ -269,7 +256,7 @@ final class GossipThread implements AutoCloseable {
 
   private void received(StreamConnection connection, Input input) {
     if (input instanceof Input.StreamRequest(long stream, Endpoint from, StreamMessage message)
-        && !connection.requiresKey()
+        && !connection.requiresKey
         && !policy.admitsStream(now(), from, connection.local(), message)) {
       streams.answer(new Output.Answer(stream, policy.answer(from, message)), codec);
     } else {

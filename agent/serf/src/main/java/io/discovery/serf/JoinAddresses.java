@@ -8,9 +8,7 @@ import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -19,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Resolves addresses and joins the members there. Thread-safe. */
-final class JoinAddresses implements JoinRetry.Members {
+final class JoinAddresses {
   /** Limit of concurrent joins of clients, because each has a thread for name lookups. */
   private static final int MAX_JOINS = 8;
 
@@ -30,7 +28,7 @@ final class JoinAddresses implements JoinRetry.Members {
   private static final long RESOLVE_SECONDS = 10;
 
   private final AddressBook addresses;
-  private final Set<String> configured = new HashSet<>();
+  private final List<String> configured;
   private final GossipAccess access;
   private final Semaphore resolving = new Semaphore(1);
   private final GossipEvents events;
@@ -44,8 +42,7 @@ final class JoinAddresses implements JoinRetry.Members {
 
   JoinAddresses(GossipSettings settings, GossipAccess access, GossipEvents events, InputSink post) {
     addresses = new AddressBook(settings.listen(), settings.advertised());
-    configured.addAll(settings.joins().startJoin());
-    configured.addAll(settings.joins().retryJoin());
+    configured = settings.joins().all();
     this.access = access;
     this.events = events;
     this.post = post;
@@ -87,13 +84,18 @@ final class JoinAddresses implements JoinRetry.Members {
     }
   }
 
-  @Override
-  public boolean isAlone() {
+  /** Whether no other member is alive. */
+  boolean isAlone() {
     return events.isAlone();
   }
 
-  @Override
-  public int join(List<String> given) throws GossipFailure, InterruptedException {
+  /**
+   * Joins the members at these addresses. Blocks.
+   *
+   * @return the number of members that answered
+   * @throws GossipFailure with the reasons if no member answered
+   */
+  int join(List<String> given) throws GossipFailure, InterruptedException {
     List<Endpoint> others = new ArrayList<>();
     List<String> errors = new ArrayList<>();
     for (String each : given) {

@@ -3,9 +3,7 @@ package io.discovery.serf;
 import io.discovery.runtime.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -24,55 +22,34 @@ final class JoinRetry implements AutoCloseable {
   private static final int CONCURRENT_REJOINS = 3;
 
   private final GossipSettings.Joins joins;
-  private final List<String> before;
-  private final Members members;
+  private final JoinAddresses members;
   private final Consumer<String> fatal;
   private volatile @Nullable Thread thread;
   private int turn;
 
-  /** Access to the other members. */
-  interface Members {
-    /**
-     * Joins the members at these addresses. Blocks.
-     *
-     * @return the number of members that answered
-     * @throws GossipFailure with the reasons if no member answered
-     */
-    int join(List<String> addresses) throws GossipFailure, InterruptedException;
-
-    /** Whether no other member is alive. */
-    boolean isAlone();
-  }
-
   /**
-   * @param before addresses of other members at the end of the last run
    * @param fatal called when it gives up
    */
-  JoinRetry(
-      GossipSettings.Joins joins, List<String> before, Members members, Consumer<String> fatal) {
+  JoinRetry(GossipSettings.Joins joins, JoinAddresses members, Consumer<String> fatal) {
     this.joins = joins;
-    this.before = List.copyOf(before);
     this.members = members;
     this.fatal = fatal;
   }
 
-  void start() {
-    if (!before.isEmpty() || !configured().isEmpty()) {
-      thread = Threads.start("gossip-join", this::run);
+  /**
+   * @param before addresses of other members at the end of the last run
+   */
+  void start(List<String> before) {
+    if (!before.isEmpty() || !joins.all().isEmpty()) {
+      thread = Threads.start("gossip-join", () -> run(before));
     }
-  }
-
-  private List<String> configured() {
-    Set<String> addresses = new LinkedHashSet<>(joins.startJoin());
-    addresses.addAll(joins.retryJoin());
-    return new ArrayList<>(addresses);
   }
 
   /**
    * Returns the configured addresses, and while no other member is alive also some of the last run.
    */
-  private List<String> addresses() {
-    List<String> addresses = configured();
+  private List<String> addresses(List<String> before) {
+    List<String> addresses = new ArrayList<>(joins.all());
     if (members.isAlone()) {
       for (int i = 0; i < Math.min(CONCURRENT_REJOINS, before.size()); i++) {
         addresses.add(before.get(turn++ % before.size()));
@@ -81,12 +58,12 @@ final class JoinRetry implements AutoCloseable {
     return addresses;
   }
 
-  private void run() {
+  private void run(List<String> before) {
     long begun = System.nanoTime();
     Duration longest = joins.retryInterval();
     Duration pause = FIRST_PAUSE.compareTo(longest) < 0 ? FIRST_PAUSE : longest;
     try {
-      for (List<String> now = addresses(); !now.isEmpty(); now = addresses()) {
+      for (List<String> now = addresses(before); !now.isEmpty(); now = addresses(before)) {
         String why = attempt(now);
         if (why.isEmpty()) {
           return;

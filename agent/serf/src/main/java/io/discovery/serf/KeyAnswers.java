@@ -23,8 +23,8 @@ final class KeyAnswers {
   /**
    * @param asked names of the live members
    */
-  KeyAnswers(Set<String> asked) {
-    this.asked = Set.copyOf(asked);
+  KeyAnswers(List<String> asked) {
+    this.asked = new TreeSet<>(asked);
   }
 
   CompletableFuture<KeyReport> report() {
@@ -56,7 +56,7 @@ final class KeyAnswers {
 
   /** Completes the report without further answers. */
   void end() {
-    List<String> silent = new ArrayList<>(new TreeSet<>(asked));
+    List<String> silent = new ArrayList<>(asked);
     silent.removeAll(answered);
     boolean _ =
         report.complete(

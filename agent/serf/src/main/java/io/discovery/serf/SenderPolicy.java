@@ -7,11 +7,8 @@ import io.discovery.gossip.message.Message;
 import io.discovery.gossip.message.StreamMessage;
 import io.discovery.os.Enforcement;
 import io.discovery.os.SocketOwners;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -39,7 +36,6 @@ final class SenderPolicy {
   private final KnownAddresses known;
   private final Runnable joinRefused;
   private final SequencedMap<InetAddress, Long> unknownSince = new LinkedHashMap<>();
-  private long ownUser = SocketOwners.UNKNOWN;
 
   /**
    * @param joinRefused called when an unknown address tries to join
@@ -82,7 +78,7 @@ final class SenderPolicy {
     // Every user of this machine can send from its addresses, so these prove nothing.
     boolean local = isLocal(from);
     if (enforcement.isTrusted(from)
-        || (local ? isPrivileged(owner.getAsLong()) : known.contains(from))) {
+        || (local ? SocketOwners.isRootOrOwn(owner.getAsLong()) : known.contains(from))) {
       unknownSince.remove(from);
       return true;
     }
@@ -103,22 +99,6 @@ final class SenderPolicy {
     return address.isLoopbackAddress()
         || address.equals(settings.advertised().address())
         || address.equals(settings.listen().getAddress());
-  }
-
-  private boolean isPrivileged(long user) {
-    return user == 0 || (user != SocketOwners.UNKNOWN && user == ownUser());
-  }
-
-  private long ownUser() {
-    if (ownUser == SocketOwners.UNKNOWN) {
-      try {
-        ownUser =
-            Integer.toUnsignedLong((Integer) Files.getAttribute(Path.of("/proc/self"), "unix:uid"));
-      } catch (IOException e) {
-        // Without /proc only root is privileged.
-      }
-    }
-    return ownUser;
   }
 
   private String remedy(InetAddress from) {

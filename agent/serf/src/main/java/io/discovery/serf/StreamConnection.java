@@ -24,14 +24,17 @@ final class StreamConnection {
     ONE_WAY
   }
 
-  private final Kind kind;
-  private final long id;
-  private final Endpoint other;
+  final Kind kind;
+  final long id;
+  final Endpoint other;
+  final long until;
+
+  /** Whether a key was required when the stream was opened. */
+  final boolean requiresKey;
+
   private final SocketChannel channel;
   private final SelectionKey key;
   private final StreamMessageReader reader;
-  private final long until;
-  private final boolean requiresKey;
   private @Nullable ByteBuffer unsent;
   private long received;
 
@@ -51,29 +54,8 @@ final class StreamConnection {
     this.until = until;
   }
 
-  Kind kind() {
-    return kind;
-  }
-
-  long id() {
-    return id;
-  }
-
-  Endpoint other() {
-    return other;
-  }
-
-  /** Whether a key was required when the stream was opened. */
-  boolean requiresKey() {
-    return requiresKey;
-  }
-
   InetSocketAddress local() {
     return (InetSocketAddress) channel.socket().getLocalSocketAddress();
-  }
-
-  long until() {
-    return until;
   }
 
   /** Returns the number of received bytes; at most as many are buffered. */

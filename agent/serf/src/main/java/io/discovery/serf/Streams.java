@@ -108,7 +108,7 @@ final class Streams implements AutoCloseable {
                 StreamConnection.Kind.INCOMING, next++, other, key, codec, now + TIMEOUT_NANOS);
         key.attach(connection);
         evictIfFull(connection);
-        accepted.put(connection.id(), connection);
+        accepted.put(connection.id, connection);
         connection.awaitMessage();
       } catch (IOException e) {
         channel.close();
@@ -121,7 +121,7 @@ final class Streams implements AutoCloseable {
    * streams.
    */
   private void evictIfFull(StreamConnection added) {
-    String from = added.other().address().getHostAddress();
+    String from = added.other.address().getHostAddress();
     StreamConnection removed = limit.opened(from, added);
     if (removed != null) {
       closed.add(
@@ -195,11 +195,11 @@ final class Streams implements AutoCloseable {
       StreamMessage message = connection.read(buffer);
       if (message != null) {
         received(connection, message, report);
-      } else if (connection.kind() == StreamConnection.Kind.INCOMING && received() > MAX_RECEIVED) {
+      } else if (connection.kind == StreamConnection.Kind.INCOMING && received() > MAX_RECEIVED) {
         throw new IOException("the open streams have sent too many bytes together");
       }
     } catch (MalformedMessage e) {
-      malformed.add(connection.other(), "stream", String.valueOf(e.getMessage()));
+      malformed.add(connection.other, "stream", String.valueOf(e.getMessage()));
       failed(connection, e, report);
     } catch (IOException | RuntimeException e) {
       failed(connection, e, report);
@@ -211,7 +211,7 @@ final class Streams implements AutoCloseable {
   }
 
   private void sent(StreamConnection connection) {
-    switch (connection.kind()) {
+    switch (connection.kind) {
       case REQUEST -> connection.awaitMessage();
       case INCOMING, ONE_WAY -> close(connection);
     }
@@ -219,14 +219,14 @@ final class Streams implements AutoCloseable {
 
   private void received(
       StreamConnection connection, StreamMessage message, Consumer<Input> report) {
-    if (connection.kind() == StreamConnection.Kind.INCOMING) {
-      report.accept(new Input.StreamRequest(connection.id(), connection.other(), message));
+    if (connection.kind == StreamConnection.Kind.INCOMING) {
+      report.accept(new Input.StreamRequest(connection.id, connection.other, message));
       if (!connection.isSending()) {
         close(connection);
       }
     } else {
       close(connection);
-      report.accept(new Input.Answered(connection.id(), message));
+      report.accept(new Input.Answered(connection.id, message));
     }
   }
 
@@ -236,21 +236,17 @@ final class Streams implements AutoCloseable {
     LOG.log(
         System.Logger.Level.DEBUG,
         () ->
-            "stream ended other="
-                + connection.other()
-                + " kind="
-                + connection.kind()
-                + " why="
-                + reason);
-    if (connection.kind() == StreamConnection.Kind.REQUEST) {
-      report.accept(new Input.Unanswered(connection.id(), reason));
+            "stream ended other=%s kind=%s why=%s"
+                .formatted(connection.other, connection.kind, reason));
+    if (connection.kind == StreamConnection.Kind.REQUEST) {
+      report.accept(new Input.Unanswered(connection.id, reason));
     }
   }
 
   /** Closes the streams whose deadline has passed. */
   void expire(long now, Consumer<Input> report) {
     for (StreamConnection each : all()) {
-      if (each.until() <= now) {
+      if (each.until <= now) {
         failed(each, new IOException("timeout"), report);
       }
     }
@@ -260,10 +256,10 @@ final class Streams implements AutoCloseable {
   long nextDeadline() {
     long next = Long.MAX_VALUE;
     for (StreamConnection each : accepted.values()) {
-      next = Math.min(next, each.until());
+      next = Math.min(next, each.until);
     }
     for (StreamConnection each : opened) {
-      next = Math.min(next, each.until());
+      next = Math.min(next, each.until);
     }
     return next;
   }
@@ -275,8 +271,8 @@ final class Streams implements AutoCloseable {
   }
 
   private void close(StreamConnection connection) {
-    if (connection.kind() == StreamConnection.Kind.INCOMING) {
-      accepted.remove(connection.id());
+    if (connection.kind == StreamConnection.Kind.INCOMING) {
+      accepted.remove(connection.id);
       limit.closed(connection);
     } else {
       opened.remove(connection);

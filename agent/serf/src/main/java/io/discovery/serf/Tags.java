@@ -124,7 +124,7 @@ public final class Tags {
    */
   public static String serverAddress(Member member, String datacenter) {
     String port = member.tags().getOrDefault("port", "");
-    if (!SERVER.equals(member.tags().get("role"))
+    if (!isServer(member)
         || !datacenter.equals(member.tags().get("dc"))
         || !port.matches("[0-9]{1,5}")) {
       return "";

@@ -54,12 +54,13 @@ class GossipThreadTest {
     InetSocketAddress at = new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free());
     Codec codec = new Codec(Keyring.NONE, true, true);
     GossipThread thread =
-        GossipThread.start(
+        new GossipThread(
             at,
             this::core,
             codec,
             SenderPolicyTest.policy(new FixedEnforcement(true), new KnownAddresses(() -> 1)),
             events);
+    thread.start();
     thread.close();
     assertEquals(2, cores);
     assertEquals(List.of("restarted", "Changed"), reported);

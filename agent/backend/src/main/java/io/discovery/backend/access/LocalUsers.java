@@ -6,10 +6,7 @@ import io.discovery.os.UserDatabase;
 import io.discovery.runtime.Threads;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.nio.NioChannelOption;
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -29,22 +26,10 @@ public final class LocalUsers {
   /** Time for a look-up, and after which the idle thread ends, s. */
   private static final long TIMEOUT_SECONDS = 5;
 
-  private static final long OWN_USER = Integer.toUnsignedLong(ofProcess("unix:uid"));
-  private static final int OWN_GROUP = ofProcess("unix:gid");
-
   /** The user database may be on the network, so no event loop asks it. */
   private static final Executor LOOKUPS = Threads.droppingPool("users", MAX_WAITING);
 
   private LocalUsers() {}
-
-  private static int ofProcess(String attribute) {
-    try {
-      return (Integer) Files.getAttribute(Path.of("/proc/self"), attribute);
-    } catch (IOException e) {
-      // Only root is privileged then.
-      return 0;
-    }
-  }
 
   /** Whether a TCP connection comes from this machine. */
   public static boolean isLocal(InetSocketAddress client, InetSocketAddress server) {
@@ -63,7 +48,7 @@ public final class LocalUsers {
     if (id == 0) {
       return new Caller.LocalUser("root", true);
     }
-    return id == OWN_USER
+    return id == SocketOwners.OWN_USER
         ? new Caller.LocalUser(System.getProperty("user.name"), true)
         : new Caller.LocalUser(Long.toString(id), false);
   }
@@ -73,7 +58,7 @@ public final class LocalUsers {
    * privileged users may not be able to.
    */
   public static boolean isRootOrAgent(Caller caller) {
-    return caller.equals(byId(0)) || caller.equals(byId(OWN_USER));
+    return caller.equals(byId(0)) || caller.equals(byId(SocketOwners.OWN_USER));
   }
 
   /**
@@ -109,8 +94,8 @@ public final class LocalUsers {
         ? Caller.LocalUser.UNKNOWN
         : new Caller.LocalUser(
             user.name(),
-            byId(user.id()).privileged()
-                || user.groups().contains(OWN_GROUP)
+            SocketOwners.isRootOrOwn(user.id())
+                || user.groups().contains(SocketOwners.OWN_GROUP)
                 || trusted.contains(user.name())
                 || trusted.contains(Long.toString(user.id())));
   }

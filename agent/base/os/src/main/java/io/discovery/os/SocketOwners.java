@@ -1,6 +1,9 @@
 package io.discovery.os;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /**
  * Finds the user that owns a socket of this machine. Any thread; waits for nothing.
@@ -13,6 +16,12 @@ public final class SocketOwners {
   /** The result if there is no such socket, or if its process has closed it. */
   public static final long UNKNOWN = -1;
 
+  /** The user of this process. */
+  public static final long OWN_USER = Integer.toUnsignedLong(ofProcess("unix:uid"));
+
+  /** The group of this process. */
+  public static final int OWN_GROUP = ofProcess("unix:gid");
+
   /** Time for all reads of the tables, ms. */
   private static final int BUDGET_MILLIS = 30;
 
@@ -24,6 +33,20 @@ public final class SocketOwners {
   private static int spentMillis;
 
   private SocketOwners() {}
+
+  private static int ofProcess(String attribute) {
+    try {
+      return (Integer) Files.getAttribute(Path.of("/proc/self"), attribute);
+    } catch (IOException e) {
+      // Only root is privileged then.
+      return 0;
+    }
+  }
+
+  /** Whether an owner is root or the user of this process. */
+  public static boolean isRootOrOwn(long owner) {
+    return owner == 0 || owner == OWN_USER;
+  }
 
   /** Returns the user id of the client of a TCP connection, or {@link #UNKNOWN}. */
   public static long ofTcp(InetSocketAddress client, InetSocketAddress server) {
