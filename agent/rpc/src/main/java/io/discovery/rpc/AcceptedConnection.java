@@ -8,9 +8,13 @@ import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Refusal;
 import io.discovery.rpc.wire.Request;
 import io.discovery.rpc.wire.TlsOffer;
+import io.discovery.tls.PeerCertificate;
+import io.discovery.tls.Tls;
+import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.net.NetSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +38,7 @@ final class AcceptedConnection {
   private static final int MAX_REVERSE_CALLS = 64;
 
   private final NetSocket socket;
-  private final ConnectionOrigin origin;
+  private final @Nullable Tls tls;
   private final Supplier<PeerIdentity> self;
   private final RpcHandler handler;
   private final RefusalLog refusals;
@@ -43,6 +47,10 @@ final class AcceptedConnection {
   private final FrameReader reader;
   private final FrameWriter writer;
   private final long helloTimer;
+
+  /** Whether the address of the peer may be that of a server. */
+  private final boolean known;
+
   private @Nullable PeerIdentity identified;
   private ConnectionPurpose purpose = ConnectionPurpose.CALLS;
 
@@ -64,7 +72,7 @@ final class AcceptedConnection {
 
   AcceptedConnection(
       NetSocket socket,
-      ConnectionOrigin origin,
+      @Nullable Tls tls,
       Context loop,
       Supplier<PeerIdentity> self,
       RpcHandler handler,
@@ -72,12 +80,13 @@ final class AcceptedConnection {
       ConnectionRegistry registry,
       Duration handshake) {
     this.socket = socket;
-    this.origin = origin;
+    this.tls = tls;
     this.refusals = refusals;
     this.registry = registry;
     this.self = self;
     this.handler = handler;
     this.loop = loop;
+    known = handler.admits(InetAddress.ofLiteral(address()));
     reader = new FrameReader(MAX_HELLO_BYTES, this::frame, this::refuse);
     writer = new FrameWriter(socket, loop);
     socket.handler(
@@ -101,7 +110,7 @@ final class AcceptedConnection {
    * client, because one host may have many of them.
    */
   String client() {
-    return origin.known() ? address() : "";
+    return known ? address() : "";
   }
 
   String address() {
@@ -196,7 +205,7 @@ final class AcceptedConnection {
       throw new IllegalArgumentException("the first frame is not a hello");
     }
     ConnectionPurpose wanted = ConnectionPurpose.of(frame.getHello().getPurpose());
-    PeerIdentity peer = PeerIdentity.of(frame.getHello()).withCaller(origin.caller().get());
+    PeerIdentity peer = PeerIdentity.of(frame.getHello()).withCaller(caller());
     if (needsTls(frame.getHello().getTlsOffer(), peer)) {
       end(
           Refusal.newBuilder()
@@ -229,9 +238,26 @@ final class AcceptedConnection {
     writer.write(Frame.newBuilder().setHello(self.get().hello(wanted)).build());
   }
 
+  /** Returns the peer's certificate, user or address, once something was received from it. */
+  private Caller caller() {
+    PeerCertificate certificate = tls == null ? null : PeerCertificate.of(NettyChannels.of(socket));
+    return certificate == null
+        ? callerByAddress()
+        : new Caller.Certificate(
+            certificate.certname(), certificate.role(), certificate.authRole());
+  }
+
+  /** Returns what the connection proves without a certificate. */
+  Caller callerByAddress() {
+    Channel channel = NettyChannels.of(socket);
+    return handler.identify(
+        (InetSocketAddress) channel.remoteAddress(), (InetSocketAddress) channel.localAddress());
+  }
+
   /** Returns whether the peer has to connect again with TLS; see {@link TlsNegotiation}. */
   private boolean needsTls(TlsOffer offer, PeerIdentity peer) {
-    return origin.mutualTls()
+    return tls != null
+        && tls.settings().requestsCertificates()
         && switch (offer) {
           case TLS_OFFER_AVAILABLE -> true;
           case TLS_OFFER_FAILED -> handler.rejectionReason(peer) != null;
@@ -242,11 +268,11 @@ final class AcceptedConnection {
   /** Returns why the peer is not accepted as a server, or null. */
   private @Nullable String serverRejectionReason(PeerIdentity peer) {
     if (!(peer.caller() instanceof Caller.Certificate certificate)) {
-      return origin.known()
+      return known
           ? handler.rejectionReason(peer)
           : "it sent no certificate, and its address is neither in retry_join nor that of a member";
     }
-    return origin.server().getAsBoolean()
+    return tls != null && tls.namesServer(NettyChannels.of(socket))
         ? null
         : "the certificate of %s is not that of a server; add it to server_certnames if it is one"
             .formatted(certificate.certname());

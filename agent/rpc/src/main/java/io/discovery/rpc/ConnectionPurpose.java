@@ -2,17 +2,18 @@ package io.discovery.rpc;
 
 import io.discovery.raft.Message;
 import io.discovery.raft.RaftCore;
+import io.discovery.rpc.wire.Purpose;
 
 /** The purpose of a connection. */
 public enum ConnectionPurpose {
   /** Entries, heartbeats and votes. */
-  RAFT(io.discovery.rpc.wire.Purpose.PURPOSE_RAFT, 2 * RaftCore.MAX_PAYLOAD_BYTES, 200),
+  RAFT(Purpose.PURPOSE_RAFT, 2 * RaftCore.MAX_PAYLOAD_BYTES, 200),
   /** Parts of a leader's snapshot, so that heartbeats do not wait behind them. */
-  SNAPSHOT(io.discovery.rpc.wire.Purpose.PURPOSE_SNAPSHOT, 1 << 20, 1_000),
+  SNAPSHOT(Purpose.PURPOSE_SNAPSHOT, 1 << 20, 1_000),
   /** Calls and their replies. */
-  CALLS(io.discovery.rpc.wire.Purpose.PURPOSE_CALLS, 2 * RaftCore.MAX_PAYLOAD_BYTES, 1_000);
+  CALLS(Purpose.PURPOSE_CALLS, 2 * RaftCore.MAX_PAYLOAD_BYTES, 1_000);
 
-  final io.discovery.rpc.wire.Purpose code;
+  final Purpose code;
 
   /** Maximum size of a frame, bytes. */
   final int maxFrameBytes;
@@ -23,13 +24,13 @@ public enum ConnectionPurpose {
    */
   final int maxPauseMillis;
 
-  ConnectionPurpose(io.discovery.rpc.wire.Purpose code, int maxFrameBytes, int maxPauseMillis) {
+  ConnectionPurpose(Purpose code, int maxFrameBytes, int maxPauseMillis) {
     this.code = code;
     this.maxFrameBytes = maxFrameBytes;
     this.maxPauseMillis = maxPauseMillis;
   }
 
-  static ConnectionPurpose of(io.discovery.rpc.wire.Purpose code) {
+  static ConnectionPurpose of(Purpose code) {
     for (ConnectionPurpose each : values()) {
       if (each.code == code) {
         return each;

@@ -118,10 +118,6 @@ public final class PeerConnections implements MetricValues.Source {
     }
   }
 
-  private void run(Runnable what) {
-    tasks.add(what);
-  }
-
   /** Sets the members of the cluster and their addresses. */
   public void members(List<Member> members) {
     Map<UUID, String> now = new HashMap<>();
@@ -139,7 +135,7 @@ public final class PeerConnections implements MetricValues.Source {
     gone.removeAll(now.values());
     receivedAt.keySet().retainAll(now.keySet());
     if (!gone.isEmpty()) {
-      run(() -> gone.forEach(this::close));
+      tasks.add(() -> gone.forEach(this::close));
     }
   }
 
@@ -151,7 +147,7 @@ public final class PeerConnections implements MetricValues.Source {
    *     timeout
    */
   public void leads(UUID server, long silenceMillis) {
-    run(
+    tasks.add(
         () -> {
           UUID before = leader;
           leader = server;
@@ -181,7 +177,7 @@ public final class PeerConnections implements MetricValues.Source {
       batches.decrementAndGet();
       return;
     }
-    run(
+    tasks.add(
         () -> {
           batches.decrementAndGet();
           messages.forEach(this::send);
@@ -210,7 +206,7 @@ public final class PeerConnections implements MetricValues.Source {
                 failures.add(call.method());
               }
             });
-    run(
+    tasks.add(
         () ->
             connection(address, ConnectionPurpose.CALLS)
                 .call(call, self.get().datacenter(), answer));
@@ -230,7 +226,7 @@ public final class PeerConnections implements MetricValues.Source {
    * @param probe a call that every server answers at once
    */
   public void closeAllExcept(String used, Call probe) {
-    run(
+    tasks.add(
         () -> {
           for (Map.Entry<String, Map<ConnectionPurpose, PeerConnection>> each :
               List.copyOf(byAddress.entrySet())) {
@@ -312,7 +308,7 @@ public final class PeerConnections implements MetricValues.Source {
   /** Closes all connections. */
   public void close() {
     if (connector.isUsed()) {
-      run(() -> new ArrayList<>(byAddress.keySet()).forEach(this::close));
+      tasks.add(() -> new ArrayList<>(byAddress.keySet()).forEach(this::close));
     }
     connector.close();
   }

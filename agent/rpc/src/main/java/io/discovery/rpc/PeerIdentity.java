@@ -1,6 +1,5 @@
 package io.discovery.rpc;
 
-import com.google.protobuf.ByteString;
 import io.discovery.acl.Caller;
 import io.discovery.rpc.wire.Hello;
 import io.discovery.rpc.wire.Role;
@@ -40,12 +39,11 @@ public record PeerIdentity(
   }
 
   Hello hello(ConnectionPurpose purpose) {
-    UUID belongsTo = cluster;
     return Hello.newBuilder()
         .setOldestProtocol(OLDEST_PROTOCOL)
         .setNewestProtocol(NEWEST_PROTOCOL)
         .setPurpose(purpose.code)
-        .setCluster(belongsTo == null ? ByteString.EMPTY : Ids.encode(belongsTo))
+        .setCluster(Ids.encodeCluster(cluster))
         .setServer(Ids.encode(server))
         .setDatacenter(datacenter)
         .setRole(client ? Role.ROLE_CLIENT : Role.ROLE_SERVER)
@@ -72,7 +70,7 @@ public record PeerIdentity(
     }
     return new PeerIdentity(
         Ids.decode(hello.getServer()),
-        hello.getCluster().isEmpty() ? null : Ids.decode(hello.getCluster()),
+        Ids.decodeCluster(hello.getCluster()),
         hello.getDatacenter(),
         hello.getPrincipal(),
         hello.getRole() == Role.ROLE_CLIENT);

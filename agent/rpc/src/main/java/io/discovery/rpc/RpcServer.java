@@ -5,7 +5,6 @@ import io.discovery.os.AcceptLimit;
 import io.discovery.os.NettyChannels;
 import io.discovery.os.RefusalLog;
 import io.discovery.telemetry.metrics.MetricValues;
-import io.discovery.tls.PeerCertificate;
 import io.discovery.tls.Tls;
 import io.netty.channel.Channel;
 import io.vertx.core.Context;
@@ -14,7 +13,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -75,15 +73,8 @@ public final class RpcServer implements MetricValues.Source {
     Channel channel = NettyChannels.of(socket);
     AcceptLimit.keep(channel, loop);
     String from = socket.remoteAddress().hostAddress();
-    boolean known = handler.admits(InetAddress.ofLiteral(from));
-    ConnectionOrigin origin =
-        new ConnectionOrigin(
-            known,
-            () -> caller(channel),
-            () -> tls != null && tls.namesServer(channel),
-            tls != null && tls.settings().requestsCertificates());
     AcceptedConnection connection =
-        new AcceptedConnection(socket, origin, loop, self, handler, refusals, registry, handshake);
+        new AcceptedConnection(socket, tls, loop, self, handler, refusals, registry, handshake);
     registry.opened(connection);
     socket.closeHandler(
         _ -> {
@@ -99,12 +90,7 @@ public final class RpcServer implements MetricValues.Source {
                 () -> {
                   registry.closed(connection);
                   connection.handedOver();
-                  datacenters.accept(
-                      socket,
-                      () ->
-                          handler.identify(
-                              (InetSocketAddress) channel.remoteAddress(),
-                              (InetSocketAddress) channel.localAddress()));
+                  datacenters.accept(socket, connection::callerByAddress);
                 },
                 () -> {
                   if (tls != null) {
@@ -116,15 +102,6 @@ public final class RpcServer implements MetricValues.Source {
   /** Sets what takes the connections of other datacenters, with what their addresses prove. */
   public void acceptDatacenters(BiConsumer<NetSocket, Supplier<Caller>> taker) {
     datacenters = taker;
-  }
-
-  private Caller caller(Channel channel) {
-    PeerCertificate certificate = tls == null ? null : PeerCertificate.of(channel);
-    return certificate == null
-        ? handler.identify(
-            (InetSocketAddress) channel.remoteAddress(), (InetSocketAddress) channel.localAddress())
-        : new Caller.Certificate(
-            certificate.certname(), certificate.role(), certificate.authRole());
   }
 
   /**
