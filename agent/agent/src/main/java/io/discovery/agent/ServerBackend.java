@@ -304,7 +304,8 @@ final class ServerBackend implements AgentBackend {
             leadership,
             self,
             config.datacenter(),
-            config.get(MemberKeys.RECONNECT_TIMEOUT));
+            config.get(MemberKeys.RECONNECT_TIMEOUT),
+            Scheduler.SYSTEM::nanos);
     parts.started(reconciler::close);
     reconciler.start(peers);
     return members -> {

@@ -2,6 +2,8 @@ package io.discovery.agent.members;
 
 import io.discovery.api.parts.ServerView;
 import io.discovery.catalog.Node;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.leader.Reconciliation;
 import io.discovery.catalog.leader.Reconciliation.Agent;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.gossip.Member;
@@ -17,13 +19,6 @@ public final class AgentStatuses {
   private final String datacenter;
   private volatile List<Member> members = List.of();
   private volatile @Nullable ServerView servers;
-
-  /**
-   * The known agents.
-   *
-   * @param all whether the list is complete
-   */
-  record Present(List<Agent> agents, boolean all) {}
 
   /**
    * @param self this agent's node
@@ -43,14 +38,11 @@ public final class AgentStatuses {
     servers = others;
   }
 
-  String self() {
-    return self.name();
-  }
-
-  Present now() {
+  /** Returns the input of {@link Reconciliation}. */
+  Reconciliation.Input input(boolean leads, Snapshot catalog) {
     List<Member> all = members;
     if (all.isEmpty()) {
-      return new Present(fromServers(), false);
+      return new Reconciliation.Input(leads, catalog, self.name(), fromServers(), false);
     }
     List<Agent> agents = new ArrayList<>(all.size());
     for (Member each : all) {
@@ -63,7 +55,7 @@ public final class AgentStatuses {
                 withRestarts(each)));
       }
     }
-    return new Present(agents, true);
+    return new Reconciliation.Input(leads, catalog, self.name(), agents, true);
   }
 
   /** Returns the servers whose node names the catalog contains. */

@@ -56,20 +56,9 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
    *
    * @param self this agent's node
    * @param reconnect how long the node of a failed agent is kept
-   */
-  public Reconciler(
-      CatalogAccess catalog,
-      Leadership leadership,
-      Node self,
-      String datacenter,
-      Duration reconnect) {
-    this(catalog, leadership, self, datacenter, reconnect, Scheduler.SYSTEM::nanos);
-  }
-
-  /**
    * @param clock monotonic, ns
    */
-  Reconciler(
+  public Reconciler(
       CatalogAccess catalog,
       Leadership leadership,
       Node self,
@@ -110,7 +99,7 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
       return Duration.ofNanos(earliest - now);
     }
     nodes.renew();
-    Reconciliation.Input state = state(true);
+    Reconciliation.Input state = statuses.input(true, catalog.published().snapshot());
     Reconciliation.Output output = reconciliation.step(now, state);
     List<Command> commands = new ArrayList<>(output.commands());
     Command.RestoreEnd end = abandoned.step(now, state.snapshot().restoring());
@@ -134,7 +123,7 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
   @Override
   public void follow() {
     long now = clock.getAsLong();
-    Reconciliation.Input state = state(false);
+    Reconciliation.Input state = statuses.input(false, catalog.published().snapshot());
     var _ = reconciliation.step(now, state);
     var _ = abandoned.step(now, state.snapshot().restoring());
   }
@@ -155,12 +144,6 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
       failing = true;
       earliest = clock.getAsLong() + RETRY_NANOS;
     }
-  }
-
-  private Reconciliation.Input state(boolean leads) {
-    AgentStatuses.Present present = statuses.now();
-    return new Reconciliation.Input(
-        leads, catalog.published().snapshot(), statuses.self(), present.agents(), present.all());
   }
 
   @Override
