@@ -31,6 +31,11 @@ public final class CommandFailure extends RuntimeException {
     this.kind = kind;
   }
 
+  /** Creates the failure with Consul's words, which clients recognize. */
+  public static CommandFailure noLeader() {
+    return new CommandFailure(Kind.NO_LEADER, "No cluster leader");
+  }
+
   public Kind kind() {
     return kind;
   }

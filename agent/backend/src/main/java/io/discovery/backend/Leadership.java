@@ -21,7 +21,6 @@ public interface Leadership {
   default CompletionStage<@Nullable Void> confirmed(PublishedState published) {
     return leads(published)
         ? CompletableFuture.completedStage(null)
-        : CompletableFuture.failedStage(
-            new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader"));
+        : CompletableFuture.failedStage(CommandFailure.noLeader());
   }
 }

@@ -2,7 +2,6 @@ package io.discovery.backend;
 
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -79,9 +78,7 @@ public final class TopicWatches {
 
   /** Checks all watches, after the whole state was replaced. */
   public void wakeAll(Snapshot snapshot) {
-    List<Waiter> all = new ArrayList<>(onPrefixes);
-    byTopic.values().forEach(all::addAll);
-    all.forEach(waiter -> waiter.wakeIfExceeded(snapshot));
+    wake(List.of(new Topic.Everything()), snapshot);
   }
 
   private void remove(Waiter waiter) {

@@ -13,7 +13,6 @@ import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.ForwardingCodec;
 import io.discovery.backend.forwarding.RequestForwarder;
-import io.discovery.backend.forwarding.ServerState;
 import io.discovery.backend.topics.TopicFollower;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.CommandCodec;
@@ -25,20 +24,23 @@ import io.discovery.federation.Scope;
 import io.discovery.os.Failures;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.rpc.Call;
+import io.discovery.rpc.Ids;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
+import io.discovery.rpc.Wire;
+import io.discovery.rpc.wire.ServerStatus;
 import io.discovery.runtime.Scheduler;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** The catalog of a client agent, which has no log. Any thread; returns at once. */
@@ -67,7 +69,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
    * The last state that a server sent, when it arrived, ns, and whether servers can still be
    * reached.
    */
-  private record Contact(ServerState serverState, long at, boolean reachable) {}
+  private record Contact(ServerStatus status, @Nullable UUID cluster, long at, boolean reachable) {}
 
   /** This agent's own access settings, which hold until a server has answered, and its tokens. */
   public record Access(AccessSettings settings, AccessMode mode, AgentTokens tokens) {}
@@ -82,12 +84,9 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   private final Context loop;
   private final Topic.OfNode own;
   private final long maxStaleNanos;
-  private final CompletableFuture<@Nullable Void> ready;
+  private final CompletableFuture<@Nullable Void> ready = new CompletableFuture<>();
   private volatile Contact contact =
-      new Contact(
-          new ServerState(null, 0, "", 0, List.of(), List.of(), List.of()),
-          System.nanoTime(),
-          false);
+      new Contact(ServerStatus.getDefaultInstance(), null, System.nanoTime(), false);
   private volatile Consumer<@Nullable List<Reachability>> datacenters = _ -> {};
   private String server = "";
   private volatile boolean closed;
@@ -119,8 +118,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     loop = vertx.getOrCreateContext();
     own = new Topic.OfNode(node);
     maxStaleNanos = maxStale.toNanos();
-    servers =
-        new ServerClient(connections, directory, access.tokens(), RandomGenerator.getDefault());
+    servers = new ServerClient(connections, directory, access.tokens());
     Executor thread = task -> loop.runOnContext(_ -> task.run());
     polls = new PollSender(servers);
     follower = new TopicFollower(Scope.LOCAL, thread, polls, () -> contact.reachable());
@@ -129,7 +127,6 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     identities =
         new RemoteIdentities(servers, node, access, this::lastContactMillis, follower::refresh);
     access.tokens().onChange(() -> identities.resume(true));
-    ready = new CompletableFuture<>();
     directory.onChange(() -> loop.runOnContext(_ -> poll()));
     loop.runOnContext(_ -> poll());
     fetchOwnNode();
@@ -156,15 +153,20 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   }
 
   /** Returns the last state that a server sent. */
-  public ServerState serverState() {
-    return contact.serverState();
+  public ServerStatus serverStatus() {
+    return contact.status();
+  }
+
+  /** Returns the id of that server's cluster, or null if it has none yet. */
+  public @Nullable UUID cluster() {
+    return contact.cluster();
   }
 
   /** Sets who is told of the other datacenters; it gets null while no server can be reached. */
   public void onDatacenters(Consumer<@Nullable List<Reachability>> listener) {
     datacenters = listener;
     // A server may have answered already.
-    loop.runOnContext(_ -> listener.accept(contact.serverState().datacenters()));
+    loop.runOnContext(_ -> listener.accept(ForwardingCodec.datacenters(contact.status())));
   }
 
   /** Returns what the servers say about policies and tokens. */
@@ -198,13 +200,16 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
         loop.owner()
             .setTimer(reachable ? POLL_MILLIS : RETRY_MILLIS, _ -> loop.runOnContext(_ -> poll()));
     if (answer != null && reachable) {
-      reached(answer.server(), ForwardingCodec.decodeState(answer.reply().body()));
+      reached(
+          answer.server(),
+          Wire.parse("server state", ServerStatus::parseFrom, answer.reply().body()));
     } else {
       unreachable(answer == null ? Failures.reason(failure) : answer.reply().text());
     }
   }
 
-  private void reached(String which, ServerState serverState) {
+  private void reached(String which, ServerStatus status) {
+    UUID cluster = Ids.decodeCluster(status.getCluster());
     boolean first = !contact.reachable();
     boolean changed = !which.equals(server);
     if (first) {
@@ -212,11 +217,11 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
       directory.reached(which);
     }
     // In this order, so that an agent that has joined knows the datacenters.
-    datacenters.accept(serverState.datacenters());
-    contact = new Contact(serverState, System.nanoTime(), true);
+    datacenters.accept(ForwardingCodec.datacenters(status));
+    contact = new Contact(status, cluster, System.nanoTime(), true);
     servers.unreachable(false);
-    servers.setMembers(serverState.servers());
-    if (serverState.leader().isEmpty()) {
+    servers.setMembers(status.getServersList());
+    if (status.getLeader().isEmpty()) {
       // Another server may know the leader; if none does, this server is soon used again.
       servers.avoid(which);
     }
@@ -240,7 +245,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
       LOG.log(
           System.Logger.Level.WARNING,
           "no server can be reached; queries are answered with the last known data: " + why);
-      contact = new Contact(contact.serverState(), contact.at(), false);
+      contact = new Contact(contact.status(), contact.cluster(), contact.at(), false);
     } else if (server.isEmpty() && ++failures == FAILURES_BEFORE_WARNING) {
       LOG.log(
           System.Logger.Level.WARNING,
@@ -262,7 +267,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
 
   private PublishedState published(Snapshot snapshot) {
     Contact last = contact;
-    return new PublishedState(snapshot, 0, last.reachable() ? last.serverState().leader() : "");
+    return new PublishedState(snapshot, 0, last.reachable() ? last.status().getLeader() : "");
   }
 
   @Override
@@ -306,7 +311,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
 
   @Override
   public long lastContactMillis() {
-    return contact.serverState().contactMillis() + age();
+    return contact.status().getContactMillis() + age();
   }
 
   @Override

@@ -87,10 +87,7 @@ final class RemoteIdentities implements IdentitySource {
     // Another server may have other settings at the same index, so a lost call is not repeated as
     // it is.
     CompletableFuture<ServerClient.Answer> call =
-        call(
-            new AccessCodec.Question.Follow(new Credential.Token(tokens.forDns()), seen),
-            FOLLOW_MILLIS,
-            /* idempotent= */ seen == 0);
+        call(AccessCodec.follow(tokens.forDns(), seen), FOLLOW_MILLIS, /* idempotent= */ seen == 0);
     waiting = call;
     var _ =
         call.whenComplete(
@@ -98,9 +95,9 @@ final class RemoteIdentities implements IdentitySource {
   }
 
   private CompletableFuture<ServerClient.Answer> call(
-      AccessCodec.Question question, int millis, boolean idempotent) {
+      byte[] question, int millis, boolean idempotent) {
     return servers.call(
-        new Call(Call.Method.AUTHORIZE, "", millis, AccessCodec.encode(question)),
+        new Call(Call.Method.AUTHORIZE, "", millis, question),
         idempotent,
         /* waitForServer= */ true);
   }
@@ -171,8 +168,7 @@ final class RemoteIdentities implements IdentitySource {
   public CompletionStage<Identity> fetch(Credential credential) {
     // If policies change in the meantime, the answer goes into the cache that is no longer used.
     Map<Credential, Identity> cache = known.cache();
-    return call(
-            new AccessCodec.Question.Resolve(credential), RESOLVE_MILLIS, /* idempotent= */ true)
+    return call(AccessCodec.resolve(credential), RESOLVE_MILLIS, /* idempotent= */ true)
         .thenApply(
             answer -> {
               if (!answer.reply().isDone()) {

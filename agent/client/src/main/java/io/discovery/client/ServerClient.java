@@ -68,15 +68,11 @@ final class ServerClient {
   /** Time of the last answer of a server, ns. */
   private volatile long answeredAt = System.nanoTime() - RetryPolicy.NANOS;
 
-  ServerClient(
-      PeerConnections connections,
-      ServerDirectory directory,
-      AgentTokens tokens,
-      RandomGenerator random) {
+  ServerClient(PeerConnections connections, ServerDirectory directory, AgentTokens tokens) {
     this.tokens = tokens;
     this.connections = connections;
     this.directory = directory;
-    selection = new ServerSelection(random.nextLong(), System.nanoTime());
+    selection = new ServerSelection(RandomGenerator.getDefault().nextLong(), System.nanoTime());
   }
 
   /** Adds this agent's tokens to that of the call. */

@@ -15,20 +15,4 @@ public interface ServerDirectory {
 
   /** Called when a server answers and none did before. Returns at once. */
   default void reached(String server) {}
-
-  /** Returns a directory of the configured servers, which never changes. */
-  static ServerDirectory of(List<String> addresses) {
-    List<String> all = List.copyOf(addresses);
-    return new ServerDirectory() {
-      @Override
-      public List<String> servers() {
-        return all;
-      }
-
-      @Override
-      public void onChange(Runnable changed) {
-        // The servers never change.
-      }
-    };
-  }
 }

@@ -106,15 +106,7 @@ public final class ConnectedAgents implements RequestForwarder {
         .call(
             address,
             new Call(Call.Method.FORWARD_HTTP, "", millis, ForwardingCodec.encode(request)))
-        .handle(
-            (reply, failure) -> {
-              if (reply != null && reply.isDone()) {
-                return ForwardingCodec.decodeResponse(reply.body(), _ -> NO_CONTINUATION);
-              }
-              throw new CommandFailure(
-                  CommandFailure.Kind.BUSY,
-                  reply == null ? Failures.reason(failure) : reply.text());
-            });
+        .handle(ConnectedAgents::response);
   }
 
   private static Call call(ForwardedRequest request) {
@@ -134,16 +126,16 @@ public final class ConnectedAgents implements RequestForwarder {
   }
 
   private static CompletableFuture<ForwardedResponse> decode(CompletionStage<Reply> reply) {
-    return reply.handle(ConnectedAgents::decode).toCompletableFuture();
+    // A call that could not be sent shows that the agent is not connected.
+    return reply
+        .handle(
+            (answer, failure) -> CallFailure.isUnsent(failure) ? ABSENT : response(answer, failure))
+        .toCompletableFuture();
   }
 
-  /** A call that could not be sent shows that the agent is not connected. */
-  private static ForwardedResponse decode(@Nullable Reply reply, @Nullable Throwable failure) {
+  private static ForwardedResponse response(@Nullable Reply reply, @Nullable Throwable failure) {
     if (reply != null && reply.isDone()) {
       return ForwardingCodec.decodeResponse(reply.body(), _ -> NO_CONTINUATION);
-    }
-    if (CallFailure.isUnsent(failure)) {
-      return ABSENT;
     }
     throw new CommandFailure(
         CommandFailure.Kind.BUSY, reply == null ? Failures.reason(failure) : reply.text());

@@ -7,6 +7,7 @@ import io.discovery.raft.bootstrap.JoinableCluster;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
+import io.discovery.rpc.wire.Join;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
 import java.time.Duration;
@@ -22,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class JoinRequest {
   private static final System.Logger LOG = System.getLogger("io.discovery.cluster");
 
-  /** Pause between two attempts, ms. */
-  private static final long PAUSE_MILLIS = 1_000;
+  /** Pause between two attempts. */
+  private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private static final int CALL_MILLIS = 5_000;
 
@@ -69,7 +70,7 @@ final class JoinRequest {
                           System.Logger.Level.INFO, "accepted by cluster=" + joinable.cluster());
                       onAccepted.accept(joinable.cluster());
                     }
-                    later(() -> inProgress.set(false));
+                    Scheduler.SYSTEM.after(PAUSE, () -> inProgress.set(false));
                   });
     }
   }
@@ -92,8 +93,9 @@ final class JoinRequest {
   }
 
   private Call request() {
-    byte[] body = RpcBodies.encode(new RpcBodies.JoinBody(self, settings.address()));
-    return new Call(Call.Method.JOIN, "", CALL_MILLIS, body);
+    Join body =
+        Join.newBuilder().setServer(RpcBodies.text(self)).setAddress(settings.address()).build();
+    return new Call(Call.Method.JOIN, "", CALL_MILLIS, body.toByteArray());
   }
 
   /** Returns whether the request was accepted. The reply contains the members of the cluster. */
@@ -108,9 +110,5 @@ final class JoinRequest {
     }
     peers.receivedMembers(Configuration.decode(reply.body()), leader.status());
     return true;
-  }
-
-  private void later(Runnable what) {
-    Scheduler.SYSTEM.after(Duration.ofMillis(PAUSE_MILLIS), what);
   }
 }

@@ -5,12 +5,12 @@ import io.discovery.raft.Configuration;
 import io.discovery.raft.Member;
 import io.discovery.raft.MemberChange;
 import io.discovery.raft.Outcome;
-import io.discovery.raft.Status;
 import io.discovery.raft.bootstrap.PeerStatus;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
 import io.discovery.rpc.Wire;
+import io.discovery.rpc.wire.Join;
 import io.discovery.rpc.wire.Operation;
 import io.discovery.server.consensus.Consensus;
 import io.discovery.server.consensus.ProposalResult;
@@ -19,7 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +42,7 @@ final class LeaderOperations {
   private final PeerConnections connections;
   private final AutopilotLoop autopilot;
   private final BootstrapLoop bootstrap;
-  private final AtomicReference<RpcBodies.@Nullable JoinBody> lastCopy = new AtomicReference<>();
+  private final AtomicReference<@Nullable Join> lastCopy = new AtomicReference<>();
 
   LeaderOperations(
       Consensus<Command.Result> log,
@@ -56,16 +55,11 @@ final class LeaderOperations {
     this.bootstrap = bootstrap;
   }
 
-  /** Returns the status of this server. */
-  Status status() {
-    return log.status();
-  }
-
   /** Performs the requested operation. */
   CompletionStage<Reply> called(Call call) {
     try {
       return switch (call.method()) {
-        case JOIN -> join(RpcBodies.joining(call.body()));
+        case JOIN -> join(Wire.parse("join request", Join::parseFrom, call.body()));
         case OPERATE -> operate(Wire.parse("operation", Operation::parseFrom, call.body()));
         default -> throw new IllegalArgumentException("this method is not for the leader only");
       };
@@ -100,45 +94,34 @@ final class LeaderOperations {
   }
 
   private CompletionStage<Reply> reportHealth() {
-    List<MemberHealth> found =
-        autopilot.health().stream().map(LeaderOperations::toMemberHealth).toList();
+    List<Autopilot.Health> found = autopilot.health();
     return found.isEmpty() ? Reply.NO_LEADER.now() : Reply.done(RpcBodies.encode(found)).now();
   }
 
-  private static MemberHealth toMemberHealth(Autopilot.Health health) {
-    long silent = health.lastContactNanos();
-    return new MemberHealth(
-        health.member().id(),
-        health.healthy(),
-        silent == Long.MAX_VALUE ? -1 : TimeUnit.NANOSECONDS.toMillis(silent),
-        health.lastIndex(),
-        TimeUnit.NANOSECONDS.toMillis(health.sinceNanos()));
-  }
-
-  private CompletionStage<Reply> join(RpcBodies.JoinBody server) {
-    Member known = log.status().configuration().find(server.server());
+  private CompletionStage<Reply> join(Join server) {
+    Member known = log.status().configuration().find(RpcBodies.id(server.getServer()));
     if (known == null || known.address().isEmpty()) {
       return record(server, known);
     }
-    if (known.address().equals(server.address())) {
+    if (known.address().equals(server.getAddress())) {
       return members().now();
     }
     return bootstrap
         .statusAt(known.address())
         .thenCompose(
             there ->
-                there.filter(each -> isOriginal(each, server)).isPresent()
+                there.filter(each -> isOriginal(each, known, server)).isPresent()
                     ? refuseCopy(known, server)
                     : record(server, known));
   }
 
   /** A server that listens on all interfaces may itself answer at its previous address. */
-  private static boolean isOriginal(PeerStatus there, RpcBodies.JoinBody server) {
-    return there.self().equals(server.server()) && !there.address().equals(server.address());
+  private static boolean isOriginal(PeerStatus there, Member known, Join server) {
+    return there.self().equals(known.id()) && !there.address().equals(server.getAddress());
   }
 
-  private CompletionStage<Reply> refuseCopy(Member original, RpcBodies.JoinBody copy) {
-    Reply refusal = CopiedServer.refusal(original.id(), original.address(), copy.address());
+  private CompletionStage<Reply> refuseCopy(Member original, Join copy) {
+    Reply refusal = CopiedServer.refusal(original.id(), original.address(), copy.getAddress());
     // A copy of an older version does not stop, and asks again each second.
     if (!copy.equals(lastCopy.getAndSet(copy))) {
       LOG.log(
@@ -148,16 +131,14 @@ final class LeaderOperations {
     return refusal.now();
   }
 
-  private CompletionStage<Reply> record(RpcBodies.JoinBody server, @Nullable Member known) {
-    LOG.log(
-        System.Logger.Level.INFO,
-        known == null
-            ? "server joins server=" + server.server() + " address=" + server.address()
-            : "server has moved server=" + server.server() + " address=" + server.address());
+  private CompletionStage<Reply> record(Join server, @Nullable Member known) {
+    UUID id = RpcBodies.id(server.getServer());
+    String event = known == null ? "server joins" : "server has moved";
+    LOG.log(System.Logger.Level.INFO, event + " server=" + id + " address=" + server.getAddress());
     MemberChange change =
         known == null
-            ? new MemberChange.Add(server.server(), server.address(), false)
-            : new MemberChange.Readdress(server.server(), server.address());
+            ? new MemberChange.Add(id, server.getAddress(), false)
+            : new MemberChange.Readdress(id, server.getAddress());
     return log.change(change).thenApply(this::changed);
   }
 

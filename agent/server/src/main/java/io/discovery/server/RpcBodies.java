@@ -3,9 +3,9 @@ package io.discovery.server;
 import com.google.protobuf.ByteString;
 import io.discovery.rpc.Wire;
 import io.discovery.rpc.wire.HealthReport;
-import io.discovery.rpc.wire.Join;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Encodes and decodes the bodies of calls and replies ({@code rpc.proto}). Decoding throws {@link
@@ -14,33 +14,17 @@ import java.util.UUID;
 final class RpcBodies {
   private RpcBodies() {}
 
-  /** A server that asks to join the cluster, and its address. */
-  record JoinBody(UUID server, String address) {}
-
-  static byte[] encode(JoinBody joining) {
-    return Join.newBuilder()
-        .setServer(text(joining.server()))
-        .setAddress(joining.address())
-        .build()
-        .toByteArray();
-  }
-
-  static JoinBody joining(byte[] body) {
-    Join join = Wire.parse("join request", Join::parseFrom, body);
-    return new JoinBody(id(join.getServer()), join.getAddress());
-  }
-
-  static byte[] encode(List<MemberHealth> members) {
+  static byte[] encode(List<Autopilot.Health> members) {
     HealthReport.Builder report = HealthReport.newBuilder();
-    for (MemberHealth each : members) {
+    for (Autopilot.Health each : members) {
       var member =
           io.discovery.rpc.wire.MemberHealth.newBuilder()
-              .setServer(text(each.server()))
+              .setServer(text(each.member().id()))
               .setHealthy(each.healthy())
               .setLastIndex(each.lastIndex())
-              .setSinceMillis(each.sinceMillis());
-      if (each.lastContactMillis() >= 0) {
-        member.setSilentMillis(each.lastContactMillis());
+              .setSinceMillis(TimeUnit.NANOSECONDS.toMillis(each.sinceNanos()));
+      if (each.lastContactNanos() != Long.MAX_VALUE) {
+        member.setSilentMillis(TimeUnit.NANOSECONDS.toMillis(each.lastContactNanos()));
       }
       report.addMembers(member);
     }

@@ -347,7 +347,14 @@ public final class ServerCluster
   @Override
   public void collect(MetricValues values) {
     connections.collect(values);
-    ClusterMetrics.collect(server, log, values);
+    RpcServer listening = server;
+    if (listening != null) {
+      listening.collect(values);
+    }
+    Consensus<?> opened = log;
+    if (opened != null) {
+      ClusterMetrics.collect(opened, values);
+    }
   }
 
   @Override

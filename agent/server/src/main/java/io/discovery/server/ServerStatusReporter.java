@@ -2,12 +2,14 @@ package io.discovery.server;
 
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
-import io.discovery.backend.forwarding.ServerState;
+import io.discovery.backend.forwarding.ForwardingCodec;
 import io.discovery.catalog.Instance;
 import io.discovery.catalog.Node;
 import io.discovery.os.HostPort;
 import io.discovery.raft.Member;
 import io.discovery.raft.Status;
+import io.discovery.rpc.Ids;
+import io.discovery.rpc.wire.ServerStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +22,9 @@ import java.util.function.Supplier;
  */
 public record ServerStatusReporter(
     ServerCluster cluster, CatalogAccess catalog, String serverService)
-    implements Supplier<ServerState> {
+    implements Supplier<ServerStatus> {
   @Override
-  public ServerState get() {
+  public ServerStatus get() {
     PublishedState published = catalog.published();
     Status now = cluster.status();
     List<String> servers =
@@ -32,14 +34,16 @@ public record ServerStatusReporter(
                 .map(Member::address)
                 .filter(address -> !address.isEmpty())
                 .toList();
-    return new ServerState(
-        cluster.identity().cluster(),
-        published.snapshot().index(),
-        published.leader(),
-        catalog.lastContactMillis(),
-        servers,
-        names(servers, published),
-        cluster.datacenters().reach());
+    return ServerStatus.newBuilder()
+        .setCluster(Ids.encodeCluster(cluster.id()))
+        .setIndex(published.snapshot().index())
+        .setLeader(published.leader())
+        .setContactMillis(catalog.lastContactMillis())
+        .addAllServers(servers)
+        .addAllServerNames(names(servers, published))
+        .addAllDatacenters(
+            cluster.datacenters().reach().stream().map(ForwardingCodec::encode).toList())
+        .build();
   }
 
   /** From the catalog, because gossip does not tell a new member about failed servers. */

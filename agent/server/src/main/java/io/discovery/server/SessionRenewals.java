@@ -50,8 +50,7 @@ public final class SessionRenewals implements Renewals {
   private CompletionStage<Optional<Versioned<Session>>> attempt(String id, int timeoutMillis) {
     UUID leader = proxy.id();
     if (leader == null) {
-      return CompletableFuture.failedStage(
-          new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader"));
+      return CompletableFuture.failedStage(CommandFailure.noLeader());
     }
     if (leader.equals(proxy.self())) {
       return local.renew(id);

@@ -10,7 +10,6 @@ import io.discovery.catalog.Registry;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.Topic;
 import io.discovery.client.RemoteCatalog;
-import io.discovery.client.ServerDirectory;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.PeerIdentity;
 import io.discovery.tls.Tls;
@@ -44,7 +43,7 @@ final class Client implements AutoCloseable {
         new RemoteCatalog(
             fleet.vertx,
             connections,
-            ServerDirectory.of(fleet.addresses),
+            new FixedServers(fleet.addresses),
             node,
             maxStale,
             fleet.clientAccess());

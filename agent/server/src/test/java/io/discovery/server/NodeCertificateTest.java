@@ -27,7 +27,6 @@ import io.discovery.catalog.Service;
 import io.discovery.catalog.Session;
 import io.discovery.catalog.Snapshot;
 import io.discovery.client.RemoteCatalog;
-import io.discovery.client.ServerDirectory;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.PeerIdentity;
 import io.discovery.server.replica.ReplicatedCatalog;
@@ -155,7 +154,7 @@ class NodeCertificateTest {
           new RemoteCatalog(
               fleet.vertx,
               connections,
-              ServerDirectory.of(fleet.addresses),
+              new FixedServers(fleet.addresses),
               OWN,
               Duration.ofHours(1),
               fleet.clientAccess())) {

@@ -3,8 +3,6 @@ package io.discovery.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
-import io.discovery.backend.forwarding.ForwardingCodec;
-import io.discovery.backend.forwarding.ServerState;
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Node;
@@ -25,6 +23,7 @@ import io.discovery.rpc.Wire;
 import io.discovery.rpc.wire.BodyPart;
 import io.discovery.rpc.wire.Follow;
 import io.discovery.rpc.wire.Followed;
+import io.discovery.rpc.wire.ServerStatus;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -103,8 +102,12 @@ class OlderServerTest implements RpcHandler {
           CompletableFuture.completedFuture(
               new Reply(
                   Reply.Status.DONE,
-                  ForwardingCodec.encode(
-                      new ServerState(CLUSTER, 1, "leader", 0, List.of(), List.of(), List.of()))));
+                  ServerStatus.newBuilder()
+                      .setCluster(Ids.encode(CLUSTER))
+                      .setIndex(1)
+                      .setLeader("leader")
+                      .build()
+                      .toByteArray()));
       case FOLLOW -> follow(Wire.parse("topic", Follow::parseFrom, call.body()));
       default ->
           CompletableFuture.completedFuture(Reply.of(Reply.Status.REFUSED, "unknown method 16"));

@@ -4,9 +4,9 @@ import io.discovery.api.parts.ServerView;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
-import io.discovery.backend.forwarding.ServerState;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.client.RemoteCatalog;
+import io.discovery.rpc.wire.ServerStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -27,10 +27,19 @@ public final class RemoteServerInfo implements ServerView {
 
   @Override
   public List<Server> servers() {
-    ServerState now = catalog.serverState();
-    return now.servers().stream()
-        .map(each -> new Server(each, now.name(each), each, each.equals(now.leader()), true, true))
+    ServerStatus now = catalog.serverStatus();
+    return now.getServersList().stream()
+        .map(
+            each ->
+                new Server(each, name(now, each), each, each.equals(now.getLeader()), true, true))
         .toList();
+  }
+
+  /** Returns the node name of a server, or its address if the name is unknown. */
+  private static String name(ServerStatus status, String address) {
+    int at = status.getServersList().indexOf(address);
+    String name = at < status.getServerNamesCount() ? status.getServerNames(at) : "";
+    return name.isEmpty() ? address : name;
   }
 
   @Override
@@ -40,7 +49,7 @@ public final class RemoteServerInfo implements ServerView {
 
   @Override
   public String cluster() {
-    UUID known = catalog.serverState().cluster();
+    UUID known = catalog.cluster();
     return known == null ? "" : known.toString();
   }
 

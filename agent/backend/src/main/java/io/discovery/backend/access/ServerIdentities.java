@@ -68,9 +68,7 @@ public final class ServerIdentities implements IdentitySource {
    * permissive cluster the leader that sends the log may be unable to prove its identity.
    */
   public void learnMode(Function<Call, CompletionStage<Reply>> server) {
-    byte[] question =
-        AccessCodec.encode(
-            new AccessCodec.Question.Follow(new Credential.Token(AclToken.ANONYMOUS_SECRET), 0));
+    byte[] question = AccessCodec.follow(AclToken.ANONYMOUS_SECRET, 0);
     var _ =
         server
             .apply(new Call(Call.Method.AUTHORIZE, "", MODE_MILLIS, question))
@@ -156,7 +154,7 @@ public final class ServerIdentities implements IdentitySource {
                 (_, failure) -> {
                   Identity identity = resolve(credential);
                   if (failure != null && !identity.isKnown()) {
-                    throw new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader");
+                    throw CommandFailure.noLeader();
                   }
                   return identity;
                 });

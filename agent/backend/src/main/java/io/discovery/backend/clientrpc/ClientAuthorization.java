@@ -23,6 +23,8 @@ import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerIdentity;
+import io.discovery.rpc.Wire;
+import io.discovery.rpc.wire.AuthorizeRequest;
 import io.discovery.runtime.Threads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -160,29 +162,34 @@ public final class ClientAuthorization {
 
   /** Answers AUTHORIZE. The caller cancels the result if it no longer waits for it. */
   CompletableFuture<byte[]> answer(PeerIdentity peer, Call call) {
-    return switch (AccessCodec.decodeQuestion(call.body())) {
-      case AccessCodec.Question.Follow follow -> follow(peer, call, follow);
-      case AccessCodec.Question.Resolve(Credential credential) ->
-          identities
-              .fetch(credential)
-              .thenApply(
-                  identity -> {
-                    if (credential instanceof Credential.Token token
-                        && !access.allowsLogin(peer.caller(), token.secret(), identity)) {
-                      throw new CommandFailure(
-                          CommandFailure.Kind.BUSY, AccessControl.TOO_MANY_LOGINS);
-                    }
-                    return AccessCodec.encode(identity);
-                  })
-              .toCompletableFuture();
+    AuthorizeRequest m = Wire.parse("request", AuthorizeRequest::parseFrom, call.body());
+    return switch (m.getSubjectCase()) {
+      case TOKEN -> resolve(peer, new Credential.Token(m.getToken()));
+      case CERTIFICATE ->
+          resolve(peer, new Credential.Certificate(AccessCodec.certificate(m.getCertificate())));
+      case DNS_TOKEN -> follow(peer, call, m);
+      case SUBJECT_NOT_SET -> throw new IllegalArgumentException("the request names no credential");
     };
   }
 
-  private CompletableFuture<byte[]> follow(
-      PeerIdentity peer, Call call, AccessCodec.Question.Follow follow) {
+  private CompletableFuture<byte[]> resolve(PeerIdentity peer, Credential credential) {
+    return identities
+        .fetch(credential)
+        .thenApply(
+            identity -> {
+              if (credential instanceof Credential.Token token
+                  && !access.allowsLogin(peer.caller(), token.secret(), identity)) {
+                throw new CommandFailure(CommandFailure.Kind.BUSY, AccessControl.TOO_MANY_LOGINS);
+              }
+              return AccessCodec.encode(identity);
+            })
+        .toCompletableFuture();
+  }
+
+  private CompletableFuture<byte[]> follow(PeerIdentity peer, Call call, AuthorizeRequest m) {
     Topic acls = new Topic.Acls();
     CompletableFuture<Boolean> changed = new CompletableFuture<>();
-    long seen = follow.seen() == catalog.published().snapshot().indexOf(acls) ? follow.seen() : 0;
+    long seen = m.getSeen() == catalog.published().snapshot().indexOf(acls) ? m.getSeen() : 0;
     CatalogAccess.Watch watch = catalog.watch(acls, seen, () -> changed.complete(true));
     // Not on the thread of the log: a change wakes the calls of all agents.
     CompletableFuture<byte[]> answer =
@@ -195,7 +202,7 @@ public final class ClientAuthorization {
                             catalog.published().snapshot().indexOf(acls),
                             access.settings(),
                             identity(peer, call.token()),
-                            token(peer, follow.dns().secret()))),
+                            token(peer, m.getDnsToken()))),
                 Threads.SHARED);
     var _ =
         answer.whenComplete(

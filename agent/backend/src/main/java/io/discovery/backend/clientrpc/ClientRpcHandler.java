@@ -7,10 +7,13 @@ import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.ForwardingCodec;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.forwarding.ResponsePart;
-import io.discovery.backend.forwarding.ServerState;
 import io.discovery.rpc.Call;
+import io.discovery.rpc.Ids;
 import io.discovery.rpc.PeerIdentity;
 import io.discovery.rpc.Reply;
+import io.discovery.rpc.Wire;
+import io.discovery.rpc.wire.NextPartRequest;
+import io.discovery.rpc.wire.ServerStatus;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +23,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /** Answers the calls of client agents. Any thread; returns at once. */
 public final class ClientRpcHandler {
@@ -33,7 +37,7 @@ public final class ClientRpcHandler {
 
   private final CatalogAccess catalog;
   private final ClientAuthorization authorization;
-  private final Supplier<ServerState> state;
+  private final Supplier<ServerStatus> state;
   private final Consumer<UUID> disconnected;
   private final RequestForwarder api;
   private final BiFunction<PeerIdentity, ForwardedRequest, CompletableFuture<ForwardedResponse>>
@@ -52,7 +56,7 @@ public final class ClientRpcHandler {
   public ClientRpcHandler(
       CatalogAccess catalog,
       ClientAuthorization authorization,
-      Supplier<ServerState> state,
+      Supplier<ServerStatus> state,
       RequestForwarder api,
       BiFunction<PeerIdentity, ForwardedRequest, CompletableFuture<ForwardedResponse>> agents,
       Consumer<UUID> disconnected) {
@@ -79,15 +83,13 @@ public final class ClientRpcHandler {
   public CompletionStage<Reply> called(PeerIdentity from, Call call) {
     try {
       return switch (call.method()) {
-        case SERVER_STATE -> Reply.done(ForwardingCodec.encode(state.get())).now();
+        case SERVER_STATE -> Reply.done(state.get().toByteArray()).now();
         case NEXT_PART -> nextPart(from, call.body());
         case FORWARD_HTTP -> {
           ForwardedRequest request = ForwardingCodec.decodeRequest(call.body());
           yield limited(
               forward(from, call, request),
-              response ->
-                  ForwardingCodec.encode(
-                      response, nextPart -> pendingResponses.keep(from.server(), nextPart)),
+              response -> ForwardingCodec.encode(response, tickets(from)),
               response -> response.body().drop());
         }
         case AUTHORIZE ->
@@ -104,17 +106,14 @@ public final class ClientRpcHandler {
   }
 
   private CompletionStage<Reply> poll(PeerIdentity from, Call call) {
-    UUID cluster = state.get().cluster();
+    UUID cluster = Ids.decodeCluster(state.get().getCluster());
     // An agent would take an empty or outdated catalog for the real one.
     if (!catalog.hasCaughtUp() || catalog.published().snapshot().index() == 0 || cluster == null) {
       return Reply.NO_LEADER.now();
     }
     return limited(
         polls.answer(
-            call,
-            cluster,
-            topic -> authorization.permissions(from, call, topic),
-            nextPart -> pendingResponses.keep(from.server(), nextPart)),
+            call, cluster, topic -> authorization.permissions(from, call, topic), tickets(from)),
         Function.identity(),
         _ -> {});
   }
@@ -138,19 +137,23 @@ public final class ClientRpcHandler {
     return agents.apply(from, request);
   }
 
+  private ToLongFunction<ResponsePart.Continuation> tickets(PeerIdentity client) {
+    return rest -> pendingResponses.keep(client.server(), rest);
+  }
+
   private CompletionStage<Reply> nextPart(PeerIdentity from, byte[] body) {
-    ResponsePart.Continuation nextPart =
-        pendingResponses.take(from.server(), ForwardingCodec.ticket(body));
+    NextPartRequest request = Wire.parse("number", NextPartRequest::parseFrom, body);
+    ResponsePart.Continuation nextPart = pendingResponses.take(from.server(), request.getRest());
     if (nextPart == null) {
       return Reply.refused("this response is no longer available").now();
     }
-    if (ForwardingCodec.isDropped(body)) {
+    if (request.getDrop()) {
       nextPart.drop();
       return Reply.done(NOTHING).now();
     }
     return limited(
         nextPart.next().toCompletableFuture(),
-        part -> ForwardingCodec.encode(part, next -> pendingResponses.keep(from.server(), next)),
+        part -> ForwardingCodec.encode(part, tickets(from)),
         ResponsePart::drop);
   }
 

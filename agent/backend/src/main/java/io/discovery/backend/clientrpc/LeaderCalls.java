@@ -52,13 +52,7 @@ public final class LeaderCalls {
   /** Returns the outcome of a command that was sent to a server. */
   public static CompletionStage<CatalogAccess.Applied> outcome(
       @Nullable Reply reply, @Nullable Throwable failure) {
-    if (reply == null) {
-      return CompletableFuture.failedStage(failure(Failures.cause(failure)));
-    }
-    if (reply.isDone()) {
-      return CompletableFuture.completedStage(applied(reply.body()));
-    }
-    return CompletableFuture.failedStage(new CommandFailure(kind(reply.status()), reply.text()));
+    return answered(reply, failure).thenApply(done -> applied(done.body()));
   }
 
   /**
@@ -84,7 +78,7 @@ public final class LeaderCalls {
     }
 
     return switch (AttemptResult.unanswered(!CallFailure.isUnsent(why))) {
-      case NO_LEADER -> new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader");
+      case NO_LEADER -> CommandFailure.noLeader();
       case UNKNOWN, ANSWERED ->
           new CommandFailure(
               CommandFailure.Kind.INDETERMINATE,

@@ -5,7 +5,7 @@ import io.discovery.runtime.Scheduler;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ final class PendingResponses {
   private record Pending(UUID client, ResponsePart.Continuation continuation) {}
 
   private final SecureRandom random = new SecureRandom();
-  private final Map<Long, Pending> byTicket = new LinkedHashMap<>();
+  private final SequencedMap<Long, Pending> byTicket = new LinkedHashMap<>();
 
   /**
    * Keeps the rest of a response for a client, and returns the number with which the client
@@ -33,40 +33,32 @@ final class PendingResponses {
    */
   long keep(UUID client, ResponsePart.Continuation continuation) {
     long ticket = random.nextLong(1, Long.MAX_VALUE);
-    Pending dropped = null;
-    synchronized (byTicket) {
-      byTicket.put(ticket, new Pending(client, continuation));
-      if (byTicket.size() > MAX_PENDING) {
-        dropped = byTicket.remove(byTicket.keySet().iterator().next());
-      }
-    }
-    drop(dropped);
-    Scheduler.SYSTEM.after(Duration.ofSeconds(KEPT_SECONDS), () -> drop(take(ticket)));
+    drop(add(ticket, new Pending(client, continuation)));
+    Scheduler.SYSTEM.after(Duration.ofSeconds(KEPT_SECONDS), () -> drop(take(client, ticket)));
     return ticket;
   }
 
+  /** Returns the rest that no longer fits, or null. */
+  private synchronized ResponsePart.@Nullable Continuation add(long ticket, Pending pending) {
+    byTicket.put(ticket, pending);
+    return byTicket.size() > MAX_PENDING
+        ? byTicket.pollFirstEntry().getValue().continuation()
+        : null;
+  }
+
   /** Returns the rest once; null if it does not exist or belongs to another client. */
-  ResponsePart.@Nullable Continuation take(UUID client, long ticket) {
-    Pending pending;
-    synchronized (byTicket) {
-      pending = byTicket.get(ticket);
-      if (pending == null || !pending.client().equals(client)) {
-        return null;
-      }
-      byTicket.remove(ticket);
+  synchronized ResponsePart.@Nullable Continuation take(UUID client, long ticket) {
+    Pending pending = byTicket.get(ticket);
+    if (pending == null || !pending.client().equals(client)) {
+      return null;
     }
+    byTicket.remove(ticket);
     return pending.continuation();
   }
 
-  private @Nullable Pending take(long ticket) {
-    synchronized (byTicket) {
-      return byTicket.remove(ticket);
-    }
-  }
-
-  private static void drop(@Nullable Pending pending) {
-    if (pending != null) {
-      pending.continuation().drop();
+  private static void drop(ResponsePart.@Nullable Continuation rest) {
+    if (rest != null) {
+      rest.drop();
     }
   }
 }

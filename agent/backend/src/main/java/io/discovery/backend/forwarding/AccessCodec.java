@@ -22,39 +22,32 @@ import io.discovery.rpc.wire.RemoteCallerMessage;
 public final class AccessCodec {
   private AccessCodec() {}
 
-  /** A call of AUTHORIZE. */
-  public sealed interface Question {
-    /** Asks for the identity of a token or certificate. */
-    record Resolve(Credential credential) implements Question {}
-
-    /**
-     * Asks for the {@link AgentAccess} of the caller.
-     *
-     * @param seen the server waits while its ACL state has this index
-     */
-    record Follow(Credential.Token dns, long seen) implements Question {}
-  }
-
-  /** Encodes a call. */
-  public static byte[] encode(Question question) {
+  /** Encodes a call that asks for the identity of a token or certificate. */
+  public static byte[] resolve(Credential credential) {
     AuthorizeRequest.Builder m = AuthorizeRequest.newBuilder();
-    switch (question) {
-      case Question.Follow follow -> m.setDnsToken(follow.dns().secret()).setSeen(follow.seen());
-      case Question.Resolve(Credential.Token token) -> m.setToken(token.secret());
-      case Question.Resolve(Credential.Certificate certificate) ->
-          m.setCertificate(message(certificate.holder()));
-      case Question.Resolve(Credential.Agent _) ->
-          throw new IllegalArgumentException("only servers resolve agents");
+    switch (credential) {
+      case Credential.Token token -> m.setToken(token.secret());
+      case Credential.Certificate certificate -> m.setCertificate(message(certificate.holder()));
+      case Credential.Agent _ -> throw new IllegalArgumentException("only servers resolve agents");
     }
     return m.build().toByteArray();
   }
 
-  /** Encodes the reply to {@link Question.Resolve}. */
+  /**
+   * Encodes a call that asks for the {@link AgentAccess} of the caller.
+   *
+   * @param seen the server waits while its ACL state has this index
+   */
+  public static byte[] follow(String dnsToken, long seen) {
+    return AuthorizeRequest.newBuilder().setDnsToken(dnsToken).setSeen(seen).build().toByteArray();
+  }
+
+  /** Encodes the reply to {@link #resolve}. */
   public static byte[] encode(Identity identity) {
     return message(identity).toByteArray();
   }
 
-  /** Encodes the reply to {@link Question.Follow}. */
+  /** Encodes the reply to {@link #follow}. */
   public static byte[] encode(AgentAccess access) {
     AccessSettings settings = access.settings();
     return AgentAccessMessage.newBuilder()
@@ -69,24 +62,12 @@ public final class AccessCodec {
         .toByteArray();
   }
 
-  /** Decodes a call. */
-  public static Question decodeQuestion(byte[] body) {
-    AuthorizeRequest m = Wire.parse("request", AuthorizeRequest::parseFrom, body);
-    return switch (m.getSubjectCase()) {
-      case TOKEN -> new Question.Resolve(new Credential.Token(m.getToken()));
-      case CERTIFICATE ->
-          new Question.Resolve(new Credential.Certificate(certificate(m.getCertificate())));
-      case DNS_TOKEN -> new Question.Follow(new Credential.Token(m.getDnsToken()), m.getSeen());
-      case SUBJECT_NOT_SET -> throw new IllegalArgumentException("the request names no credential");
-    };
-  }
-
-  /** Decodes the reply to {@link Question.Resolve}. */
+  /** Decodes the reply to {@link #resolve}. */
   public static Identity decodeIdentity(byte[] body) {
     return identity(Wire.parse("identity", IdentityMessage::parseFrom, body));
   }
 
-  /** Decodes the reply to {@link Question.Follow}. */
+  /** Decodes the reply to {@link #follow}. */
   public static AgentAccess decodeAccess(byte[] body) {
     AgentAccessMessage m = Wire.parse("permissions", AgentAccessMessage::parseFrom, body);
     return new AgentAccess(
@@ -165,7 +146,8 @@ public final class AccessCodec {
     };
   }
 
-  private static Caller.Certificate certificate(CallerMessage m) {
+  /** Decodes the holder of a certificate. */
+  public static Caller.Certificate certificate(CallerMessage m) {
     return new Caller.Certificate(m.getCertname(), m.getRole(), m.getAuthRole());
   }
 

@@ -6,21 +6,17 @@ import io.discovery.acl.Caller;
 import io.discovery.backend.CommandFailure;
 import io.discovery.federation.Reachability;
 import io.discovery.os.Failures;
-import io.discovery.rpc.Ids;
 import io.discovery.rpc.Reply;
 import io.discovery.rpc.Wire;
 import io.discovery.rpc.wire.BodyPart;
 import io.discovery.rpc.wire.HttpHeader;
 import io.discovery.rpc.wire.HttpRequest;
 import io.discovery.rpc.wire.HttpResponse;
-import io.discovery.rpc.wire.NextPartRequest;
 import io.discovery.rpc.wire.ReachMessage;
 import io.discovery.rpc.wire.ServerStatus;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes the records of this package as bodies of calls and replies ({@code
@@ -143,72 +139,21 @@ public final class ForwardingCodec {
         m.getContent().toByteArray(), m.getRest() == 0 ? null : continuations.apply(m.getRest()));
   }
 
-  /**
-   * Encodes the body of NEXT_PART.
-   *
-   * @param drop whether the rest is no longer needed
-   */
-  public static byte[] encode(long ticket, boolean drop) {
-    return NextPartRequest.newBuilder().setRest(ticket).setDrop(drop).build().toByteArray();
+  /** Decodes the other datacenters in the reply to SERVER_STATE, the nearest first. */
+  public static List<Reachability> datacenters(ServerStatus status) {
+    return status.getDatacentersList().stream()
+        .map(m -> new Reachability(m.getName(), m.getReachable(), m.getLeader(), m.getProblem()))
+        .toList();
   }
 
-  /** Returns the number in the body of NEXT_PART. */
-  public static long ticket(byte[] body) {
-    return Wire.parse("number", NextPartRequest::parseFrom, body).getRest();
-  }
-
-  /** Returns whether the body of NEXT_PART says that the rest is no longer needed. */
-  public static boolean isDropped(byte[] body) {
-    return Wire.parse("number", NextPartRequest::parseFrom, body).getDrop();
-  }
-
-  /** Encodes the reply to SERVER_STATE. */
-  public static byte[] encode(ServerState serverState) {
-    return ServerStatus.newBuilder()
-        .setCluster(cluster(serverState.cluster()))
-        .setIndex(serverState.index())
-        .setLeader(serverState.leader())
-        .setContactMillis(serverState.contactMillis())
-        .addAllServers(serverState.servers())
-        .addAllServerNames(serverState.names())
-        .addAllDatacenters(serverState.datacenters().stream().map(ForwardingCodec::wire).toList())
-        .build()
-        .toByteArray();
-  }
-
-  /** Decodes the reply to SERVER_STATE. */
-  public static ServerState decodeState(byte[] body) {
-    var m = Wire.parse("server state", ServerStatus::parseFrom, body);
-    return new ServerState(
-        cluster(m.getCluster()),
-        m.getIndex(),
-        m.getLeader(),
-        m.getContactMillis(),
-        m.getServersList(),
-        m.getServerNamesList(),
-        m.getDatacentersList().stream()
-            .map(
-                each ->
-                    new Reachability(
-                        each.getName(), each.getReachable(), each.getLeader(), each.getProblem()))
-            .toList());
-  }
-
-  private static ReachMessage wire(Reachability reach) {
+  /** Encodes another datacenter for the reply to SERVER_STATE. */
+  public static ReachMessage encode(Reachability reach) {
     return ReachMessage.newBuilder()
         .setName(reach.name())
         .setReachable(reach.reachable())
         .setLeader(reach.leader())
         .setProblem(reach.problem())
         .build();
-  }
-
-  private static ByteString cluster(@Nullable UUID id) {
-    return id == null ? ByteString.EMPTY : Ids.encode(id);
-  }
-
-  private static @Nullable UUID cluster(ByteString id) {
-    return id.isEmpty() ? null : Ids.decode(id);
   }
 
   private static ByteString wrap(byte[] bytes) {

@@ -2,6 +2,7 @@ package io.discovery.backend.forwarding;
 
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Reply;
+import io.discovery.rpc.wire.NextPartRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -27,8 +28,8 @@ public record RemoteResponse(
   }
 
   private CompletableFuture<Reply> call(boolean drop) {
-    return server.apply(
-        new Call(Call.Method.NEXT_PART, "", timeoutMillis, ForwardingCodec.encode(ticket, drop)));
+    byte[] body = NextPartRequest.newBuilder().setRest(ticket).setDrop(drop).build().toByteArray();
+    return server.apply(new Call(Call.Method.NEXT_PART, "", timeoutMillis, body));
   }
 
   @Override

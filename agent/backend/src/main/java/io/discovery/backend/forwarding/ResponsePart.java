@@ -71,23 +71,16 @@ public record ResponsePart(byte[] content, @Nullable Continuation continuation) 
   public CompletionStage<byte[]> whole(int most) {
     return continuation == null
         ? CompletableFuture.completedStage(content)
-        : gather(content, continuation, most);
+        : continuation.next().thenCompose(next -> followedBy(next, most).whole(most));
   }
 
-  private static CompletionStage<byte[]> gather(
-      byte[] before, Continuation continuation, int most) {
-    return continuation
-        .next()
-        .thenCompose(
-            part -> {
-              if (before.length + part.content().length > most) {
-                part.drop();
-                return CompletableFuture.failedStage(new TooLong(most));
-              }
-              byte[] all = Arrays.copyOf(before, before.length + part.content().length);
-              System.arraycopy(part.content(), 0, all, before.length, part.content().length);
-              Continuation more = part.continuation();
-              return more == null ? CompletableFuture.completedStage(all) : gather(all, more, most);
-            });
+  private ResponsePart followedBy(ResponsePart next, int most) {
+    if (content.length + next.content.length > most) {
+      next.drop();
+      throw new TooLong(most);
+    }
+    byte[] both = Arrays.copyOf(content, content.length + next.content.length);
+    System.arraycopy(next.content, 0, both, content.length, next.content.length);
+    return new ResponsePart(both, next.continuation);
   }
 }
