@@ -5,7 +5,7 @@ import io.discovery.server.consensus.Consensus;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 
-/** Metrics of the replicated log . */
+/** Metrics of the replicated log. */
 final class ClusterMetrics {
   private static final double NANOS = 1e9;
 
