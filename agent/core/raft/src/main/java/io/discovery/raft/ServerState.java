@@ -341,6 +341,7 @@ final class ServerState {
         leads ? self : leader,
         configuration(),
         configurations.reachable(commitIndex),
+        isSoleVoter(),
         storageFull == null);
   }
 

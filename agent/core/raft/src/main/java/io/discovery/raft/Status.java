@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param reachable the members to keep connections to: those of the configuration and, while it may
  *     be uncommitted, those of the one before it. A leader that removes itself is no member any
  *     more, but needs the answers of the others (dissertation §4.2.2)
+ * @param soleVoter whether this server is the only voter, and no entry that was cut from its log
+ *     can have made another one
  * @param writable false while the log cannot grow, see {@link Outcome.Reason#STORAGE_FULL}
  */
 public record Status(
@@ -21,11 +23,12 @@ public record Status(
     @Nullable UUID leader,
     Configuration configuration,
     List<Member> reachable,
+    boolean soleVoter,
     boolean writable) {
-  /** A status whose configuration is committed. */
+  /** The status of one of several voters, or of a learner, whose configuration is committed. */
   public Status(
       long term, Role role, @Nullable UUID leader, Configuration configuration, boolean writable) {
-    this(term, role, leader, configuration, configuration.members(), writable);
+    this(term, role, leader, configuration, configuration.members(), false, writable);
   }
 
   /** Whether this server leads. */

@@ -23,7 +23,6 @@ import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -143,14 +142,11 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   }
 
   /**
-   * Whether this server is the sole voter and has applied all that was committed. The configuration
-   * does not show the latter after the tail of the log was cut, or the leader was removed.
+   * Whether this server is the sole voter and has applied all that was committed. The voter that a
+   * removed leader leaves behind may not have applied it yet.
    */
   private boolean isAlone(Consensus<Command.Result> log) {
-    List<UUID> voters = log.status().configuration().voters();
-    return voters.size() == 1
-        && voters.getFirst().equals(log.identity().server())
-        && knowsAllStamps;
+    return log.status().soleVoter() && knowsAllStamps;
   }
 
   @Override
@@ -345,20 +341,13 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
     appliedTerm = term;
     published = new PublishedState(snapshot, status.term(), leaderAddress.apply(status));
     knowsAllStamps =
-        (status.leads() && term == status.term()) || (knowsAllStamps && hasNoOtherLeader(status));
+        (status.leads() && term == status.term()) || (knowsAllStamps && status.soleVoter());
     if (replaced) {
       watches.wakeAll(snapshot);
     } else {
       watches.wake(changed, snapshot);
     }
     applyWaiters.reached(snapshot.index());
-  }
-
-  private static boolean hasNoOtherLeader(Status status) {
-    // Entries that were cut from the log may have promoted a learner.
-    return status.leads()
-        ? status.configuration().voters().size() == 1
-        : status.leader() == null && status.configuration().members().size() == 1;
   }
 
   private void updateClock(long applied, long now, boolean own) {

@@ -1,5 +1,6 @@
 package io.discovery.server.replica;
 
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -58,11 +59,7 @@ class ClusterTimeTest {
       Consensus<Command.Result> log = open(catalog, directory);
       List<Entry> entries = List.of(stamped(1, 1_000), stamped(2, 1_001));
       log.received(new Message.Append(PEER, SELF, 1, 0, 0, entries, 1));
-      Message next = sent.take();
-      while (!(next instanceof Message.Append)) {
-        answer(log, next);
-        next = sent.take();
-      }
+      Message next = awaitElection(log);
       // An election timeout has passed since the first stamp was applied.
       long elected = System.nanoTime();
       CompletableFuture<CatalogAccess.Applied> write = catalog.submit(PUT).toCompletableFuture();
@@ -75,6 +72,41 @@ class ClusterTimeTest {
       long advanced = catalog.published().snapshot().clusterTime() - 1_001;
       assertTrue(advanced > 0 && advanced <= passed + 1, advanced + " ms in " + passed + " ms");
     }
+  }
+
+  /** Its log names one voter, which is the other server. So it is not the sole voter. */
+  @Test
+  void aRestartedServerThatLeadsToCommitItsRemovalDoesNotStampByItsWallClock(
+      @TempDir Path directory) throws IOException, InterruptedException {
+    try (ReplicatedCatalog catalog = new ReplicatedCatalog(_ -> "", LeaderConnection.NONE)) {
+      Entry removal =
+          new Entry(Entry.Kind.CONFIGURATION, 1, 2, Configuration.of(List.of(PEER)).encode());
+      List<Entry> entries = List.of(stamped(1, 1_000), removal);
+      open(catalog, directory).received(new Message.Append(PEER, SELF, 1, 0, 0, entries, 0));
+      assertInstanceOf(Message.Appended.class, sent.take());
+    }
+    try (ReplicatedCatalog catalog = new ReplicatedCatalog(_ -> "", LeaderConnection.NONE)) {
+      Consensus<Command.Result> log = open(catalog, directory);
+      Message next = awaitElection(log);
+      var _ = catalog.submit(PUT);
+      while (!(next instanceof Message.TimeoutNow)) {
+        answer(log, next);
+        next = sent.take();
+        if (next instanceof Message.Append append) {
+          assertTrue(append.entries().stream().noneMatch(e -> e.kind() == Entry.Kind.COMMAND));
+        }
+      }
+    }
+  }
+
+  /** Returns the first Append of the new leader. */
+  private Message awaitElection(Consensus<Command.Result> log) throws InterruptedException {
+    Message next = sent.take();
+    while (!(next instanceof Message.Append)) {
+      answer(log, next);
+      next = sent.take();
+    }
+    return next;
   }
 
   private Consensus<Command.Result> open(ReplicatedCatalog catalog, Path directory)

@@ -46,7 +46,7 @@ class PlantedBugTest {
           Map.entry("replaces committed entries", 79),
           Map.entry("lease kept over a pause", 213),
           Map.entry("lease valid while sending", 43),
-          Map.entry("sole voter reads while sending", 134),
+          Map.entry("sole voter reads while sending", 146),
           Map.entry("sole voter reads from a cut log", 165),
           Map.entry("stamps before earlier stamps are applied", 43));
 

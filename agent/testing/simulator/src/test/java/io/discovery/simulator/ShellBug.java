@@ -114,8 +114,11 @@ public enum ShellBug {
   SOLE_VOTER_READS_FROM_A_CUT_LOG(
       Kind.AGENTS,
       "server/replica/ReplicatedCatalog",
-      "configuration().members().size() == 1",
-      "configuration().voters().size() == 1"),
+      "log.status().soleVoter()",
+      "log.status().configuration().voters().equals(java.util.List.of(log.identity().server()))",
+      "&& status.soleVoter()",
+      "&& status.configuration().voters().size() == 1 && (status.leads() || status.leader() =="
+          + " null)"),
 
   /** A write whose result is unknown is repeated at the next leader. */
   REPEATS_AN_UNKNOWN_WRITE(
