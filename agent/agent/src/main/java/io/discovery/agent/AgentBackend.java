@@ -25,9 +25,6 @@ interface AgentBackend extends AgentParts.Backend {
   /** The catalog in which DNS looks up names. */
   DnsCatalog names();
 
-  /** Completes when the catalog shows the current state of this agent's node. */
-  CompletionStage<?> ready();
-
   /** UUID of this agent, kept in its data directory. */
   String id();
 

@@ -1,7 +1,6 @@
 package io.discovery.agent;
 
 import io.discovery.agent.dns.DnsServer;
-import io.discovery.agent.info.MemberInfo;
 import io.discovery.agent.info.SelfInfo;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.AgentParts;
@@ -11,7 +10,6 @@ import io.discovery.checks.CheckRunners;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.ConfigFile;
 import io.discovery.config.declarations.PolicySync;
-import io.discovery.config.declarations.QuerySync;
 import io.discovery.config.files.ConfigDirectories;
 import io.discovery.config.keys.DnsKeys;
 import io.discovery.config.keys.ListenerKeys;
@@ -170,7 +168,7 @@ final class AgentStartup implements AutoCloseable {
     Vertx vertx = loading.join();
     HeapTrimmer trimmer = new HeapTrimmer();
     vertx.setPeriodic(HeapTrimmer.CHECK_INTERVAL_MILLIS, _ -> trimmer.trimIfNeeded());
-    return server == null ? ClientBackend.open(config, data, tls, parts, vertx) : server;
+    return server == null ? new ClientBackend(config, data, tls, parts, vertx) : server;
   }
 
   /** Completes when the services of the last run are restored. */
@@ -192,9 +190,7 @@ final class AgentStartup implements AutoCloseable {
     PolicySync policies = new PolicySync(backend.catalog(), config.nodeName(), config.server());
     parts.started(policies::close);
     var _ = backend.ready().thenRunAsync(policies::caughtUp, Threads.SHARED);
-    QuerySync queries = new QuerySync(backend.catalog(), config.nodeName(), config.server());
-    parts.started(queries::close);
-    var _ = backend.ready().thenRunAsync(queries::caughtUp, Threads.SHARED);
+
     ConfigDirectories directories =
         ConfigDirectories.start(
             config.sources(),
@@ -206,7 +202,7 @@ final class AgentStartup implements AutoCloseable {
               local.inEffect(definitions.inEffect());
               features.use(definitions.followed());
               policies.use(definitions.policies());
-              queries.use(definitions);
+
               backend.use(definitions.followed());
               status.definitionsChanged(definitions.quarantined().size());
             });
@@ -265,9 +261,8 @@ final class AgentStartup implements AutoCloseable {
         new SelfInfo(
             config,
             node.id(),
-            backend.catalog(),
-            backend.id(),
-            backend.servers(),
+            backend,
+            members,
             local,
             definitions::definitions,
             new SelfInfo.Loading(first.loaded(), first.loadedOrOverdue()));
@@ -277,7 +272,6 @@ final class AgentStartup implements AutoCloseable {
         ClientListeners.apiSettings(config),
         backend,
         self,
-        new MemberInfo(self, members),
         members,
         local,
         ServiceExplainer.of(

@@ -66,28 +66,8 @@ final class ClientBackend implements AgentBackend {
   private final ClientDatacenters datacenters;
   private boolean warnedOfSections;
 
-  private ClientBackend(
-      UUID id,
-      String node,
-      PeerConnections connections,
-      RemoteCatalog catalog,
-      RemoteServerInfo servers,
-      KnownServers directory,
-      AccessControl access,
-      ClientDatacenters datacenters) {
-    this.datacenters = datacenters;
-    this.access = access;
-    this.id = id;
-    this.node = node;
-    this.connections = connections;
-    this.directory = directory;
-    this.catalog = catalog;
-    this.servers = servers;
-  }
-
   /** Opens the data directory and starts to connect to servers. */
-  static ClientBackend open(
-      AgentConfig config, Path data, ListenerTls tls, ShutdownStack parts, Vertx vertx)
+  ClientBackend(AgentConfig config, Path data, ListenerTls tls, ShutdownStack parts, Vertx vertx)
       throws IOException {
     List<String> named = config.get(MemberKeys.SERVERS);
     if (named.isEmpty()) {
@@ -96,38 +76,28 @@ final class ClientBackend implements AgentBackend {
           "this client agent knows no server; join it to any member (discovery join ADDRESS), name"
               + " servers in retry_join, or set \"server\": true to run a server");
     }
-    AccessFiles access = AccessFiles.open(config.access(), data, parts);
+    AccessFiles files = AccessFiles.open(config.access(), data, parts);
     parts.started(DataDirectory.take(data)::close);
-    UUID id = id(data.resolve(ID_FILE));
+    id = id(data.resolve(ID_FILE));
     PeerIdentity self = new PeerIdentity(id, null, config.datacenter(), config.nodeName(), true);
-    PeerConnections connections =
-        new PeerConnections(() -> vertx, config.bindAddress(), () -> self, tls.servers());
+    connections = new PeerConnections(() -> vertx, config.bindAddress(), () -> self, tls.servers());
     parts.started(connections::close);
-    KnownServers directory = new KnownServers(named, config.datacenter());
-    RemoteCatalog catalog =
+    directory = new KnownServers(named, config.datacenter());
+    catalog =
         new RemoteCatalog(
             vertx,
             connections,
             directory,
             config.nodeName(),
             config.get(DnsKeys.MAX_STALE),
-            new RemoteCatalog.Access(
-                config.access().settings(true), access.mode(), access.tokens()));
+            new RemoteCatalog.Access(config.access().settings(true), files.mode(), files.tokens()));
     parts.started(catalog::close);
-    ClientDatacenters datacenters =
-        new ClientDatacenters(catalog::callAnyServer, config.get(DnsKeys.MAX_STALE));
+    datacenters = new ClientDatacenters(catalog::callAnyServer, config.get(DnsKeys.MAX_STALE));
     parts.started(datacenters::close);
     catalog.onDatacenters(datacenters::reported);
-    RemoteServerInfo servers = new RemoteServerInfo(catalog);
-    return new ClientBackend(
-        id,
-        config.nodeName(),
-        connections,
-        catalog,
-        servers,
-        directory,
-        access.control(catalog.identities()),
-        datacenters);
+    node = config.nodeName();
+    servers = new RemoteServerInfo(catalog);
+    access = files.control(catalog.identities());
   }
 
   private static UUID id(Path file) throws IOException {

@@ -9,7 +9,6 @@ import io.discovery.agent.dns.ZoneTransfers;
 import io.discovery.agent.info.SelfInfo;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.AgentParts;
-import io.discovery.api.parts.PageSettings;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.clientrpc.ClientRpcHandler;
 import io.discovery.config.AgentConfig;
@@ -118,8 +117,8 @@ final class ClientListeners {
   }
 
   static AgentParts.Settings apiSettings(AgentConfig config) {
-    PageSettings page =
-        new PageSettings(
+    AgentParts.Page page =
+        new AgentParts.Page(
             config.get(ListenerKeys.UI),
             config.get(ListenerKeys.UI_SHOWS_VALUES),
             config.get(DnsKeys.ONLY_PASSING));

@@ -1,6 +1,6 @@
 package io.discovery.agent;
 
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 
 /** Ends the process: the first call of any method but {@link #await} counts. Any thread. */
 final class ProcessExit {
@@ -9,29 +9,26 @@ final class ProcessExit {
   /** Exit status when the agent could not start, or had to stop by itself. */
   static final int FAILED = 1;
 
-  private final CountDownLatch over = new CountDownLatch(1);
-  private volatile int status = FAILED;
+  private final CompletableFuture<Integer> status = new CompletableFuture<>();
   private volatile boolean restart;
 
   /** The agent has left its cluster. */
   void left() {
     LOG.log(System.Logger.Level.INFO, "left the cluster");
-    status = 0;
-    over.countDown();
+    status.complete(0);
   }
 
   /** The agent stops, and the service manager starts it again. */
   void stoppedForRestart() {
     LOG.log(System.Logger.Level.INFO, "agent stops; the service manager starts it again");
-    status = 0;
-    over.countDown();
+    status.complete(0);
   }
 
   /** The process restarts itself. */
   void restart() {
     LOG.log(System.Logger.Level.INFO, "agent restarts");
     restart = true;
-    over.countDown();
+    status.complete(FAILED);
   }
 
   /**
@@ -41,7 +38,7 @@ final class ProcessExit {
    */
   void failed(String why) {
     LOG.log(System.Logger.Level.ERROR, "agent stops: " + why);
-    over.countDown();
+    status.complete(FAILED);
   }
 
   /** Returns whether the process restarts itself. */
@@ -51,11 +48,6 @@ final class ProcessExit {
 
   /** Blocks until the process has to end; returns the exit status. */
   int await() {
-    try {
-      over.await();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    return status;
+    return status.join();
   }
 }

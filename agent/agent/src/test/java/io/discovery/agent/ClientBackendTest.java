@@ -34,7 +34,7 @@ class ClientBackendTest {
     parts.started(() -> ShutdownStack.await(vertx.close()));
     try {
       AgentBackend backend =
-          ClientBackend.open(config, directory, ListenerTls.open(config), parts, vertx);
+          new ClientBackend(config, directory, ListenerTls.open(config), parts, vertx);
       Object _ = backend.leave(false).toCompletableFuture().get(30, TimeUnit.SECONDS);
     } finally {
       parts.stop();

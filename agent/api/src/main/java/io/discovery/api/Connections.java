@@ -3,12 +3,12 @@ package io.discovery.api;
 import io.discovery.api.http.HttpLimits;
 import io.discovery.os.AcceptLimit;
 import io.discovery.os.ConnectionLimit;
+import io.discovery.os.NettyChannels;
 import io.discovery.os.RefusalLog;
 import io.discovery.tls.Tls;
 import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.http.HttpConnection;
-import io.vertx.core.http.impl.HttpServerConnection;
 import io.vertx.core.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ final class Connections {
    * @param tls null for plain HTTP
    */
   void opened(HttpConnection connection, @Nullable Tls tls) {
-    Channel channel = ((HttpServerConnection) connection).channelHandlerContext().channel();
+    Channel channel = NettyChannels.of(connection);
     AcceptLimit.keep(channel, loop);
     String client = client(connection);
     ConnectionGuard guard = new ConnectionGuard(channel, tls != null, clock, limit);

@@ -13,7 +13,6 @@ import io.discovery.api.http.RequestBodies;
 import io.discovery.api.http.ResponseContent;
 import io.discovery.api.http.Route;
 import io.discovery.api.parts.AgentParts;
-import io.discovery.api.parts.NodeCoordinates;
 import io.discovery.backend.access.AccessControl;
 import io.vertx.core.Context;
 import io.vertx.core.http.HttpHeaders;
@@ -200,7 +199,7 @@ final class Dispatcher {
     String from = near.equals(NearSort.AGENT) ? (origin == null ? agent.node() : origin) : near;
     exchange.after(
         // Without gossip the coordinates are unknown: the list is answered in its usual order.
-        new NodeCoordinates(agent).known().exceptionally(_ -> new TreeMap<>()),
+        agent.coordinates().exceptionally(_ -> new TreeMap<>()),
         known -> {
           exchange.setNearSort(new NearSort(from, known));
           then.run();

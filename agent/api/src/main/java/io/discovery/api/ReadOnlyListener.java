@@ -12,10 +12,10 @@ import io.discovery.api.http.ResponseWriter;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.access.AccessControl;
 import io.discovery.document.LogText;
+import io.discovery.os.NettyChannels;
 import io.netty.channel.Channel;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.impl.HttpServerConnection;
 import io.vertx.core.net.SocketAddress;
 import java.util.Objects;
 import java.util.Set;
@@ -89,8 +89,7 @@ public final class ReadOnlyListener {
     if (guard == null) {
       return;
     }
-    Channel channel =
-        ((HttpServerConnection) request.connection()).channelHandlerContext().channel();
+    Channel channel = NettyChannels.of(request.connection());
     SocketAddress from = request.remoteAddress();
     Caller caller = new Caller.LocalUser("ui@" + (from == null ? "" : from.hostAddress()), false);
     Request direct =

@@ -19,7 +19,7 @@ class DefinitionsWaitTest {
 
   @Test
   void whileTheFilesAreOverdueOnlyServicesAndChecksAreRefused() {
-    api.definitionsLoaded = false;
+    api.info.definitionsLoaded = false;
     for (String path :
         List.of(
             "services",
@@ -33,7 +33,7 @@ class DefinitionsWaitTest {
     assertEquals(200, api.get("/v1/agent/self").statusCode());
     assertTrue(api.get("/v1/agent/cluster").body().contains("\"Starting\":true"));
 
-    api.definitionsLoaded = true;
+    api.info.definitionsLoaded = true;
     assertEquals(200, api.get("/v1/agent/services").statusCode());
   }
 }

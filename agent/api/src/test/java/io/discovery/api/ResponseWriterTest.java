@@ -298,7 +298,7 @@ class ResponseWriterTest {
     TreeMap<String, List<String>> quarantined = new TreeMap<>();
     quarantined.put("/c/b.json", List.of("/c/b.json:1:1: it is empty; remove it"));
     quarantined.put("/c/a.json", List.of("1", "2", "3", "4", "5", "6", "7"));
-    api.definitions = new AgentInfo.Definitions(3, quarantined);
+    api.info.definitions = new AgentInfo.Definitions(3, quarantined);
     assertEquals(
         "{\"Quarantined\":["
             + "{\"File\":\"/c/a.json\",\"Problems\":[\"1\",\"2\",\"3\",\"4\",\"5\"],\"MoreProblems\":2},{\"File\":\"/c/b.json\",\"Problems\":[\"/c/b.json:1:1:"

@@ -1,11 +1,8 @@
 package io.discovery.api;
 
 import io.discovery.api.http.Route;
-import io.discovery.api.model.AgentJson.Identity;
-import io.discovery.api.parts.AgentInfo;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
-import io.discovery.api.parts.PageSettings;
 import io.discovery.api.parts.ServerView;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.Datacenters;
@@ -53,6 +50,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +87,7 @@ public final class RunningApi implements AutoCloseable {
   final AccessControl access;
   public final MemoryCatalog catalog = new MemoryCatalog(LEADER);
   final FakeLocalAgent local = new FakeLocalAgent();
+  final OneServerInfo info = new OneServerInfo();
   final RequiredServer lifecycle = new RequiredServer();
 
   /** Clock for the timeouts of connections, ns; constant unless a test changes it. */
@@ -104,11 +103,6 @@ public final class RunningApi implements AutoCloseable {
               new ForwardedResponse(404, List.of(), ResponsePart.END, ""));
 
   public final ThreeServers servers = new ThreeServers();
-
-  /** The result of reading the definition files. */
-  volatile boolean definitionsLoaded = true;
-
-  volatile AgentInfo.Definitions definitions = new AgentInfo.Definitions(0, new TreeMap<>());
 
   private final HttpClient client = HttpClient.newHttpClient();
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(2));
@@ -233,7 +227,12 @@ public final class RunningApi implements AutoCloseable {
       Renewals renewals,
       @Nullable RequestForwarder serverForwarder,
       RequestForwarder agentForwarder)
-      implements AgentParts.Backend {}
+      implements AgentParts.Backend {
+    @Override
+    public CompletionStage<?> ready() {
+      return CompletableFuture.completedStage(true);
+    }
+  }
 
   private AgentParts parts(@Nullable RequestForwarder forwarder) {
     return new AgentParts(
@@ -242,7 +241,7 @@ public final class RunningApi implements AutoCloseable {
             false,
             Path.of("/nonexistent"),
             Set.of(NODE, "*.consul"),
-            new PageSettings(true, false, false)),
+            new AgentParts.Page(true, false, false)),
         new Backend(
             forwarder == null ? catalog : new RemoteOnlyCatalog(catalog),
             Datacenters.NONE,
@@ -251,8 +250,7 @@ public final class RunningApi implements AutoCloseable {
             sessions,
             forwarder,
             request -> remoteAgents.ask(request)),
-        new SelfInfo(),
-        new OneMember(),
+        info,
         gossip,
         local,
         new ServiceExplainer(
@@ -364,49 +362,5 @@ public final class RunningApi implements AutoCloseable {
 
   private static SortedMap<String, String> sorted(Map<String, String> map) {
     return new TreeMap<>(map);
-  }
-
-  private final class SelfInfo implements AgentInfo {
-    @Override
-    public boolean definitionsLoaded() {
-      return definitionsLoaded;
-    }
-
-    @Override
-    public Definitions definitions() {
-      return definitions;
-    }
-
-    @Override
-    public Identity identity() {
-      return new Identity("home", NODE, NODE_ID, "abc", true, "0.1.0");
-    }
-
-    @Override
-    public Map<String, String> meta() {
-      return Map.of("rack", "r9");
-    }
-
-    @Override
-    public Map<String, Object> settings() {
-      return new TreeMap<>(
-          Map.of(
-              "ClientAddrs",
-              List.of("127.0.0.1"),
-              "DNSPort",
-              8600,
-              "EnableDebug",
-              false,
-              "NodeName",
-              NODE));
-    }
-
-    @Override
-    public Map<String, Map<String, String>> stats() {
-      Map<String, Map<String, String>> stats = new TreeMap<>();
-      stats.put("agent", sorted(Map.of("checks", "0", "services", "0")));
-      stats.put("raft", sorted(Map.of("state", "Leader", "term", "2")));
-      return stats;
-    }
   }
 }

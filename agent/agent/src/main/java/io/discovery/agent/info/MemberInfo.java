@@ -1,39 +1,60 @@
 package io.discovery.agent.info;
 
+import io.discovery.agent.Version;
 import io.discovery.api.model.AgentJson.MemberJson;
-import io.discovery.api.parts.MemberView;
+import io.discovery.api.parts.ServerView;
+import io.discovery.config.AgentConfig;
+import io.discovery.config.keys.NetworkKeys;
+import io.discovery.config.keys.ServerKeys;
 import io.discovery.gossip.Member;
 import io.discovery.gossip.message.ProtocolVersions;
+import io.discovery.os.HostPort;
 import io.discovery.serf.Gossip;
+import io.discovery.serf.Tags;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The members of the datacenter from gossip; without gossip, only the servers. */
-public final class MemberInfo implements MemberView {
-  private final MemberView servers;
-  private final Gossip gossip;
-
-  /**
-   * @param servers this agent and the servers of its cluster, for an agent without gossip
-   */
-  public MemberInfo(MemberView servers, Gossip gossip) {
-    this.servers = servers;
-    this.gossip = gossip;
-  }
-
-  @Override
-  public MemberJson self() {
-    MemberJson self = servers.self();
-    return members().stream()
-        .filter(each -> each.name().equals(self.name()))
+record MemberInfo(AgentConfig config, String nodeId, ServerView servers, Gossip gossip) {
+  MemberJson self() {
+    return all().stream()
+        .filter(each -> each.name().equals(config.nodeName()))
         .findFirst()
-        .orElse(self);
+        .orElseGet(this::configured);
   }
 
-  @Override
-  public List<MemberJson> members() {
+  List<MemberJson> all() {
     List<Member> known = gossip.members();
-    return known.isEmpty() ? servers.members() : known.stream().map(MemberInfo::shown).toList();
+    return known.isEmpty()
+        ? Stream.concat(Stream.of(configured()), servers.others().stream().map(this::other))
+            .toList()
+        : known.stream().map(MemberInfo::shown).toList();
+  }
+
+  private MemberJson configured() {
+    Map<String, String> tags =
+        config.server()
+            ? serverTags(nodeId, config.get(NetworkKeys.SERVER_PORT))
+            : Tags.client(config.datacenter(), nodeId, Version.CURRENT);
+    int port = config.get(NetworkKeys.GOSSIP_PORT);
+    return MemberJson.of(config.nodeName(), config.advertiseAddress(), port, tags, true);
+  }
+
+  private MemberJson other(ServerView.Server server) {
+    HostPort at = HostPort.of(server.address());
+    return MemberJson.of(
+        server.node(),
+        at.host(),
+        config.get(NetworkKeys.GOSSIP_PORT),
+        serverTags(server.id(), at.port()),
+        server.alive());
+  }
+
+  private Map<String, String> serverTags(String id, int port) {
+    int expect = config.get(ServerKeys.EXPECT);
+    return Tags.server(config.datacenter(), id, Version.CURRENT, port, expect, /* tls= */ false);
   }
 
   private static MemberJson shown(Member member) {

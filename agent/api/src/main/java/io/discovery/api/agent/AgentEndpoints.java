@@ -88,7 +88,7 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
                     info.identity(),
                     info.settings(),
                     found.orElse(null),
-                    agent.members().self(),
+                    agent.info().self(),
                     stats(),
                     info.meta())));
   }
@@ -96,7 +96,7 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
   private Map<String, Map<String, String>> stats() {
     Map<String, Map<String, String>> stats = new TreeMap<>(agent.info().stats());
     Map<String, String> serf = new TreeMap<>(stats.getOrDefault("serf_lan", Map.of()));
-    List<MemberJson> all = agent.members().members();
+    List<MemberJson> all = agent.info().members();
     serf.put("members", Integer.toString(all.size()));
     serf.put("failed", count(all, MemberJson.FAILED));
     serf.put("left", count(all, MemberJson.LEFT));
@@ -117,7 +117,7 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
     exchange.json(
         exchange.query().has("wan")
             ? wanMembers(shown)
-            : agent.members().members().stream().filter(shown));
+            : agent.info().members().stream().filter(shown));
   }
 
   /**
@@ -129,7 +129,7 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
       return Stream.empty();
     }
     Stream<MemberJson> own =
-        agent.members().members().stream()
+        agent.info().members().stream()
             .filter(each -> SERVER.equals(each.tags().get("role")))
             .filter(shown)
             .map(each -> each.named(each.name() + "." + agent.datacenter()));

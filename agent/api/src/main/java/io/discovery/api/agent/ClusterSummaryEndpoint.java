@@ -55,7 +55,7 @@ public record ClusterSummaryEndpoint(AgentParts of, long startedAt) implements E
   }
 
   private void answer(HttpExchange exchange) {
-    List<MemberJson> members = of.members().members();
+    List<MemberJson> members = of.info().members();
     SortedMap<String, String> servers = serverNames(members);
     // Servers that wait for bootstrap_expect know each other, but have no cluster yet. A client
     // agent whose gossip is blocked reaches a cluster, but is no member of it.

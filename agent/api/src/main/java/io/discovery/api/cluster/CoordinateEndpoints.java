@@ -14,7 +14,6 @@ import io.discovery.api.http.Routes;
 import io.discovery.api.model.AgentJson.CoordinateJson;
 import io.discovery.api.model.AgentJson.NodeCoordinateJson;
 import io.discovery.api.parts.AgentParts;
-import io.discovery.api.parts.NodeCoordinates;
 import io.discovery.catalog.AclRule.Resource;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.NodeCoordinate;
@@ -62,9 +61,7 @@ public record CoordinateEndpoints(AgentParts agent) implements Endpoints {
 
   /** Reads the coordinate of one node, or of all if the name is empty. */
   private void read(HttpExchange exchange, String name) {
-    Runnable read =
-        () ->
-            exchange.after(new NodeCoordinates(agent).known(), all -> answer(exchange, all, name));
+    Runnable read = () -> exchange.after(agent.coordinates(), all -> answer(exchange, all, name));
     Long seen = exchange.query().unsigned("index");
     if (seen == null || seen == 0) {
       read.run();

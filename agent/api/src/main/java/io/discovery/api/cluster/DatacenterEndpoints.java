@@ -106,7 +106,7 @@ public record DatacenterEndpoints(AgentParts agent) implements Endpoints {
     exchange.require(Requirement.write(AclRule.Resource.OPERATOR, ""));
     int port =
         Integer.parseInt(
-            agent.members().self().tags().getOrDefault("port", Integer.toString(DEFAULT_PORT)));
+            agent.info().self().tags().getOrDefault("port", Integer.toString(DEFAULT_PORT)));
     String address = WanAddress.parse(written, port);
     if (address == null) {
       throw HttpProblem.bad(
@@ -120,7 +120,7 @@ public record DatacenterEndpoints(AgentParts agent) implements Endpoints {
 
   /** Returns the servers of other datacenters, as members of Consul's WAN pool. */
   public List<MemberJson> servers() {
-    MemberJson self = agent.members().self();
+    MemberJson self = agent.info().self();
     List<MemberJson> all = new ArrayList<>();
     for (DatacenterReport each : reports()) {
       for (Announcement.Server server : each.servers()) {

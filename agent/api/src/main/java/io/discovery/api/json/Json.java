@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -121,7 +122,7 @@ public final class Json {
     out.writeStartObject();
     for (Property property : Property.of(record.getClass())) {
       Object value = property.get(record);
-      if (value != Property.OMITTED) {
+      if (!(value instanceof Optional)) {
         out.writeFieldName(property.encodedName());
         write(value, out);
       }

@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A component of a record, as a member of a JSON object. Any thread. */
 public final class Property {
-  /** The value of a member that is left out. */
-  static final Object OMITTED = new Object();
 
   /** Words that Go writes in capitals. */
   private static final Map<String, String> INITIALISMS =
@@ -89,14 +87,14 @@ public final class Property {
     }
   }
 
-  /** The value that is written, or {@link #OMITTED}. */
+  /** The value that is written; an empty {@link Optional} if the member is left out. */
   @Nullable Object get(Record record) {
     Object value = valueIn(record);
     if (value instanceof Optional<?> optional) {
-      value = optional.isPresent() ? optional.get() : OMITTED;
+      value = optional.isPresent() ? optional.get() : optional;
     }
     if ((omitEmpty || nullIfEmpty) && isEmpty(value)) {
-      return omitEmpty ? OMITTED : null;
+      return omitEmpty ? Optional.empty() : null;
     }
     return value;
   }

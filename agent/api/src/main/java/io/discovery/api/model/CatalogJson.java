@@ -201,7 +201,7 @@ public interface CatalogJson {
    * An element of {@code /v1/health/service}.
    *
    * @param Protected whether the instance is unhealthy, but returned because too few are healthy.
-   *     Clients of Consul ignore this member; {@code protected} is a keyword of Java
+   *     Clients of Consul ignore this member; in lower case, its name is a keyword of Java
    */
   record HealthJson(
       NodeJson node, ServiceJson service, List<CheckJson> checks, @OmitEmpty boolean Protected) {

@@ -1,6 +1,7 @@
 package io.discovery.api.parts;
 
 import io.discovery.api.model.AgentJson.Identity;
+import io.discovery.api.model.AgentJson.MemberJson;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -13,6 +14,12 @@ import java.util.concurrent.CompletableFuture;
 public interface AgentInfo {
   /** The identity of this agent; never changes. */
   Identity identity();
+
+  /** This agent as a member. */
+  MemberJson self();
+
+  /** All members, this agent included. */
+  List<MemberJson> members();
 
   /** The metadata of the node. */
   Map<String, String> meta();

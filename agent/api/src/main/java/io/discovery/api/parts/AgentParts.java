@@ -7,7 +7,10 @@ import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.sessions.Renewals;
+import io.discovery.catalog.NodeCoordinate;
+import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Snapshot;
+import io.discovery.gossip.message.Coordinate;
 import io.discovery.local.LocalAgent;
 import io.discovery.local.why.ServiceExplainer;
 import io.discovery.serf.Gossip;
@@ -16,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +28,6 @@ public record AgentParts(
     Settings settings,
     Backend backend,
     AgentInfo info,
-    MemberView members,
     Gossip gossip,
     LocalAgent local,
     ServiceExplainer explainer,
@@ -43,11 +46,23 @@ public record AgentParts(
       boolean scriptChecks,
       Path puppetState,
       Set<String> hostNames,
-      PageSettings page) {}
+      Page page) {}
+
+  /**
+   * The keys for the web page and its endpoints.
+   *
+   * @param enabled whether the HTTP and HTTPS ports serve the page; the read-only port always does
+   * @param showValues whether the read-only port answers with the values of keys
+   * @param onlyPassing whether DNS omits instances that warn
+   */
+  public record Page(boolean enabled, boolean showValues, boolean onlyPassing) {}
 
   /** The catalog behind an agent: a replicated log, or connections to the servers. */
   public interface Backend {
     CatalogAccess catalog();
+
+    /** Completes when the catalog shows the current state of this agent's node. */
+    CompletionStage<?> ready();
 
     /** The other datacenters. */
     Datacenters datacenters();
@@ -95,6 +110,27 @@ public record AgentParts(
 
   public RemoteAgentRequests remoteAgents() {
     return new RemoteAgentRequests(backend.agentForwarder(), node());
+  }
+
+  /**
+   * The coordinates of nodes by name, in a space whose distances are round trip times: those of
+   * members from gossip, those of other nodes from the catalog. Fails without gossip.
+   */
+  public CompletionStage<SortedMap<String, Coordinate>> coordinates() {
+    return gossip.coordinates().thenApply(this::withStored);
+  }
+
+  private SortedMap<String, Coordinate> withStored(SortedMap<String, Coordinate> found) {
+    for (NodeEntry each : state().registry().nodes().values()) {
+      NodeCoordinate of = each.coordinate();
+      if (of != null) {
+        double[] vector = of.vector().stream().mapToDouble(Double::doubleValue).toArray();
+        found.putIfAbsent(
+            each.node().value().name(),
+            new Coordinate(vector, of.error(), of.adjustment(), of.height()));
+      }
+    }
+    return found;
   }
 
   /** Sends a request without a body to one server, in this agent's name. */

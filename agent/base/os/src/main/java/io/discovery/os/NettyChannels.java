@@ -1,6 +1,8 @@
 package io.discovery.os;
 
 import io.netty.channel.Channel;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.impl.HttpServerConnection;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 
@@ -14,6 +16,11 @@ public final class NettyChannels {
   /** Returns the channel of a socket. */
   public static Channel of(NetSocket socket) {
     return ((NetSocketInternal) socket).channelHandlerContext().channel();
+  }
+
+  /** Returns the channel of a connection to an HTTP server. */
+  public static Channel of(HttpConnection connection) {
+    return ((HttpServerConnection) connection).channelHandlerContext().channel();
   }
 
   /**

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Submits what a server's files declare whenever the catalog has another declaration of this
  * server: after a change of the files, and after a restore. Any thread; idle while nothing changes.
  */
-final class DeclarationSync {
+public final class DeclarationSync {
   /** Time until a declaration that has to wait is tried again, ms; about one election. */
   private static final long RETRY_MILLIS = 1000;
 
@@ -52,7 +52,7 @@ final class DeclarationSync {
    * @param stored whether that state already contains it
    * @param onApplied runs after the catalog has accepted the command
    */
-  record Declaration(Command command, boolean stored, Runnable onApplied) {}
+  public record Declaration(Command command, boolean stored, Runnable onApplied) {}
 
   /**
    * Where the work runs.
@@ -60,8 +60,8 @@ final class DeclarationSync {
    * @param soon runs a task at once, outside the catalog's thread
    * @param later runs a task after the delay of a retry
    */
-  record Executors(Executor soon, Executor later) {
-    static final Executors SHARED =
+  public record Executors(Executor soon, Executor later) {
+    public static final Executors SHARED =
         new Executors(
             Threads.SHARED,
             task ->
@@ -75,7 +75,7 @@ final class DeclarationSync {
    * @param topic changes when a stored declaration changes
    * @param kind what is declared, in the plural, for the log
    */
-  DeclarationSync(
+  public DeclarationSync(
       CatalogAccess catalog, Topic topic, String kind, System.Logger log, Executors executors) {
     this.catalog = catalog;
     this.topic = topic;
@@ -85,19 +85,19 @@ final class DeclarationSync {
   }
 
   /** Whether a file, or the directory that contains it, is among the broken paths. */
-  static boolean isBroken(String file, Set<String> brokenPaths) {
+  public static boolean isBroken(String file, Set<String> brokenPaths) {
     return brokenPaths.contains(file)
         || brokenPaths.contains(String.valueOf(Path.of(file).getParent()));
   }
 
   /** Sets what the files declare; does not block. */
-  synchronized void use(Function<Snapshot, Declaration> declared) {
+  public synchronized void use(Function<Snapshot, Declaration> declared) {
     files = declared;
     compare();
   }
 
   /** Reports that the catalog of this agent is current. */
-  synchronized void caughtUp() {
+  public synchronized void caughtUp() {
     caughtUp = true;
     compare();
   }
@@ -171,7 +171,7 @@ final class DeclarationSync {
     }
   }
 
-  synchronized void close() {
+  public synchronized void close() {
     closed = true;
     cancelWatch();
   }

@@ -66,13 +66,16 @@ public final class ConfigDirectories implements AutoCloseable {
    * @param inEffect what each file declares, as far as it is in effect
    * @param quarantined the problems of each file that is refused, in part or as a whole
    * @param followed the values of the followed keys
-   * @param policies the policies that the files declare
    */
   public record Definitions(
       SortedMap<String, Declaration> inEffect,
       SortedMap<String, List<Problem>> quarantined,
-      FollowedValues followed,
-      PolicyFiles.Declared policies) {
+      FollowedValues followed) {
+    /** The policies that the files declare. */
+    public PolicyFiles.Declared policies() {
+      return get(AccessKeys.POLICIES);
+    }
+
     /** The value of a followed key. */
     public <V> V get(FollowedKey<V> key) {
       return followed.get(key);
@@ -133,12 +136,7 @@ public final class ConfigDirectories implements AutoCloseable {
         new DefinitionSet(new DefinitionSet.Settings(settleRemoved, Set.copyOf(schema.names())));
     this.followed = new FollowedFiles(schema);
     this.states = new FileStates(roots, schema);
-    this.latest =
-        new Definitions(
-            Collections.emptySortedMap(),
-            quarantined,
-            followed.inEffect(),
-            PolicyFiles.Declared.NOTHING);
+    this.latest = new Definitions(Collections.emptySortedMap(), quarantined, followed.inEffect());
   }
 
   /**
@@ -336,7 +334,8 @@ public final class ConfigDirectories implements AutoCloseable {
     changed |= output.changed() || !output.quarantined().equals(quarantined) || !notified;
     PolicyFiles.Declared policies =
         values.get(AccessKeys.POLICIES).without(states.missingDirectories());
-    changed |= !values.equals(latest.followed()) || !policies.equals(latest.policies());
+    values = values.with(AccessKeys.POLICIES, policies);
+    changed |= !values.equals(latest.followed());
 
     quarantined = output.quarantined();
     if (!changed) {
@@ -345,7 +344,7 @@ public final class ConfigDirectories implements AutoCloseable {
     DefinitionChanges.between(notified ? latest.inEffect() : null, output.inEffect())
         .forEach(DefinitionLog::log);
     notified = true;
-    latest = new Definitions(output.inEffect(), quarantined, values, policies);
+    latest = new Definitions(output.inEffect(), quarantined, values);
     try {
       listener.changed(latest);
     } catch (RuntimeException e) {

@@ -3,16 +3,11 @@ package io.discovery.config.keys;
 import static io.discovery.catalog.AutopilotSettings.DEFAULT;
 
 import io.discovery.catalog.AutopilotSettings;
-import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.PreparedQuery;
 import io.discovery.catalog.Session;
 import io.discovery.config.schema.ConfigException;
 import io.discovery.config.schema.ConfigKey;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.ConfigValues;
-import io.discovery.config.schema.Entries;
-import io.discovery.config.schema.FollowedKey;
-import io.discovery.localstate.query.QueryReader;
 import io.discovery.raft.Configuration;
 import java.time.Duration;
 
@@ -28,9 +23,6 @@ public final class ServerKeys {
           .describe(
               "performance",
               "raft_multiplier: factor for the timeouts between servers. Default: 1.");
-
-  /** All queries of a server are declared in one log entry. */
-  private static final int MAX_QUERIES = 1024;
 
   public static final ConfigKey<Boolean> SERVER =
       SECTION
@@ -96,17 +88,6 @@ public final class ServerKeys {
                   config.get(TRAILING_LOGS),
                   config.get(MIN_QUORUM),
                   config.get(STABILIZATION)));
-
-  public static final FollowedKey<Entries<PreparedQuery>> QUERIES =
-      SECTION.entries(
-          "queries",
-          "Prepared queries, read by servers: docs/queries.md.",
-          MAX_QUERIES,
-          QueryReader::ofFile,
-          (one, other) ->
-              FoldedNames.fold(one.name()).equals(FoldedNames.fold(other.name()))
-                  ? "has the same name as"
-                  : "");
 
   private ServerKeys() {}
 

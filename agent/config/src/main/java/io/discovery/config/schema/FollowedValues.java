@@ -1,5 +1,6 @@
 package io.discovery.config.schema;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
@@ -9,6 +10,13 @@ public record FollowedValues(Map<FollowedKey<?>, Object> byKey) {
   @SuppressWarnings("unchecked") // Each value comes from the follower of its key.
   public <V> V get(FollowedKey<V> key) {
     return (V) Objects.requireNonNull(byKey.get(key), key.name());
+  }
+
+  /** The same values with another one for that key. */
+  public <V> FollowedValues with(FollowedKey<V> key, V value) {
+    Map<FollowedKey<?>, Object> changed = new HashMap<>(byKey);
+    changed.put(key, value);
+    return new FollowedValues(changed);
   }
 
   /** Whether any of the keys with {@link Entries}, which only servers use, has one. */

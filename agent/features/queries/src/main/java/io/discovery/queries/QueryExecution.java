@@ -15,7 +15,6 @@ import io.discovery.api.http.Routes;
 import io.discovery.api.model.CatalogJson.HealthJson;
 import io.discovery.api.model.QueryJson;
 import io.discovery.api.parts.AgentParts;
-import io.discovery.api.parts.NodeCoordinates;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.FilteredState;
 import io.discovery.catalog.Instance;
@@ -196,7 +195,7 @@ record QueryExecution(AgentParts agent) implements Endpoints {
     }
     run.exchange()
         .after(
-            new NodeCoordinates(agent).known().exceptionally(_ -> new TreeMap<>()),
+            agent.coordinates().exceptionally(_ -> new TreeMap<>()),
             known -> {
               List<Instance> sorted = new ArrayList<>(new NearSort(from, known).sorted(instances));
               // The node itself is first, also if it has no coordinate yet.

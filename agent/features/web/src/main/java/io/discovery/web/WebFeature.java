@@ -3,7 +3,6 @@ package io.discovery.web;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
-import io.discovery.api.parts.PageSettings;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.vertx.core.Context;
@@ -34,7 +33,7 @@ public final class WebFeature implements Feature {
 
     @Override
     public void addTo(Routes routes) {
-      PageSettings page = agent.settings().page();
+      AgentParts.Page page = agent.settings().page();
       new PageFiles(page.enabled()).addTo(routes);
       new CallerEndpoint(agent).addTo(routes);
       new OverviewEndpoints(agent.node(), recorder, page.onlyPassing()).addTo(routes);
