@@ -58,9 +58,8 @@ final class UnixRequests {
                               head.statusCode(),
                               head::getHeader,
                               new Body(client, head.blockingStream().iterator())));
-          byte[] piece;
-          while (body != null && (piece = body.readNBytes(PIECE_BYTES)).length > 0) {
-            request.write(Buffer.buffer(piece)).await();
+          for (long sent = 0; body != null && sent < length; sent += PIECE_BYTES) {
+            request.write(Buffer.buffer(body.readNBytes(PIECE_BYTES))).await();
           }
           return request.end().transform(_ -> response).await();
         });

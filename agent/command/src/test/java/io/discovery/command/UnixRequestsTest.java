@@ -69,14 +69,19 @@ class UnixRequestsTest {
   void aRequestHasTheTokenAndAResponseItsIndex() throws Exception {
     var head =
         answer(
-            "HTTP/1.1 200 OK\r\n"
-                + "X-Consul-Index: 7\r\n"
-                + "Transfer-Encoding: chunked\r\n\r\n"
-                + "2\r\n"
-                + "tr\r\n"
-                + "2\r\n"
-                + "ue\r\n"
-                + "0\r\n\r\n");
+            String.join(
+                "\r\n",
+                "HTTP/1.1 200 OK",
+                "X-Consul-Index: 7",
+                "Transfer-Encoding: chunked",
+                "",
+                "2",
+                "tr",
+                "2",
+                "ue",
+                "0",
+                "",
+                ""));
     Response response = client("api").get(ApiClient.path("/v1/kv/{}", "a {}"));
     assertTrue(response.isTrue());
     assertEquals(7, response.index());

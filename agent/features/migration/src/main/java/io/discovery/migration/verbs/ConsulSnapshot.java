@@ -10,7 +10,7 @@ import io.discovery.migration.ConsulJson.NodeEntry;
 import io.discovery.migration.ConsulJson.ServiceEntry;
 import io.discovery.migration.verbs.ConsulState.Grantee;
 import io.discovery.migration.verbs.ConsulState.Intention;
-import io.discovery.migration.verbs.ConsulState.Key;
+import io.discovery.migration.verbs.ConsulState.KeyEntry;
 import io.discovery.migration.verbs.ConsulState.Policy;
 import io.discovery.migration.verbs.ConsulState.Query;
 import io.discovery.migration.verbs.ConsulState.Session;
@@ -102,7 +102,7 @@ final class ConsulSnapshot {
       Object record = in.next();
       switch (type) {
         case REGISTRATION -> registration(as(record, Registration.class));
-        case KEY -> state.keys.add(as(record, Key.class));
+        case KEY -> state.keys.add(as(record, KeyEntry.class));
         case SESSION -> state.sessions.add(as(record, Session.class));
         case QUERY -> state.queries.add(as(record, Query.class));
         case TOKEN -> state.tokens.add(as(record, Grantee.class));

@@ -39,7 +39,7 @@ final class ConsulState {
   }
 
   /** A key; its value is in Base64. */
-  record Key(String key, BigInteger flags, String value, String session) {}
+  record KeyEntry(String key, BigInteger flags, String value, String session) {}
 
   record Session(String id, String name, String behavior) {}
 
@@ -79,7 +79,7 @@ final class ConsulState {
 
   record Intention(String sourceName, String destinationName) {}
 
-  final List<Key> keys = new ArrayList<>();
+  final List<KeyEntry> keys = new ArrayList<>();
   final List<Session> sessions = new ArrayList<>();
   final Map<String, Machine> nodes = new LinkedHashMap<>();
   final List<Policy> policies = new ArrayList<>();

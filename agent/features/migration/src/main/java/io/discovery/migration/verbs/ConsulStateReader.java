@@ -12,7 +12,7 @@ import io.discovery.migration.ConsulJson.NodeEntry;
 import io.discovery.migration.ConsulJson.NodeServices;
 import io.discovery.migration.verbs.ConsulState.Grantee;
 import io.discovery.migration.verbs.ConsulState.Intention;
-import io.discovery.migration.verbs.ConsulState.Key;
+import io.discovery.migration.verbs.ConsulState.KeyEntry;
 import io.discovery.migration.verbs.ConsulState.Policy;
 import io.discovery.migration.verbs.ConsulState.Query;
 import io.discovery.migration.verbs.ConsulState.Session;
@@ -57,7 +57,7 @@ final class ConsulStateReader {
     consul.requireConsul();
     acls = aclsOfToken(parts);
     if (parts.contains(ConsulState.Part.KEYS)) {
-      state.keys.addAll(optional("/v1/kv/?recurse", Key.class, 404));
+      state.keys.addAll(optional("/v1/kv/?recurse", KeyEntry.class, 404));
       checkComplete("key", state.keys);
       state.sessions.addAll(list("/v1/session/list", Session.class));
     }

@@ -4,7 +4,7 @@ import io.discovery.api.json.Json;
 import io.discovery.api.json.Json.OmitEmpty;
 import io.discovery.catalog.Command;
 import io.discovery.command.ApiClient;
-import io.discovery.migration.verbs.ConsulState.Key;
+import io.discovery.migration.verbs.ConsulState.KeyEntry;
 import io.discovery.migration.verbs.ConsulState.Session;
 import io.discovery.migration.verbs.ImportRun.Outcome;
 import java.math.BigInteger;
@@ -23,7 +23,7 @@ final class KeyImport {
 
   private record Operation(
       String verb, String key, @OmitEmpty BigInteger flags, @OmitEmpty String value) {
-    static Operation set(Key of) {
+    static Operation set(KeyEntry of) {
       return new Operation("set", of.key(), of.flags(), of.value());
     }
   }
@@ -51,12 +51,13 @@ final class KeyImport {
               + " are unlocked",
           each.name());
     }
-    Map<String, Key> existing =
-        ImportRun.by(Key::key, run.ours.send("GET", "/v1/kv/?recurse").okOr(404).list(Key.class));
-    for (Key each : state.keys) {
+    Map<String, KeyEntry> existing =
+        ImportRun.by(
+            KeyEntry::key, run.ours.send("GET", "/v1/kv/?recurse").okOr(404).list(KeyEntry.class));
+    for (KeyEntry each : state.keys) {
       String key = each.key();
       Session holder = sessions.get(each.session());
-      Key ours = existing.get(key);
+      KeyEntry ours = existing.get(key);
       Outcome outcome = Outcome.of(Operation.set(each), ours == null ? null : Operation.set(ours));
       if (holder != null && holder.behavior().equals("delete")) {
         run.omitted("keys that are deleted when their session ends", key);
