@@ -99,4 +99,9 @@ class JsonTest {
         assertThrows(IllegalArgumentException.class, () -> Json.read(json(text), Outer.class));
     assertFalse(refusal.toString().contains("s3cret"), refusal::toString);
   }
+
+  @Test
+  void textForAnotherServiceHasNoEscapesForHtml() {
+    assertEquals("[\"<a&b>\\n\"]", Json.text(List.of("<a&b>\n")));
+  }
 }

@@ -1,10 +1,10 @@
 package io.discovery.notify;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import io.discovery.api.json.Json;
+import io.discovery.api.json.Json.ExactNames;
 import io.discovery.catalog.AlertMessage;
 import io.discovery.notify.core.LatestMessages;
 import io.discovery.notify.core.Phrases;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +26,14 @@ final class AlertmanagerPayload {
   /** Messages in one request; proxies such as nginx accept 1 MB by default. */
   private static final int BATCH = 16;
 
+  private record Alert(Labels labels, Annotations annotations, String startsAt, String endsAt)
+      implements ExactNames {}
+
+  private record Labels(String alertname, String incident, String datacenter, String severity)
+      implements ExactNames {}
+
+  private record Annotations(String summary, String description) implements ExactNames {}
+
   private AlertmanagerPayload() {}
 
   /**
@@ -34,12 +42,7 @@ final class AlertmanagerPayload {
   static String of(AlertMessage message, String datacenter, long now, boolean isRepeated) {
     Duration open = isRepeated ? REPEATED_LIFETIME : UNREPEATED_LIFETIME;
     long end = now + (message.event().equals("test") ? TEST_LIFETIME : open).toMillis();
-    return Payloads.json(
-        out -> {
-          out.writeStartArray();
-          alerts(out, message, datacenter, end, message.isReply());
-          out.writeEndArray();
-        });
+    return Json.text(alerts(message, datacenter, end, message.isReply()));
   }
 
   /** The bodies that repeat these messages; at least one. */
@@ -47,45 +50,33 @@ final class AlertmanagerPayload {
     long end = now + REPEATED_LIFETIME.toMillis();
     List<String> bodies = new ArrayList<>();
     for (int from = 0; from < Math.max(1, messages.size()); from += BATCH) {
-      List<AlertMessage> batch = messages.subList(from, Math.min(from + BATCH, messages.size()));
-      bodies.add(
-          Payloads.json(
-              out -> {
-                out.writeStartArray();
-                for (AlertMessage each : batch) {
-                  boolean isRecent = now - each.timeMillis() < LatestMessages.END_REPEATED_MILLIS;
-                  alerts(out, each, datacenter, end, each.isReply() && isRecent);
-                }
-                out.writeEndArray();
-              }));
+      List<Alert> batch = new ArrayList<>();
+      for (AlertMessage each : messages.subList(from, Math.min(from + BATCH, messages.size()))) {
+        boolean isRecent = now - each.timeMillis() < LatestMessages.END_REPEATED_MILLIS;
+        batch.addAll(alerts(each, datacenter, end, each.isReply() && isRecent));
+      }
+      bodies.add(Json.text(batch));
     }
     return bodies;
   }
 
-  private static void alerts(
-      JsonGenerator out, AlertMessage message, String datacenter, long end, boolean endsOthers)
-      throws IOException {
+  private static List<Alert> alerts(
+      AlertMessage message, String datacenter, long end, boolean endsOthers) {
+    List<Alert> alerts = new ArrayList<>();
     for (String severity : Payloads.SEVERITIES) {
       boolean fires = severity.equals(message.severity());
-      if (!fires && !endsOthers) {
-        continue;
+      if (fires || endsOthers) {
+        long last = fires ? end : message.timeMillis();
+        // Alertmanager refuses an end before the start, which another leader's clock may have set.
+        long first = Math.min(message.sinceMillis(), last);
+        alerts.add(
+            new Alert(
+                new Labels("DiscoveryIncident", message.incident(), datacenter, severity),
+                new Annotations(message.subject(), message.text()),
+                Phrases.time(first),
+                Phrases.time(last)));
       }
-      out.writeStartObject();
-      out.writeObjectFieldStart("labels");
-      out.writeStringField("alertname", "DiscoveryIncident");
-      out.writeStringField("incident", message.incident());
-      out.writeStringField("datacenter", datacenter);
-      out.writeStringField("severity", severity);
-      out.writeEndObject();
-      out.writeObjectFieldStart("annotations");
-      out.writeStringField("summary", message.subject());
-      out.writeStringField("description", message.text());
-      out.writeEndObject();
-      // Alertmanager refuses an end before the start, which another leader's clock may have set.
-      long last = fires ? end : message.timeMillis();
-      out.writeStringField("startsAt", Phrases.time(Math.min(message.sinceMillis(), last)));
-      out.writeStringField("endsAt", Phrases.time(last));
-      out.writeEndObject();
     }
+    return alerts;
   }
 }

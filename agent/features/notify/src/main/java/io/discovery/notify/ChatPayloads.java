@@ -1,10 +1,13 @@
 package io.discovery.notify;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import io.discovery.api.json.Json;
+import io.discovery.api.json.Json.ExactNames;
+import io.discovery.api.json.Json.OmitEmpty;
 import io.discovery.catalog.AlertMessage;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -22,6 +25,15 @@ final class ChatPayloads {
   private static final Pattern SLACK_ERROR = Pattern.compile("^\\s*\\{\\s*\"ok\"\\s*:\\s*false");
   private static final String TEAMS_ERROR = "endpoint returned HTTP error";
 
+  /** One line of a card. */
+  private record Block(String type, @OmitEmpty String spacing, List<TextRun> inlines)
+      implements ExactNames {}
+
+  /** Unlike a TextBlock, a TextRun has no Markdown. */
+  private record TextRun(
+      String type, String text, @OmitEmpty String weight, @OmitEmpty String fontType)
+      implements ExactNames {}
+
   private ChatPayloads() {}
 
   /** Whether an answer with a successful status reports an error, as both services' may. */
@@ -37,12 +49,7 @@ final class ChatPayloads {
   static String slack(AlertMessage message) {
     String block =
         fit(message.text(), MAX_SLACK_BYTES, text -> codeBlock(message.subject() + "\n\n" + text));
-    return Payloads.json(
-        out -> {
-          out.writeStartObject();
-          out.writeStringField("text", block);
-          out.writeEndObject();
-        });
+    return Json.text(Map.of("text", block));
   }
 
   private static String codeBlock(String text) {
@@ -53,58 +60,30 @@ final class ChatPayloads {
 
   /** A message with an Adaptive Card, which both workflows and connectors accept. */
   static String teams(AlertMessage message) {
-    return fit(
-        message.text(), MAX_TEAMS_BYTES, text -> Payloads.json(out -> card(out, message, text)));
+    return fit(message.text(), MAX_TEAMS_BYTES, text -> card(message.subject(), text));
   }
 
-  private static void card(JsonGenerator out, AlertMessage message, String text)
-      throws IOException {
-    out.writeStartObject();
-    out.writeStringField("type", "message");
-    out.writeArrayFieldStart("attachments");
-    out.writeStartObject();
-    out.writeStringField("contentType", "application/vnd.microsoft.card.adaptive");
-    out.writeNullField("contentUrl");
-    out.writeObjectFieldStart("content");
-    out.writeStringField("$schema", "http://adaptivecards.io/schemas/adaptive-card.json");
-    out.writeStringField("type", "AdaptiveCard");
-    out.writeStringField("version", "1.2");
-    out.writeObjectFieldStart("msteams");
-    out.writeStringField("width", "Full");
-    out.writeEndObject();
-    out.writeArrayFieldStart("body");
-    textRun(out, message.subject(), "weight", "bolder", false);
-    List<String> lines = text.lines().toList();
-    for (int i = 0; i < lines.size(); i++) {
-      if (!lines.get(i).isBlank()) {
-        boolean continues = i > 0 && !lines.get(i - 1).isBlank();
-        textRun(out, lines.get(i), "fontType", "monospace", continues);
+  private static String card(String subject, String text) {
+    List<Block> body = new ArrayList<>();
+    body.add(block("", new TextRun("TextRun", subject, "bolder", "")));
+    boolean continues = false;
+    for (String line : text.lines().toList()) {
+      if (!line.isBlank()) {
+        body.add(block(continues ? "none" : "", new TextRun("TextRun", line, "", "monospace")));
       }
+      continues = !line.isBlank();
     }
-    out.writeEndArray();
-    out.writeEndObject();
-    out.writeEndObject();
-    out.writeEndArray();
-    out.writeEndObject();
+    return """
+    {"type":"message","attachments":[{\
+    "contentType":"application/vnd.microsoft.card.adaptive","contentUrl":null,"content":{\
+    "$schema":"http://adaptivecards.io/schemas/adaptive-card.json",\
+    "type":"AdaptiveCard","version":"1.2","msteams":{"width":"Full"},"body":%s}}]}\
+    """
+        .formatted(Json.text(body));
   }
 
-  /** One line. Unlike a TextBlock, a TextRun has no Markdown. */
-  private static void textRun(
-      JsonGenerator out, String line, String style, String value, boolean continues)
-      throws IOException {
-    out.writeStartObject();
-    out.writeStringField("type", "RichTextBlock");
-    if (continues) {
-      out.writeStringField("spacing", "none");
-    }
-    out.writeArrayFieldStart("inlines");
-    out.writeStartObject();
-    out.writeStringField("type", "TextRun");
-    out.writeStringField("text", line);
-    out.writeStringField(style, value);
-    out.writeEndObject();
-    out.writeEndArray();
-    out.writeEndObject();
+  private static Block block(String spacing, TextRun line) {
+    return new Block("RichTextBlock", spacing, List.of(line));
   }
 
   /** Encodes as much of the text as fits into a size that is measured after the encoding. */

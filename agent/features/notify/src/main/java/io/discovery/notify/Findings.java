@@ -1,28 +1,27 @@
 package io.discovery.notify;
 
+import io.discovery.api.http.PercentEncoding;
+import io.discovery.api.json.Json;
+import io.discovery.api.model.AgentJson.ChangedResource;
+import io.discovery.api.model.AgentJson.PuppetRunJson;
+import io.discovery.api.model.ExplanationJson;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.Check;
-import io.discovery.document.DocumentException;
-import io.discovery.document.Fields;
-import io.discovery.document.JsonDocument;
-import io.discovery.document.Problems;
 import io.discovery.notify.core.MessageText;
 import io.discovery.notify.core.Notification;
 import io.discovery.notify.core.Notification.Item;
 import io.discovery.notify.core.Phrases;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the agents of failing instances for cause, remedy and their last Puppet run. What does not
@@ -63,106 +62,90 @@ final class Findings {
               "remedy  check the machine, its network and systemctl status discovery; if it was"
                   + " removed permanently: discovery force-leave -prune NODE"));
     }
-    String node = "?node=" + encoded(item.node());
-    CompletableFuture<@Nullable Fields> why =
+    String node = "?node=" + PercentEncoding.encode(item.node());
+    CompletableFuture<Optional<ExplanationJson>> why =
         item.service().isEmpty()
-            ? CompletableFuture.completedFuture(null)
-            : ask("/v1/agent/why/" + encoded(item.service()) + node);
+            ? CompletableFuture.completedFuture(Optional.empty())
+            : ask(
+                "/v1/agent/why/" + PercentEncoding.encode(item.service()) + node,
+                ExplanationJson.class);
     return why.thenCombine(
-        ask("/v1/agent/puppet" + node),
+        ask("/v1/agent/puppet" + node, PuppetRunJson.class),
         (explanation, run) -> {
           List<String> lines = new ArrayList<>();
-          if (explanation != null) {
-            addCause(explanation, item, lines);
-          }
-          if (run != null) {
-            lines.add("Puppet  " + lastRun(run, item));
-          }
+          explanation.ifPresent(it -> addCause(it, item, lines));
+          run.ifPresent(it -> lines.add("Puppet  " + lastRun(it, item)));
           return lines;
         });
   }
 
-  private static void addCause(Fields explanation, Item item, List<String> lines) {
-    explanation.children("Instances").stream()
-        .filter(each -> each.text("ID", "").equals(item.id()))
-        .flatMap(each -> each.children("Steps").stream())
-        .filter(
-            step ->
-                step.text("Finding", "").equals("stops")
-                    || (step.text("Link", "").equals("check") && !step.text("Mend", "").isEmpty()))
-        .min(Comparator.comparing(step -> !step.text("Finding", "").equals("stops")))
+  private static void addCause(ExplanationJson explanation, Item item, List<String> lines) {
+    explanation.instances().stream()
+        .filter(each -> each.id().equals(item.id()))
+        .flatMap(each -> each.steps().stream())
+        .filter(step -> stops(step) || (step.link().equals("check") && !step.mend().isEmpty()))
+        .min(Comparator.comparing(step -> !stops(step)))
         .ifPresent(
             step -> {
-              lines.add("cause   " + step.text("Text", ""));
-              lines.add("remedy  " + step.text("Mend", ""));
+              lines.add("cause   " + step.text());
+              lines.add("remedy  " + step.mend());
             });
   }
 
-  private static String lastRun(Fields run, Item item) {
-    long ended = 1000 * run.integer("LastRun", 0, 0, Integer.MAX_VALUE * 2L);
+  private static boolean stops(ExplanationJson.Step step) {
+    return step.finding().equals("stops");
+  }
+
+  private static String lastRun(PuppetRunJson run, Item item) {
+    long ended = TimeUnit.SECONDS.toMillis(run.lastRun());
     long gap = item.sinceMillis() - ended;
-    StringBuilder text = new StringBuilder("last run ended ").append(Phrases.time(ended));
-    text.append(" (")
-        .append(Phrases.duration(Math.abs(gap)))
-        .append(gap < 0 ? " after" : " before")
-        .append(" the failure)");
-    String version = run.text("ConfigVersion", "");
-    text.append(version.isEmpty() ? "" : ", configuration version " + version);
-    long changed = run.integer("Changed", 0, 0, Integer.MAX_VALUE);
-    text.append(", resources changed: ")
-        .append(changed)
-        .append(", failed: ")
-        .append(run.integer("Failed", 0, 0, Integer.MAX_VALUE));
-    String failure = run.text("Failure", "");
-    text.append(failure.isEmpty() ? "" : "; the run failed: " + failure);
-    List<Fields> resources = run.children("ChangedResources");
-    String service = item.service().toLowerCase(Locale.ROOT);
+    return "last run ended %s (%s %s the failure)"
+            .formatted(
+                Phrases.time(ended), Phrases.duration(Math.abs(gap)), gap < 0 ? "after" : "before")
+        + (run.configVersion().isEmpty() ? "" : ", configuration version " + run.configVersion())
+        + ", resources changed: %s, failed: %s".formatted(run.changed(), run.failed())
+        + (run.failure().isEmpty() ? "" : "; the run failed: " + run.failure())
+        + changes(run.changedResources(), item.service().toLowerCase(Locale.ROOT));
+  }
+
+  private static String changes(List<ChangedResource> resources, String service) {
     if (resources.isEmpty() || service.isEmpty()) {
-      return text.toString();
+      return "";
     }
     List<String> own =
         resources.stream()
             .filter(
-                each ->
-                    (each.text("Resource", "") + " " + each.text("Path", ""))
-                        .toLowerCase(Locale.ROOT)
-                        .contains(service))
-            .map(each -> each.text("Resource", ""))
+                it -> (it.resource() + " " + it.path()).toLowerCase(Locale.ROOT).contains(service))
+            .map(ChangedResource::resource)
             .toList();
-    List<String> all = resources.stream().map(each -> each.text("Resource", "")).toList();
-    return text
-        + (own.isEmpty()
-            ? "; none is named after the service: " + Phrases.list(all, RESOURCES_NAMED)
-            : "; it changed the service's " + Phrases.list(own, RESOURCES_NAMED));
+    List<String> all = resources.stream().map(ChangedResource::resource).toList();
+    return own.isEmpty()
+        ? "; none is named after the service: " + Phrases.list(all, RESOURCES_NAMED)
+        : "; it changed the service's " + Phrases.list(own, RESOURCES_NAMED);
   }
 
-  /** Completes with null unless there is an answer. */
-  private CompletableFuture<@Nullable Fields> ask(String target) {
+  /** Completes with nothing unless there is an answer. */
+  private <T> CompletableFuture<Optional<T>> ask(String target, Class<T> type) {
     CompletableFuture<ForwardedResponse> asked =
         api.ask(new ForwardedRequest("GET", target, List.of(), new byte[0], self));
     return asked
         .copy()
         .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-        .<@Nullable Fields>handle(
+        .handle(
             (answer, _) -> {
               asked.cancel(false);
-              return answer == null ? null : parse(answer);
+              return answer == null ? Optional.empty() : parse(answer, type);
             });
   }
 
-  private static @Nullable Fields parse(ForwardedResponse answer) {
+  private static <T> Optional<T> parse(ForwardedResponse answer, Class<T> type) {
     answer.body().drop();
     try {
       return answer.status() == 200
-          ? Fields.of(
-              JsonDocument.readObject("answer", answer.body().content()), new Problems("answer"))
-          : null;
-    } catch (DocumentException e) {
-      return null;
+          ? Optional.of(Json.read(answer.body().content(), type))
+          : Optional.empty();
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
     }
-  }
-
-  private static String encoded(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 }

@@ -1,13 +1,14 @@
 package io.discovery.notify;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import io.discovery.api.json.Json;
 import io.discovery.catalog.AlertMessage;
 import io.discovery.document.secret.Secret;
 import io.discovery.notify.core.MessageText;
 import io.discovery.notify.core.Phrases;
-import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The JSON for PagerDuty's Events API v2. A further trigger of an open alert only adds a line to
@@ -24,38 +25,29 @@ final class PagerDutyPayload {
       if (!fires && !message.isReply()) {
         continue;
       }
-      String event =
-          Payloads.json(
-              out -> {
-                out.writeStartObject();
-                out.writeStringField("routing_key", routingKey.reveal());
-                out.writeStringField("event_action", fires ? "trigger" : "resolve");
-                out.writeStringField(
-                    "dedup_key", String.join("/", datacenter, message.incident(), severity));
-                if (fires) {
-                  payload(out, message, datacenter);
-                }
-                out.writeEndObject();
-              });
-      events.add(fires ? 0 : events.size(), event);
+      Map<String, Object> event = new LinkedHashMap<>();
+      event.put("routing_key", routingKey.reveal());
+      event.put("event_action", fires ? "trigger" : "resolve");
+      event.put("dedup_key", String.join("/", datacenter, message.incident(), severity));
+      if (fires) {
+        event.put("client", "discovery");
+        event.put("payload", payload(message, datacenter));
+      }
+      events.add(fires ? 0 : events.size(), Json.text(event));
     }
     return events;
   }
 
-  private static void payload(JsonGenerator out, AlertMessage message, String datacenter)
-      throws IOException {
-    out.writeStringField("client", "discovery");
-    out.writeObjectFieldStart("payload");
-    out.writeStringField("summary", message.subject());
-    out.writeStringField("source", datacenter);
-    out.writeStringField("severity", message.severity().equals("urgent") ? "critical" : "warning");
-    out.writeStringField("timestamp", Phrases.time(message.sinceMillis()));
+  private static Map<String, Object> payload(AlertMessage message, String datacenter) {
+    Map<String, Object> payload = new LinkedHashMap<>();
+    payload.put("summary", message.subject());
+    payload.put("source", datacenter);
+    payload.put("severity", message.severity().equals("urgent") ? "critical" : "warning");
+    payload.put("timestamp", Phrases.time(message.sinceMillis()));
     if (!message.services().isEmpty()) {
-      out.writeStringField("component", MessageText.line(String.join(", ", message.services())));
+      payload.put("component", MessageText.line(String.join(", ", message.services())));
     }
-    out.writeObjectFieldStart("custom_details");
-    out.writeStringField("text", message.text());
-    out.writeEndObject();
-    out.writeEndObject();
+    payload.put("custom_details", Map.of("text", message.text()));
+    return payload;
   }
 }

@@ -1,12 +1,8 @@
 package io.discovery.notify;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import io.discovery.api.json.Json;
 import io.discovery.catalog.AlertMessage;
 import io.discovery.notify.core.Phrases;
-import java.io.IOException;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.List;
 
 /** The JSON for webhooks and programs. */
@@ -14,12 +10,17 @@ final class Payloads {
   /** The severities of open incidents. */
   static final List<String> SEVERITIES = List.of("warning", "urgent");
 
-  private static final JsonFactory JSON = new JsonFactory();
-
-  /** Writes one JSON value. */
-  interface Content {
-    void writeTo(JsonGenerator out) throws IOException;
-  }
+  private record Plain(
+      String id,
+      String incident,
+      String event,
+      String severity,
+      String datacenter,
+      List<String> services,
+      String since,
+      String time,
+      String subject,
+      String text) {}
 
   private Payloads() {}
 
@@ -31,7 +32,7 @@ final class Payloads {
   static List<String> of(
       NotifySettings.Channel channel, AlertMessage message, String datacenter, long now) {
     return switch (channel.format()) {
-      case JSON -> List.of(json(out -> plain(out, message, datacenter)));
+      case JSON -> List.of(Json.text(plain(message, datacenter)));
       case SLACK -> List.of(ChatPayloads.slack(message));
       case TEAMS -> List.of(ChatPayloads.teams(message));
       case ALERTMANAGER ->
@@ -40,33 +41,17 @@ final class Payloads {
     };
   }
 
-  static String json(Content content) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator out = JSON.createGenerator(text)) {
-      content.writeTo(out);
-    } catch (IOException e) {
-      throw new UncheckedIOException("writing to memory failed", e);
-    }
-    return text.toString();
-  }
-
-  private static void plain(JsonGenerator out, AlertMessage message, String datacenter)
-      throws IOException {
-    out.writeStartObject();
-    out.writeStringField("ID", message.id());
-    out.writeStringField("Incident", message.incident());
-    out.writeStringField("Event", message.event());
-    out.writeStringField("Severity", message.severity());
-    out.writeStringField("Datacenter", datacenter);
-    out.writeArrayFieldStart("Services");
-    for (String each : message.services()) {
-      out.writeString(each);
-    }
-    out.writeEndArray();
-    out.writeStringField("Since", Phrases.time(message.sinceMillis()));
-    out.writeStringField("Time", Phrases.time(message.timeMillis()));
-    out.writeStringField("Subject", message.subject());
-    out.writeStringField("Text", message.text());
-    out.writeEndObject();
+  private static Plain plain(AlertMessage message, String datacenter) {
+    return new Plain(
+        message.id(),
+        message.incident(),
+        message.event(),
+        message.severity(),
+        datacenter,
+        message.services(),
+        Phrases.time(message.sinceMillis()),
+        Phrases.time(message.timeMillis()),
+        message.subject(),
+        message.text());
   }
 }
