@@ -1,5 +1,9 @@
 package io.discovery.backend;
 
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
 /** A command that has no result. */
 public final class CommandFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -38,5 +42,14 @@ public final class CommandFailure extends RuntimeException {
 
   public Kind kind() {
     return kind;
+  }
+
+  /** Blocks until the stage completes. A failure of this type is thrown without its wrapper. */
+  public static <T extends @Nullable Object> T await(CompletionStage<T> stage) {
+    try {
+      return stage.toCompletableFuture().join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof CommandFailure failure ? failure : e;
+    }
   }
 }

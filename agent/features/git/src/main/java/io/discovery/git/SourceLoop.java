@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -246,11 +245,7 @@ final class SourceLoop implements LeaderTask.Work {
   /** The state of this server as the leader, with all entries of earlier terms applied. */
   private PublishedState confirmed() {
     PublishedState before = catalog.published();
-    try {
-      var _ = leadership.confirmed(before).toCompletableFuture().join();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof CommandFailure failure ? failure : e;
-    }
+    var _ = CommandFailure.await(leadership.confirmed(before));
     PublishedState now = catalog.published();
     if (now.term() != before.term()) {
       throw new CommandFailure(CommandFailure.Kind.NO_LEADER, "No cluster leader");

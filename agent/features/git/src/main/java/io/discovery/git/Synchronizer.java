@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -180,11 +179,7 @@ final class Synchronizer {
   }
 
   private CatalogAccess.Applied submit(Command command) {
-    try {
-      return catalog.submit(command).toCompletableFuture().join();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof CommandFailure failure ? failure : e;
-    }
+    return CommandFailure.await(catalog.submit(command));
   }
 
   /** Replicates and logs a problem, or its end, unless the state has it already. */

@@ -297,7 +297,7 @@ final class NotifyLoop {
       return false;
     }
     // A new leader may not have applied yet what its predecessor has delivered.
-    var _ = server.leadership().confirmed(published).toCompletableFuture().join();
+    var _ = CommandFailure.await(server.leadership().confirmed(published));
     if (now >= heartbeatAt) {
       heartbeatAt = now + HEARTBEAT_MILLIS;
       present.heartbeatUrl().ifPresent(this::startHeartbeat);
@@ -331,7 +331,7 @@ final class NotifyLoop {
   }
 
   private Command.Result submit(Command command) {
-    return server.catalog().submit(command).toCompletableFuture().join().result();
+    return CommandFailure.await(server.catalog().submit(command)).result();
   }
 
   private void startHeartbeat(HttpUrl url) {

@@ -14,7 +14,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.UUID;
-import java.util.concurrent.CompletionException;
 
 /**
  * Restores the state of an archive. First the whole archive is verified. Then its state is
@@ -130,12 +129,7 @@ final class SnapshotRestore {
   }
 
   private long submit(Command command) {
-    CatalogAccess.Applied applied;
-    try {
-      applied = catalog.submit(command, token).toCompletableFuture().join();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof CommandFailure failure ? failure : e;
-    }
+    CatalogAccess.Applied applied = CommandFailure.await(catalog.submit(command, token));
     if (applied.result() instanceof Command.Result.Refused refused) {
       throw new HttpProblem(500, "Raft error when restoring snapshot: " + refused.why());
     }
