@@ -11,10 +11,10 @@ import java.util.concurrent.Semaphore;
 
 /**
  * The body of an answer, written by a thread that may block: it waits while the client is slow, and
- * fails once the client has disconnected. Used by one thread, which is not the event loop.
+ * fails once the client has disconnected. Each write is one chunk. Used by one thread, which is not
+ * the event loop.
  */
 final class ResponseStream extends OutputStream {
-  private static final int CHUNK = 16 << 10;
 
   /** Number of chunks that the connection has not accepted yet. */
   private static final int MAX_IN_FLIGHT = 4;
@@ -25,8 +25,6 @@ final class ResponseStream extends OutputStream {
   private final HttpExchange exchange;
   private final Response response;
   private final Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
-  private final byte[] chunk = new byte[CHUNK];
-  private int held;
   private volatile boolean closed;
 
   /** Called on the event loop, after the headers are set: they are sent before the first chunk. */
@@ -48,19 +46,7 @@ final class ResponseStream extends OutputStream {
 
   @Override
   public void write(byte[] bytes, int from, int length) throws IOException {
-    int done = 0;
-    while (done < length) {
-      int copied = Math.min(length - done, CHUNK - held);
-      System.arraycopy(bytes, from + done, chunk, held, copied);
-      held += copied;
-      done += copied;
-      if (held == CHUNK) {
-        send();
-      }
-    }
-  }
 
-  private void send() throws IOException {
     try {
       permits.acquire();
     } catch (InterruptedException e) {
@@ -70,22 +56,18 @@ final class ResponseStream extends OutputStream {
     if (closed) {
       throw new IOException("the client has disconnected");
     }
-    byte[] bytes = Arrays.copyOf(chunk, held);
-    held = 0;
+    byte[] chunk = Arrays.copyOfRange(bytes, from, from + length);
     exchange.onLoop(
         () -> {
           if (!closed) {
-            response.write(ResponseWriter.wrapped(bytes)).onComplete(ignored -> permits.release());
+            response.write(ResponseWriter.wrapped(chunk)).onComplete(ignored -> permits.release());
           }
         });
   }
 
   /** Ends the answer. */
   @Override
-  public void close() throws IOException {
-    if (held > 0) {
-      send();
-    }
+  public void close() {
     exchange.onLoop(
         () -> {
           if (!closed) {

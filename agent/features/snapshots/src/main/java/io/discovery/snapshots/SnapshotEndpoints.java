@@ -21,7 +21,9 @@ import io.discovery.raft.ReadConsistency;
 import io.discovery.runtime.Threads;
 import io.discovery.snapshots.archive.ArchiveWriter;
 import io.vertx.core.http.HttpHeaders;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +39,8 @@ final class SnapshotEndpoints implements Endpoints {
 
   /** The type that Consul's server derives from the first bytes. */
   private static final CharSequence TYPE = HttpHeaders.createOptimized("application/x-gzip");
+
+  private static final int CHUNK_BYTES = 16 << 10;
 
   private static final String BUSY =
       "restore refused: another snapshot is being restored; retry later";
@@ -94,8 +98,10 @@ final class SnapshotEndpoints implements Endpoints {
 
   private void send(PublishedState published, ResponseStream out) {
     try {
+      OutputStream chunks = new BufferedOutputStream(out, CHUNK_BYTES);
       ArchiveWriter.write(
-          published.snapshot(), published.term(), servers.voters(), servers.cluster(), out);
+          published.snapshot(), published.term(), servers.voters(), servers.cluster(), chunks);
+      chunks.flush();
       out.close();
     } catch (IOException e) {
       LOG.log(System.Logger.Level.DEBUG, "snapshot not sent: " + e.getMessage());
