@@ -34,15 +34,13 @@ public record KeyHistory(List<Version> versions, boolean complete) {
   static KeyHistory of(
       GitRepository repository, GitSettings.Mapping mapping, String newest, String key, int limit)
       throws IOException, SyncFailure {
-    FileKeys files = new FileKeys(repository, mapping);
+    Search search = new Search(repository, mapping, new FileKeys(repository, mapping), key);
     List<Version> versions = new ArrayList<>();
     Commit commit = repository.commit(newest);
     // The oldest commit so far with the value that the key has at this point of the search.
     Version candidate = null;
     for (int searched = 0; commit != null && searched < MAX_COMMITS; searched++) {
-      List<Difference> touched = differences(repository, mapping, commit.parent(), commit, key);
-      Version here =
-          touched.isEmpty() ? null : versionAt(repository, mapping, files, commit, key, touched);
+      Version here = search.versionAt(commit);
       if (here != null) {
         if (candidate != null && !Arrays.equals(candidate.value(), here.value())) {
           versions.add(candidate);
@@ -61,52 +59,47 @@ public record KeyHistory(List<Version> versions, boolean complete) {
     return new KeyHistory(versions, commit == null);
   }
 
-  /** The files that may have the key and differ between the two commits. */
-  private static List<Difference> differences(
-      GitRepository repository,
-      GitSettings.Mapping mapping,
-      @Nullable String older,
-      Commit newer,
-      String key)
-      throws IOException, SyncFailure {
-    FileKeys files = new FileKeys(repository, mapping);
-    List<Difference> found = new ArrayList<>();
-    repository.diff(
-        older,
-        newer.id(),
-        mapping,
-        directory -> key.startsWith(mapping.prefix() + directory + "/"),
-        file -> {
-          if (files.mayYield(file.path(), key)) {
-            found.add(file);
-          }
-        });
-    return found;
-  }
-
-  /** The key in a commit; null if a file that may have it is broken. */
-  private static @Nullable Version versionAt(
-      GitRepository repository,
-      GitSettings.Mapping mapping,
-      FileKeys files,
-      Commit commit,
-      String key,
-      List<Difference> touched)
-      throws IOException, SyncFailure {
-    // Without expansion only one file can have the key.
-    for (Difference file :
-        mapping.expand() ? differences(repository, mapping, null, commit, key) : touched) {
-      String content = file.after();
-      Found found;
-      try {
-        found = content == null ? null : files.read(file.path(), content).get(key);
-      } catch (SyncFailure broken) {
+  private record Search(
+      GitRepository repository, GitSettings.Mapping mapping, FileKeys files, String key) {
+    /**
+     * The key in a commit; null if that changes no file that may have it, or such a file is broken.
+     */
+    @Nullable Version versionAt(Commit commit) throws IOException, SyncFailure {
+      List<Difference> touched = differences(commit.parent(), commit);
+      if (touched.isEmpty()) {
         return null;
       }
-      if (found != null) {
-        return new Version(commit, files.fullPath(file.path()), found.value());
+      // Without expansion only one file can have the key.
+      for (Difference file : mapping.expand() ? differences(null, commit) : touched) {
+        String content = file.after();
+        Found found;
+        try {
+          found = content == null ? null : files.read(file.path(), content).get(key);
+        } catch (SyncFailure broken) {
+          return null;
+        }
+        if (found != null) {
+          return new Version(commit, files.fullPath(file.path()), found.value());
+        }
       }
+      return new Version(commit, files.fullPath(touched.getFirst().path()), null);
     }
-    return new Version(commit, files.fullPath(touched.getFirst().path()), null);
+
+    /** The files that may have the key and differ between the two commits. */
+    private List<Difference> differences(@Nullable String older, Commit newer)
+        throws IOException, SyncFailure {
+      List<Difference> found = new ArrayList<>();
+      repository.diff(
+          older,
+          newer.id(),
+          mapping,
+          directory -> key.startsWith(mapping.prefix() + directory + "/"),
+          file -> {
+            if (files.mayYield(file.path(), key)) {
+              found.add(file);
+            }
+          });
+      return found;
+    }
   }
 }

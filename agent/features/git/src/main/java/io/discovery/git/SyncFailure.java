@@ -29,12 +29,7 @@ public final class SyncFailure extends Exception {
     /** The cluster does not take the keys. */
     STORE,
     /** The clone on the leader cannot be used. */
-    CLONE;
-
-    /** The name in the API. */
-    public String word() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    CLONE
   }
 
   private final Kind kind;
@@ -61,15 +56,12 @@ public final class SyncFailure extends Exception {
     return new SyncFailure(Kind.FILE, file, line, file + (line > 0 ? ":" + line : "") + ": " + why);
   }
 
-  public Kind kind() {
-    return kind;
-  }
-
   /**
    * @param commit empty if the branch was not fetched
    */
   GitProblem asProblem(String commit) {
-    return new GitProblem(kind.word(), commit, file, line, String.valueOf(getMessage()));
+    return new GitProblem(
+        kind.name().toLowerCase(Locale.ROOT), commit, file, line, String.valueOf(getMessage()));
   }
 
   /** The beginning of a text from outside, on one line, and unchanged by an encoding in UTF-8. */
