@@ -22,6 +22,7 @@ import io.discovery.local.why.ServiceExplainer;
 import io.discovery.localstate.Settings;
 import io.discovery.os.HeapTrimmer;
 import io.discovery.os.PidFile;
+import io.discovery.os.PrivateFile;
 import io.discovery.os.TemporaryDirectory;
 import io.discovery.runtime.Threads;
 import io.discovery.serf.Gossip;
@@ -33,11 +34,7 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -53,10 +50,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class AgentStartup implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.agent");
-
-  /** Mode of a new data directory, which may contain secrets. An existing one keeps its mode. */
-  private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =
-      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
   private final AgentConfig config;
   private final ConfigReload reloading;
@@ -305,9 +298,10 @@ final class AgentStartup implements AutoCloseable {
 
   private Path dataDirectory() throws IOException {
     if (!config.temporary()) {
-      return Files.isDirectory(config.dataDirectory())
-          ? config.dataDirectory()
-          : Files.createDirectories(config.dataDirectory(), OWNER_ONLY);
+      if (!Files.isDirectory(config.dataDirectory())) {
+        PrivateFile.createDirectories(config.dataDirectory());
+      }
+      return config.dataDirectory();
     }
     Path temporary = TemporaryDirectory.create();
     parts.started(() -> TemporaryDirectory.remove(temporary));

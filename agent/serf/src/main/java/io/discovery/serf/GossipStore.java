@@ -18,15 +18,11 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +35,6 @@ final class GossipStore {
   private static final String MEMBERS = "members.json";
   private static final String ADDRESSES = "addresses";
   private static final String MANAGED = "managed.keyring";
-
-  private static final FileAttribute<Set<PosixFilePermission>> DIRECTORY =
-      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
   private final Path directory;
 
@@ -205,7 +198,7 @@ final class GossipStore {
   /** Replaces the file atomically; no other user may read it. */
   private void write(String name, String content) throws IOException {
     if (!Files.isDirectory(directory)) {
-      Files.createDirectories(directory, DIRECTORY);
+      PrivateFile.createDirectories(directory);
     }
     PrivateFile.replace(directory.resolve(name), content.getBytes(StandardCharsets.UTF_8));
   }

@@ -9,16 +9,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * Writes files that only this user may read. All methods block, and may throw {@link StorageFull}.
+ * Writes files that only this user may read. All methods block; those that write content may throw
+ * {@link StorageFull}.
  */
 public final class PrivateFile {
-  private static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =
-      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
   private PrivateFile() {}
 
@@ -31,18 +29,35 @@ public final class PrivateFile {
   public static void replace(Path file, byte[] content) throws IOException {
     Path temporary = file.resolveSibling(file.getFileName() + ".new");
     Files.deleteIfExists(temporary);
-    try (FileChannel channel =
-        FileChannel.open(
-            temporary,
-            Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-            OWNER_ONLY)) {
+    try (FileChannel channel = create(temporary)) {
       write(channel, content);
     } catch (IOException e) {
       throw StorageFull.or(e, file);
     }
     Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-    try (FileChannel names =
-        FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
+    syncDirectory(file.toAbsolutePath().getParent());
+  }
+
+  /** Creates a file that must not exist yet, and opens it for writing. */
+  public static FileChannel create(Path file) throws IOException {
+    return FileChannel.open(
+        file,
+        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+        ownerOnly("rw-------"));
+  }
+
+  /** Creates a directory and its parents, as far as they are missing. */
+  public static void createDirectories(Path directory) throws IOException {
+    Files.createDirectories(directory, ownerOnly("rwx------"));
+  }
+
+  private static FileAttribute<?> ownerOnly(String mode) {
+    return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode));
+  }
+
+  /** Makes the names of the files in a directory durable. */
+  public static void syncDirectory(Path directory) throws IOException {
+    try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
       names.force(true);
     }
   }

@@ -2,10 +2,10 @@ package io.discovery.jgit;
 
 import io.discovery.git.GitRepository;
 import io.discovery.git.GitSettings;
+import io.discovery.os.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
 import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.util.SystemReader;
@@ -22,9 +22,7 @@ public final class JGitOpener implements GitRepository.Opener {
   @Override
   public GitRepository open(Path directory, GitSettings.Remote remote) throws IOException {
     // The history may contain secrets that no key has any more.
-    Files.createDirectories(
-        directory,
-        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    PrivateFile.createDirectories(directory);
     removeLeftovers(directory);
     Repository repository = new BoundedRepository(directory);
     try {

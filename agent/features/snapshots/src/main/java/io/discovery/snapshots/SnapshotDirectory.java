@@ -2,6 +2,7 @@ package io.discovery.snapshots;
 
 import io.discovery.catalog.ShellWords;
 import io.discovery.os.FileFailure;
+import io.discovery.os.PrivateFile;
 import io.discovery.snapshots.archive.Archive;
 import io.discovery.snapshots.archive.ArchiveCorruption;
 import io.discovery.snapshots.archive.ArchiveReader;
@@ -15,11 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,13 +39,6 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotDirectory {
   /** Suffix of an archive that has not been read back yet. */
   private static final String UNVERIFIED = ".unverified";
-
-  /** The state of a cluster may contain secrets. */
-  private static final FileAttribute<Set<PosixFilePermission>> DIRECTORY_MODE =
-      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
-
-  private static final FileAttribute<Set<PosixFilePermission>> FILE_MODE =
-      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
   /** Compiled on the first use, which is long after the start of the agent. */
   private static final class Name {
@@ -143,7 +132,8 @@ final class SnapshotDirectory {
   /** Free space on the disk of the directory, bytes. Creates the directory if it is missing. */
   long free() throws IOException {
     if (!Files.isDirectory(path)) {
-      Files.createDirectories(path, DIRECTORY_MODE);
+      // The state of a cluster may contain secrets.
+      PrivateFile.createDirectories(path);
     }
     return Files.getFileStore(path).getUsableSpace();
   }
@@ -159,11 +149,7 @@ final class SnapshotDirectory {
     Path temporary = path.resolve(name + UNVERIFIED);
     removeUnverified();
     try {
-      try (FileChannel file =
-              FileChannel.open(
-                  temporary,
-                  Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                  FILE_MODE);
+      try (FileChannel file = PrivateFile.create(temporary);
           OutputStream out = new SyncedFile(file, maxBytes)) {
         source.to(out);
         file.force(true);
@@ -174,7 +160,7 @@ final class SnapshotDirectory {
         throw new IOException("the snapshot was damaged while it was written: " + e.reason(), e);
       }
       Files.move(temporary, path.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-      sync();
+      PrivateFile.syncDirectory(path);
     } finally {
       Files.deleteIfExists(temporary);
     }
@@ -200,14 +186,7 @@ final class SnapshotDirectory {
       Files.deleteIfExists(path.resolve(name));
     }
     if (!names.isEmpty()) {
-      sync();
-    }
-  }
-
-  /** Makes the file names durable. */
-  private void sync() throws IOException {
-    try (FileChannel names = FileChannel.open(path, StandardOpenOption.READ)) {
-      names.force(true);
+      PrivateFile.syncDirectory(path);
     }
   }
 
