@@ -298,6 +298,7 @@ final class AgentStartup implements AutoCloseable {
 
   private Path dataDirectory() throws IOException {
     if (!config.temporary()) {
+      // It may contain secrets. An existing directory keeps its mode.
       if (!Files.isDirectory(config.dataDirectory())) {
         PrivateFile.createDirectories(config.dataDirectory());
       }
