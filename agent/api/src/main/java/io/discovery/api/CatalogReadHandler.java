@@ -49,7 +49,7 @@ final class CatalogReadHandler {
   }
 
   private ReadConsistencyBatcher shared(ReadConsistency guarantee) {
-    // The public API cannot run a task after the next poll without a delay.
+    // Not public API of Vert.x, which cannot run a task after the next poll without a delay.
     EventLoop connections = ((ContextInternal) loop).nettyEventLoop();
     return new ReadConsistencyBatcher(
         () -> catalog.current(guarantee),

@@ -109,7 +109,7 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
       LongSupplier clock,
       Duration sweep,
       int connectionsPerClient) {
-    // The public API gives a context of its own only to a verticle, and deploys that later.
+    // Not public API of Vert.x, which gives an event loop context only to a deployed verticle.
     loop = ((VertxInternal) vertx).createEventLoopContext();
     this.agent = agent;
     connections = new Connections(loop, clock, sweep, connectionsPerClient, counters);

@@ -100,7 +100,7 @@ public final class ResponseWriter {
 
   /** Wraps the bytes without a copy; they must not change any more. */
   public static Buffer wrapped(byte[] bytes) {
-    // The public API copies them.
+    // Not public API of Vert.x, which copies them.
     return BufferInternal.buffer(Unpooled.wrappedBuffer(bytes));
   }
 
