@@ -1,7 +1,7 @@
 package io.discovery.cli.operator;
 
 import io.discovery.command.VerbGroup;
-import io.discovery.snapshots.verbs.OperatorSnapshotsCommand;
+import io.discovery.snapshots.OperatorSnapshotsCommand;
 import picocli.CommandLine.Command;
 
 /** {@code operator}: manages the servers. */

@@ -2,6 +2,8 @@ package io.discovery.migration;
 
 import io.discovery.catalog.mirror.ConsulNode;
 import io.discovery.document.url.HttpUrl;
+import io.discovery.migration.consul.ConsulClient;
+import io.discovery.migration.consul.ConsulFailure;
 import io.discovery.os.FileFailure;
 import io.discovery.tls.HttpsConnections;
 import java.io.IOException;

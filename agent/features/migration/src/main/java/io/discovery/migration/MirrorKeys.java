@@ -8,6 +8,7 @@ import io.discovery.document.SecretFields;
 import io.discovery.document.Value;
 import io.discovery.document.secret.Secret;
 import io.discovery.document.url.HttpUrl;
+import io.discovery.migration.consul.ConsulClient;
 import io.discovery.tls.TlsFiles;
 import java.net.URISyntaxException;
 import java.time.Duration;

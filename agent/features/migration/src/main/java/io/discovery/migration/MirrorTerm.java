@@ -6,6 +6,7 @@ import io.discovery.catalog.Registry;
 import io.discovery.catalog.mirror.ConsulNode;
 import io.discovery.catalog.mirror.Mirror;
 import io.discovery.document.LogText;
+import io.discovery.migration.consul.ConsulFailure;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,7 +6,6 @@ import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.schema.ConfigSection;
-import io.discovery.snapshots.verbs.SnapshotCommand;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.discovery.command.ApiException;
 import io.discovery.command.HttpOptions;
 import io.discovery.command.Response;
 import io.discovery.document.url.HttpUrl;
-import io.discovery.migration.ConsulClient;
+import io.discovery.migration.consul.ConsulClient;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.Objects;

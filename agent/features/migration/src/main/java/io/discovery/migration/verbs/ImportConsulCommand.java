@@ -3,7 +3,7 @@ package io.discovery.migration.verbs;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
-import io.discovery.migration.ConsulFailure;
+import io.discovery.migration.consul.ConsulFailure;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.discovery.snapshots.verbs;
+package io.discovery.snapshots;
 
 import io.discovery.api.json.Json;
 import io.discovery.command.ApiException;

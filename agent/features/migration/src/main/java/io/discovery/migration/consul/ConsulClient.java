@@ -1,4 +1,4 @@
-package io.discovery.migration;
+package io.discovery.migration.consul;
 
 import io.discovery.command.AgentUrl;
 import io.discovery.command.ApiClient;

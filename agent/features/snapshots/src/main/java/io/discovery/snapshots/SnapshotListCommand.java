@@ -1,8 +1,7 @@
-package io.discovery.snapshots.verbs;
+package io.discovery.snapshots;
 
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
-import io.discovery.snapshots.ServerSnapshotsJson;
 import io.discovery.snapshots.ServerSnapshotsJson.Stored;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package io.discovery.migration;
+package io.discovery.migration.consul;
 
 /** Consul cannot be read. The message says why and what to do; it contains no secret. */
 public final class ConsulFailure extends Exception {
@@ -6,11 +6,11 @@ public final class ConsulFailure extends Exception {
 
   private final int status;
 
-  ConsulFailure(String message) {
+  public ConsulFailure(String message) {
     this(0, message);
   }
 
-  ConsulFailure(int status, String message) {
+  public ConsulFailure(int status, String message) {
     super(message);
     this.status = status;
   }

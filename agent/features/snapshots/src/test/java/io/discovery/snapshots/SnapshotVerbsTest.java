@@ -1,4 +1,4 @@
-package io.discovery.snapshots.verbs;
+package io.discovery.snapshots;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

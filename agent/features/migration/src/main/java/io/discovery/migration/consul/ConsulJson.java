@@ -1,4 +1,4 @@
-package io.discovery.migration;
+package io.discovery.migration.consul;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.json.Json;
@@ -30,7 +30,7 @@ public interface ConsulJson {
       String address,
       Map<String, String> taggedAddresses,
       Map<String, String> meta) {
-    Node mirrored() {
+    public Node mirrored() {
       return new Node(node, id, address, new TreeMap<>(taggedAddresses), new TreeMap<>(meta));
     }
   }
@@ -47,7 +47,7 @@ public interface ConsulJson {
       Map<String, String> meta,
       @OmitEmpty @Nullable WeightsEntry weights,
       boolean enableTagOverride) {
-    Service mirrored() {
+    public Service mirrored() {
       TreeMap<String, ServiceAddress> addresses = new TreeMap<>();
       taggedAddresses.forEach(
           (role, at) -> addresses.put(role, new ServiceAddress(at.address(), srv(at.port()))));
@@ -90,7 +90,7 @@ public interface ConsulJson {
     }
 
     /** Without its definition: a monitor that reads it here would compete with the mirror. */
-    Check mirrored() {
+    public Check mirrored() {
       return new Check(
           checkId,
           name,

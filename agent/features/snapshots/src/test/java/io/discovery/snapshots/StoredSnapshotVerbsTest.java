@@ -1,4 +1,4 @@
-package io.discovery.snapshots.verbs;
+package io.discovery.snapshots;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
