@@ -1,0 +1,12 @@
+package io.discovery.acceptance.differential;
+
+import java.io.IOException;
+
+/** Filter expressions on every route that takes one. */
+final class FilterCases implements Cases {
+  @Override
+  public void run(Peers peers, Case current) throws IOException {
+    current.request("GET /v1/catalog/datacenters");
+    current.exchange(peers, "GET", "/v1/catalog/datacenters", "");
+  }
+}
