@@ -18,9 +18,9 @@ public final class FeatureLevel {
    * the restored sessions ({@link Command.RestoreEnd#endSessions}); 5: access control ({@link
    * Command.Acl}); 6: Git sources ({@link Command.Git}); 7: notifications ({@link Command.Alert});
    * 8: checks keep their {@link Check#externalDefinition}, prepared queries ({@link
-   * Command.Query}).
+   * Command.Query}); 9: see {@link #TEMPLATED_POLICIES}.
    */
-  public static final int SUPPORTED = 8;
+  public static final int SUPPORTED = 9;
 
   /** The first level with access control. */
   public static final int ACCESS_CONTROL = 5;
@@ -36,6 +36,9 @@ public final class FeatureLevel {
 
   /** The first level with prepared queries. */
   public static final int QUERIES = 8;
+
+  /** The first level at which tokens and roles can have templated policies. */
+  public static final int TEMPLATED_POLICIES = 9;
 
   private FeatureLevel() {}
 
