@@ -3,7 +3,7 @@ package io.discovery.acceptance.differential;
 import java.io.IOException;
 
 /** The generator of one {@link Area}. */
-public interface Cases {
+public interface Cases extends AutoCloseable {
   /** Returns the configuration that both servers need for this area, as a JSON object. */
   default String configuration() {
     return "{}";
@@ -17,4 +17,8 @@ public interface Cases {
    * have the same content again, so that one difference does not cause others.
    */
   void run(Peers peers, Case current) throws IOException;
+
+  /** Stops what the generator has started. */
+  @Override
+  default void close() {}
 }

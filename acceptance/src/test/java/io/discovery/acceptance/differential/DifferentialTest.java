@@ -44,10 +44,10 @@ class DifferentialTest {
   @MethodSource("areas")
   void everyDifferenceIsListed(Area area) throws IOException {
     int count = Integer.getInteger("differential.cases", area.cases() * PERCENT / 100);
-    Cases cases = area.generator();
     Map<String, List<String>> unlisted = new LinkedHashMap<>();
     int equal = 0;
-    try (Peers peers = new Peers(cases.configuration())) {
+    try (Cases cases = area.generator();
+        Peers peers = new Peers(cases.configuration())) {
       cases.prepare(peers);
       for (long seed = FIRST; seed < FIRST + count; seed++) {
         Case current = new Case(seed);
