@@ -1,9 +1,12 @@
 package io.discovery.api.filter;
 
+import io.discovery.api.json.Json;
 import io.discovery.api.json.Property;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** A parsed expression, as a tree; evaluated on a record of the API. */
 sealed interface Condition {
@@ -35,38 +38,47 @@ sealed interface Condition {
 
   /**
    * Tests the value at a path. On a path through a list, one matching element is enough, also for a
-   * negated test: {@code Checks.Status != passing} holds if one check is not passing. A missing
-   * value passes only the test for emptiness.
+   * negated test: {@code Checks.Status != passing} holds if one check is not passing. A missing key
+   * of a map passes only the test for emptiness.
    *
+   * @param elements the type at which the path begins
    * @param negated whether the value must fail the test
    */
-  record Match(List<String> path, Predicate<Object> test, boolean negated) implements Condition {
+  record Match(
+      Field elements, List<String> path, Operator operator, Predicate<Object> test, boolean negated)
+      implements Condition {
     @Override
     public boolean holds(Object element) {
-      return holds(element, 0);
+      return holds(element, elements, 0);
     }
 
-    private boolean holds(Object value, int from) {
+    private boolean holds(Object value, Field type, int from) {
       if (from == path.size()) {
         return test.test(value) != negated;
       }
-      if (value instanceof List<?> list) {
-        return list.stream().anyMatch(each -> holds(each, from));
+      if (type instanceof Field.Many many) {
+        return ((List<?>) value).stream().anyMatch(each -> holds(each, many.each(), from));
       }
-      return holds(member(value, path.get(from)), from + 1);
+      Object found = member(value, path.get(from));
+      if (found == null && type instanceof Field.Keys) {
+        return (operator == Operator.EMPTY) != negated;
+      }
+      Field child = Objects.requireNonNull(type.child(path.get(from)));
+      return holds(found == null ? child.zero() : found, child, from + 1);
     }
 
-    /** A missing value is an empty map, as in Consul. Numbers and flags are compared as texts. */
-    private static Object member(Object of, String name) {
+    /** Numbers and flags are compared as texts. */
+    private static @Nullable Object member(Object of, String name) {
       Object found = of instanceof Map<?, ?> members ? members.get(name) : null;
       if (of instanceof Record record) {
         for (Property each : Property.of(record.getClass())) {
           found = each.name().equals(name) ? each.valueIn(record) : found;
         }
       }
-      return found == null
-          ? Map.of()
-          : found instanceof Number || found instanceof Boolean ? found.toString() : found;
+      if (found instanceof Json.Raw definition) {
+        return ConsulFields.definition(definition);
+      }
+      return found instanceof Number || found instanceof Boolean ? found.toString() : found;
     }
   }
 }

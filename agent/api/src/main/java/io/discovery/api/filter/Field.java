@@ -33,6 +33,11 @@ sealed interface Field {
     return text;
   }
 
+  /** The value of a field that an element does not have. */
+  default Object zero() {
+    return Map.of();
+  }
+
   /** The field that holds values of a type that {@link Json} writes. */
   static Field of(Type type) {
     if (type instanceof ParameterizedType generic) {
@@ -41,11 +46,7 @@ sealed interface Field {
       return generic.getRawType() == Map.class ? new Keys(each) : new Many(each);
     }
     if (type instanceof Class<?> record && record.isRecord()) {
-      Map<String, Field> members = new LinkedHashMap<>();
-      if (record != Json.Raw.class) {
-        Property.of(record).forEach(each -> members.put(each.name(), of(each.type())));
-      }
-      return new Members(members);
+      return Members.OF_RECORD.get(record);
     }
     return type == String.class ? Simple.TEXT : type == boolean.class ? Simple.FLAG : Simple.NUMBER;
   }
@@ -67,27 +68,46 @@ sealed interface Field {
     public @Nullable String operand(String text) {
       return switch (this) {
         case TEXT -> text;
-        case NUMBER -> number(text);
-        case FLAG ->
-            switch (text) {
-              case "1", "t", "T", "true", "TRUE", "True" -> "true";
-              case "0", "f", "F", "false", "FALSE", "False" -> "false";
-              default -> null;
-            };
+        case NUMBER -> Literals.integer(text);
+        case FLAG -> Literals.flag(text);
       };
     }
 
-    private static @Nullable String number(String text) {
-      try {
-        return Long.toString(Long.parseLong(text));
-      } catch (NumberFormatException e) {
-        return null;
-      }
+    @Override
+    public Object zero() {
+      return switch (this) {
+        case TEXT -> "";
+        case NUMBER -> "0";
+        case FLAG -> "false";
+      };
     }
   }
 
   /** An object with fixed members. */
   record Members(Map<String, Field> members) implements Field {
+    static final Members NONE = new Members(Map.of());
+
+    private static final ClassValue<Members> OF_RECORD =
+        new ClassValue<>() {
+          @Override
+          protected Members computeValue(Class<?> record) {
+            Members shown = NONE;
+            for (Property each : Property.of(record)) {
+              shown = shown.with(Field.of(each.type()), each.name());
+            }
+            return ConsulFields.added(record, shown);
+          }
+        };
+
+    /** Adds members of one type; they replace those with the same names. */
+    Members with(Field type, String... names) {
+      Map<String, Field> all = new LinkedHashMap<>(members);
+      for (String name : names) {
+        all.put(name, type);
+      }
+      return new Members(all);
+    }
+
     @Override
     public List<Operator> operators() {
       return List.of();
@@ -134,6 +154,11 @@ sealed interface Field {
     @Override
     public List<String> childNames() {
       return each.childNames();
+    }
+
+    @Override
+    public Object zero() {
+      return List.of();
     }
   }
 }

@@ -1,12 +1,16 @@
 package io.discovery.api.filter;
 
+import java.util.Set;
+
 /** A boolean expression that selects elements of a list. Safe for use by any thread. */
 public final class Filter {
   private final Condition condition;
+  private final Set<String> fields;
   private final Runnable budget;
 
-  private Filter(Condition condition, Runnable budget) {
+  private Filter(Condition condition, Set<String> fields, Runnable budget) {
     this.condition = condition;
+    this.fields = fields;
     this.budget = budget;
   }
 
@@ -21,7 +25,14 @@ public final class Filter {
    */
   public static Filter of(String expression, Class<? extends Record> elements, Runnable budget)
       throws FilterException {
-    return new Filter(new FilterParser(expression, Field.of(elements), budget).read(), budget);
+    Comparisons comparisons = new Comparisons(Field.of(elements), budget);
+    Condition condition = new FilterParser(expression, comparisons).read();
+    return new Filter(condition, comparisons.selected(), budget);
+  }
+
+  /** The members of an element on which the result depends. */
+  public Set<String> fields() {
+    return fields;
   }
 
   /** Whether an element matches. */

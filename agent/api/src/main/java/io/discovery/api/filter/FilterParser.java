@@ -1,10 +1,11 @@
 package io.discovery.api.filter;
 
+import io.discovery.api.filter.Comparisons.Operand;
+import io.discovery.api.filter.SyntaxErrors.Expected;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,35 +17,36 @@ final class FilterParser {
   private static final int MAX_DEPTH = 64;
 
   private static final Pattern NAME = Pattern.compile("[a-zA-Z][a-zA-Z0-9_]*");
-  private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?");
-  private static final Pattern WORD = Pattern.compile("[^\\s()\"`]+");
+  private static final Pattern NUMBER =
+      Pattern.compile("-?(0|[1-9][0-9]*)(\\.[0-9]+)?(?![^\\s()\"`])");
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|`([^`]*)`");
-  private static final int MAX_SHOWN = 20;
+
+  /** What follows a name, but neither ends it nor belongs to an operator. */
+  private static final Pattern SUFFIX = Pattern.compile("[^\\s()=!<>~&|,][^\\s()=!]*");
+
+  /** The word {@code not} as a value, where it cannot be a negation. */
+  private static final Pattern NOT_AS_VALUE =
+      Pattern.compile("\\s*not\\s+in\\s++(?!(not\\s+)?in\\s)");
 
   private final String text;
-  private final Field elements;
-  private final Runnable budget;
+  private final Comparisons comparisons;
   private int at;
   private int depth;
 
-  /**
-   * One side of a comparison.
-   *
-   * @param path the names in it; null if it can only be a value
-   */
-  private record Operand(String text, @Nullable List<String> path) {}
-
-  FilterParser(String text, Field elements, Runnable budget) {
+  FilterParser(String text, Comparisons comparisons) {
     this.text = text;
-    this.elements = elements;
-    this.budget = budget;
+    this.comparisons = comparisons;
   }
 
   Condition read() throws FilterException {
+    if (QUOTED.matcher(text.strip()).matches() || text.strip().matches("'[^']*\\s[^']*'")) {
+      throw new FilterException(
+          "the whole expression is between quotation marks: remove them, and quote only values");
+    }
     Condition condition = disjunction();
     blanks();
     if (at < text.length()) {
-      throw expected("\"and\", \"or\" or the end");
+      throw expected(Expected.CONJUNCTION);
     }
     return condition;
   }
@@ -68,121 +70,68 @@ final class FilterParser {
               + " levels deep: simplify the expression");
     }
     Condition term;
-    if (word("not")) {
+    if (!matcher(NOT_AS_VALUE).lookingAt() && word("not")) {
       term = new Condition.Not(term());
     } else if (sign("(")) {
       term = disjunction();
       if (!sign(")")) {
-        throw expected("\"and\", \"or\" or a closing parenthesis");
+        throw expected(Expected.CONJUNCTION);
       }
     } else {
-      term = match();
+      term = comparison();
     }
     depth--;
     return term;
   }
 
-  private Condition match() throws FilterException {
+  private Condition comparison() throws FilterException {
     Operand left = operand();
     if (sign("==")) {
-      return match(left, Operator.EQUAL, false, operand().text);
+      return comparisons.of(left, Operator.EQUAL, false, operand());
     }
     if (sign("!=")) {
-      return match(left, Operator.EQUAL, true, operand().text);
+      return comparisons.of(left, Operator.EQUAL, true, operand());
     }
     if (word("is")) {
       boolean not = word("not");
       if (!word("empty")) {
-        throw expected("empty");
+        throw expected(Expected.EMPTY);
       }
-      return match(left, Operator.EMPTY, not, "");
+      return comparisons.of(left, Operator.EMPTY, not, Operand.NONE);
     }
     boolean not = word("not");
     if (word("in")) {
-      return match(operand(), Operator.IN, not, left.text);
+      return comparisons.of(operand(), Operator.IN, not, left);
     }
     if (word("contains")) {
-      return match(left, Operator.IN, not, operand().text);
+      return comparisons.of(left, Operator.IN, not, operand());
     }
     if (word("matches")) {
-      return match(left, Operator.MATCHES, not, operand().text);
+      return comparisons.of(left, Operator.MATCHES, not, operand());
     }
-    throw expected(
-        not
-            ? "in, contains or matches"
-            : "an operator (==, !=, [not] in, [not] contains, [not] matches, is [not] empty)");
-  }
-
-  private Condition match(Operand selector, Operator operator, boolean negated, String operand)
-      throws FilterException {
-    List<String> path = selector.path;
-    if (path == null) {
-      throw new FilterException(
-          "\""
-              + selector.text
-              + "\" is a value, not a field of the elements: swap the two operands");
+    if (left.written().equals("NOT") || left.written().equals("Not")) {
+      throw SyntaxErrors.of(Expected.OPERATOR, left.written());
     }
-    Field field = elements;
-    for (String name : path) {
-      Field child = field.child(name);
-      if (child == null) {
-        throw new FilterException(
-            "Selector \"%s\" is not valid: %s"
-                .formatted(
-                    selector.text,
-                    field.childNames().isEmpty()
-                        ? "that field has no fields of its own"
-                        : "instead of "
-                            + name
-                            + " write one of "
-                            + String.join(", ", field.childNames())));
-      }
-      field = child;
-    }
-    if (!field.operators().contains(operator)) {
-      throw new FilterException(
-          "\"%s\" does not support %s: %s"
-              .formatted(selector.text, operator.words(), supported(field)));
-    }
-    String value = field.operand(operand);
-    if (value == null) {
-      throw new FilterException(
-          "\"%s\" cannot be \"%s\": write %s"
-              .formatted(
-                  selector.text,
-                  operand,
-                  field == Field.Simple.FLAG ? "true or false" : "a whole number"));
-    }
-    return new Condition.Match(path, operator.test(value, budget), negated);
-  }
-
-  private static String supported(Field field) {
-    return field.operators().isEmpty()
-        ? "compare one of its fields: " + String.join(", ", field.childNames())
-        : "write "
-            + field.operators().stream().map(Operator::words).collect(Collectors.joining(", "));
+    throw expected(not ? Expected.NEGATED_OPERATOR : Expected.OPERATOR);
   }
 
   private Operand operand() throws FilterException {
     blanks();
+    int start = at;
     String quoted = quoted();
     if (quoted != null) {
-      return new Operand(quoted, null);
+      return new Operand(text.substring(start, at), quoted, List.of());
     }
     Matcher name = matcher(NAME);
     if (name.lookingAt()) {
       return path(name);
     }
-    Matcher word = matcher(WORD);
-    if (!word.lookingAt()) {
-      throw expected("a name or a value");
+    Matcher number = matcher(NUMBER);
+    if (!number.lookingAt()) {
+      throw expected(Expected.OPERAND);
     }
-    if (!NUMBER.matcher(word.group()).matches()) {
-      throw new FilterException(
-          "%s is not a number: put it between quotation marks".formatted(word.group()));
-    }
-    at = word.end();
-    return new Operand(word.group(), null);
+    at = number.end();
+    return new Operand(number.group(), number.group(), List.of());
   }
 
   /** {@code Meta.version} or {@code Meta["my-version"]}; also a value of one word. */
@@ -196,22 +145,28 @@ final class FilterParser {
         at = name.end();
       } else if (text.charAt(at) == '[') {
         at++;
-        blanks();
-        String key = quoted();
-        if (key == null || !sign("]")) {
-          throw expected("a key between quotation marks and a closing bracket");
-        }
-        path.add(key);
+        path.add(key());
       } else {
         break;
       }
     }
-    if (at < text.length() && " \t\r\n()=!".indexOf(text.charAt(at)) < 0) {
-      throw new FilterException(
-          "%s is followed by %s: put the whole value between quotation marks"
-              .formatted(text.substring(first.start(), at), rest()));
+    Matcher suffix = matcher(SUFFIX);
+    if (suffix.lookingAt()) {
+      throw new FilterException(comparisons.whyNoName(text.substring(first.start(), suffix.end())));
     }
-    return new Operand(String.join(".", path), path);
+    return new Operand(text.substring(first.start(), at), String.join(".", path), path);
+  }
+
+  private String key() throws FilterException {
+    blanks();
+    String key = quoted();
+    if (key == null) {
+      throw expected(Expected.KEY);
+    }
+    if (!sign("]")) {
+      throw expected(Expected.BRACKET);
+    }
+    return key;
   }
 
   /** The text between quotation marks at this position, or null if there is no quotation mark. */
@@ -219,23 +174,15 @@ final class FilterParser {
     Matcher quoted = matcher(QUOTED);
     if (!quoted.lookingAt()) {
       if (at < text.length() && "\"`".indexOf(text.charAt(at)) >= 0) {
-        throw new FilterException("a quotation mark is not closed: %s".formatted(rest()));
+        throw new FilterException(
+            "the quotation mark of %s is not closed: add %c after the value"
+                .formatted(text.substring(at), text.charAt(at)));
       }
       return null;
     }
     at = quoted.end();
-    String plain = quoted.group(2);
-    return plain == null ? unescaped(quoted.group(1)) : plain;
-  }
-
-  private static String unescaped(String escaped) throws FilterException {
-    try {
-      return escaped.translateEscapes();
-    } catch (IllegalArgumentException e) {
-      throw new FilterException(
-          "\"%s\" has an unknown escape: write \\\\ for a backslash, or put it between backticks"
-              .formatted(escaped));
-    }
+    String raw = quoted.group(2);
+    return raw == null ? Literals.unescaped(quoted.group(1)) : raw.replace("\r", "");
   }
 
   private Matcher matcher(Pattern pattern) {
@@ -267,15 +214,7 @@ final class FilterParser {
     return next;
   }
 
-  private FilterException expected(String what) {
-    return new FilterException("expected " + what + ", found " + rest());
-  }
-
-  private String rest() {
-    if (at >= text.length()) {
-      return "the end";
-    }
-    int end = Math.min(text.length(), at + MAX_SHOWN);
-    return "\"" + text.substring(at, end) + (end < text.length() ? "…\"" : "\"");
+  private FilterException expected(Expected what) {
+    return SyntaxErrors.of(what, text.substring(at));
   }
 }

@@ -62,7 +62,23 @@ enum Operator {
     try {
       return FilterExpression.compile(expression);
     } catch (PatternSyntaxException e) {
-      throw new FilterException("Failed to compile regular expression: " + e.getMessage());
+      throw new FilterException(
+          "Failed to compile regular expression \"%s\": %s%s"
+              .formatted(expression, e.getDescription(), remedy(e.getDescription())));
     }
+  }
+
+  private static String remedy(String problem) {
+    if (problem.contains("repetition operator")) {
+      return "; write .* for any text, or a backslash before a literal *, + or ?";
+    }
+    if (problem.contains("Perl") || problem.contains("named capture")) {
+      return "; RE2 has no lookaround, combine matches and not matches instead";
+    }
+    if (problem.contains("missing") || problem.contains("unexpected")) {
+      return "; pair the bracket, or write a backslash before a literal one";
+    }
+    // The errors about limits have a remedy already.
+    return problem.contains(";") ? "" : "; use the syntax of RE2";
   }
 }

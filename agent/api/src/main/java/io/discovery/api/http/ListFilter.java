@@ -2,12 +2,13 @@ package io.discovery.api.http;
 
 import io.discovery.api.filter.Filter;
 import io.discovery.api.filter.FilterException;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Selects the elements of a list that match {@code ?filter=}. Used for one request. */
-final class ListFilter implements Predicate<Record> {
+public final class ListFilter implements Predicate<Record> {
   /** Selects all elements. */
   static final Predicate<Record> NONE = _ -> true;
 
@@ -45,6 +46,14 @@ final class ListFilter implements Predicate<Record> {
           "?filter= is not available here: omit it, and filter the answer yourself");
     }
     return new ListFilter(expression, row.elements(), System::nanoTime);
+  }
+
+  /** The members of an element on which the filter of a request depends. */
+  public static Set<String> fields(Query query, Class<? extends Record> elements) {
+    String expression = query.text("filter");
+    return expression.isEmpty()
+        ? Set.of()
+        : new ListFilter(expression, elements, System::nanoTime).filter.fields();
   }
 
   @Override

@@ -36,7 +36,7 @@ class FilterTest {
           80,
           false,
           List.of("a", "b"),
-          Map.of("os", "linux", "my-key", "4"),
+          Map.of("os", "linux", "my-key", "4", "place", "café"),
           null,
           List.of(new Check("passing", List.of()), new Check("critical", List.of("c"))),
           new Weights(3));
@@ -63,6 +63,14 @@ class FilterTest {
         "Name not matches `^one`",
         "Port == 80",
         "Port == \"080\"",
+        "Port == \"0x50\"",
+        "Port == \"0120\"",
+        "Port == \"8_0\"",
+        "Name == \"\\x77\\145\\u0062\\U00000020one\"",
+        "Name not contains \"\\a\\v\\t\"",
+        "Meta.place == \"caf\\xc3\\xa9\"",
+        "not not in Tags",
+        "not in in Tags",
         "Port != -1",
         "Down == F",
         "Down != true",
@@ -111,36 +119,71 @@ class FilterTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      quoteCharacter = '~',
+      quoteCharacter = '%',
       textBlock =
           """
           Nam == x           | Selector "Nam" is not valid: instead of Nam write one of Name, Port, Down,
           Checks.X == 1      | Selector "Checks.X" is not valid: instead of X write one of Status, Tags
-          Name.x == 1        | Selector "Name.x" is not valid: that field has no fields of its own
-          Port matches 8     | "Port" does not support matches: write == or !=
-          Meta == x          | "Meta" does not support == or !=: write in or contains, is empty
+          Name.x == 1        | Selector "Name.x" is not valid: Name has no fields of its own; it is a text
+          name == x          | Selector "name" is not valid: here it is spelled Name
+          WeightsPassing == 1 | Selector "WeightsPassing" is not valid: here it is spelled Weights.Passing
+          meta.os == x       | Selector "meta.os" is not valid: here it is spelled Meta["os"]
+          Tags.0 == a        | Selector "Tags.0" is not valid: it is a list, write "VALUE" in Tags
+          Port matches 8     | "Port" does not support matches: it is a number, write Port == NUMBER
+          Meta == x          | "Meta" does not support == or !=: it is a map, write "KEY" in Meta, or compare Meta["KEY"]
+          Tags == a          | "Tags" does not support == or !=: it is a list, write "VALUE" in Tags
+          Name is empty      | "Name" does not support is empty: it is a text, write Name == "" or Name != ""
           Weights == x       | "Weights" does not support == or !=: compare one of its fields: Passing
           Port == x          | "Port" cannot be "x": write a whole number
           Down == yes        | "Down" cannot be "yes": write true or false
-          "Name" == x        | "Name" is a value, not a field of the elements: swap the two operands
-          Name = x           | expected an operator (==, !=, [not] in, [not] contains, [not] matches, is [not] empty), found "= x"
-          Name is x          | expected empty, found "x"
-          Name not x         | expected in, contains or matches, found "x"
-          Name == x y        | expected "and", "or" or the end, found "y"
-          Name == x or       | expected a name or a value, found the end
-          (Name == x         | expected "and", "or" or a closing parenthesis, found the end
-          Name == 10.0.0.1   | 10.0.0.1 is not a number: put it between quotation marks
-          Name == web-1      | web is followed by "-1": put the whole value between quotation marks
-          Name == "web       | a quotation mark is not closed: "\\"web"
-          Name == "\\w"      | "\\w" has an unknown escape: write \\\\ for a backslash, or put it between
-          Meta[x] == 1       | expected a key between quotation marks and a closing bracket, found "x] == 1"
-          Name matches `[`   | Failed to compile regular expression: error parsing regexp: missing closing ]
+          "Name" == x        | "Name" is a value: write the selector without quotation marks
+          "x" == Name        | "x" is not a field of the elements, but Name is: swap the two operands
+          Tags in a          | a is not a field of the elements, but Tags is: swap the two operands
+          1 == 1             | 1 is a value, but a selector must be in its place: write one of Name, Port
+          "Name == x"        | the whole expression is between quotation marks: remove them
+          'Name == x'        | the whole expression is between quotation marks: remove them
+          Name == 'web'      | 'web' has single quotation marks: write "web"
+          'a b' in Tags      | 'a b' has single quotation marks: write "a b"
+          Meta['os'] == x    | 'os' has single quotation marks: write ["os"]
+          Name == “web”      | “web” has typographic quotation marks: write "web"
+          Name == \\"web\\"  | the quotation mark in \\" is escaped: remove the backslash
+          Name = x           | = is not an operator: write ==
+          Name === x         | there is one = too many: write == or !=
+          Name<>x            | <> is not an operator: write !=
+          Name =~ x          | =~ is not an operator: write matches
+          Port >= 80         | >= is not an operator: compare each value with ==, joined by or
+          Down == t && a     | && is not an operator: write and
+          Down == t AND a    | AND has capital letters: write operators in lower case
+          NOT Down == t      | NOT has capital letters: write operators in lower case
+          !Down == t         | ! is not an operator: write not
+          Name in ["a", "b"] | [ begins a list, but a value is single: join comparisons with or
+          Name is x          | is does not compare with x: write == or !=
+          Meta is nil        | no value is nil: write is empty, or "KEY" not in MAP
+          Name not == x      | not == is not an operator: write !=
+          Name not x         | "x" is unexpected: write in, contains or matches before it
+          Name == x y        | y follows a complete comparison: write and or or before it, or put a value with spaces
+          Name == x or       | the expression ends too early: add a selector or a value
+          Down               | the expression ends too early: add an operator (==, !=,
+          (Name == x         | a parenthesis is not closed: add ) at the end
+          Name == x)         | a closing parenthesis has no opening one: remove it
+          Name == 10.0.0.1   | 10.0.0.1 is neither a name nor a number: write "10.0.0.1"
+          Name == $web       | $web is neither a name nor a number: write "$web"
+          Port == 080        | 080 has a leading zero: remove it
+          Name == web-1      | web-1 is not a plain name: write "web-1"
+          Meta.my-key == 4   | the key in Meta.my-key is not a plain name: write Meta["my-key"]
+          Meta[x] == 1       | the key x has no quotation marks: write ["x"]
+          Tags[0] == a       | [0] selects no element: write "VALUE" in LIST
+          Meta["x" == 1      | "== 1" is unexpected: write a closing bracket before it
+          Name == "web       | the quotation mark of "web is not closed: add " after the value
+          Name == "a\\"b"    | \\" does not escape a quotation mark: put the value between backticks
+          Name == "\\w"      | "\\w" has the unknown escape \\w: write \\\\ for a backslash, or put the value
+          Name matches `[`   | Failed to compile regular expression "[": missing closing ]; pair the bracket
+          Name matches `*a`  | Failed to compile regular expression "*a": missing argument to repetition operator; write .*
+          Name matches `(?=a)` | Failed to compile regular expression "(?=a)": invalid or unsupported Perl syntax; RE2 has no lookaround
           """)
   void anInvalidExpressionIsRefusedWithTheReason(String expression, String why) {
     FilterException refused = assertThrows(FilterException.class, () -> filter(expression));
-    assertTrue(
-        String.valueOf(refused.getMessage()).startsWith(why.replace("\\\"", "\"")),
-        refused.getMessage());
+    assertTrue(String.valueOf(refused.getMessage()).startsWith(why), refused.getMessage());
   }
 
   @Test

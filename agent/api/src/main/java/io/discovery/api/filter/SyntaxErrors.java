@@ -1,0 +1,111 @@
+package io.discovery.api.filter;
+
+import io.discovery.api.json.Json;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Explains why the parser cannot go on. Most causes are the syntax of another language. */
+final class SyntaxErrors {
+  /** Number of characters of the remaining expression that an error repeats. */
+  private static final int MAX_SHOWN = 20;
+
+  /**
+   * A mistake that is recognized by the text at which the parser has stopped.
+   *
+   * @param message {@code $0} stands for the matched text, {@code $1} for its first group
+   */
+  private record Mistake(Pattern pattern, String message) {
+    Mistake(String pattern, String message) {
+      this(Pattern.compile(pattern), message);
+    }
+  }
+
+  private static final Mistake UPPER_CASE =
+      new Mistake(
+          "(?![a-z]+\\b)(?i:and|or|not|in|is|contains|matches|empty)\\b",
+          "$0 has capital letters: write operators in lower case");
+
+  private static final String COMPARISON =
+      "an operator (==, !=, [not] in, [not] contains, [not] matches, is [not] empty)";
+
+  /** What the grammar allows at a position. */
+  enum Expected {
+    OPERAND(
+        "a selector or a value",
+        new Mistake("'([^']*)'?", "$0 has single quotation marks: write \"$1\""),
+        new Mistake("[“”„‘’«]([^“”‘’»]*).?", "$0 has typographic quotation marks: write \"$1\""),
+        new Mistake("\\\\\"", "the quotation mark in $0 is escaped: remove the backslash"),
+        new Mistake("=", "there is one = too many: write == or !="),
+        new Mistake("!", "! is not an operator: write not"),
+        new Mistake("[\\[({]", "$0 begins a list, but a value is single: join comparisons with or"),
+        new Mistake("-?0[0-9]+(?![^\\s)])", "$0 has a leading zero: remove it, or write \"$0\""),
+        new Mistake("[^\\s()]+", "$0 is neither a name nor a number: write \"$0\"")),
+    OPERATOR(
+        COMPARISON,
+        new Mistake("=~|~=?|(?i:like)\\b", "$0 is not an operator: write matches"),
+        new Mistake("!~", "$0 is not an operator: write not matches"),
+        new Mistake("<>|(?i:ne)\\b", "$0 is not an operator: write !="),
+        new Mistake("=|(?i:eq|equals)\\b", "$0 is not an operator: write =="),
+        new Mistake("[<>]=?", "$0 is not an operator: compare each value with ==, joined by or"),
+        UPPER_CASE),
+    NEGATED_OPERATOR(
+        "in, contains or matches",
+        new Mistake("==?", "not $0 is not an operator: write !="),
+        new Mistake("empty\\b", "not empty is not an operator: write is not empty"),
+        UPPER_CASE),
+    EMPTY(
+        "empty",
+        UPPER_CASE,
+        new Mistake("(?i:nil|null)\\b", "no value is $0: write is empty, or \"KEY\" not in MAP"),
+        new Mistake("[^\\s()]+", "is does not compare with $0: write == or !=")),
+    KEY(
+        "a key between quotation marks",
+        new Mistake("[0-9]+", "[$0] selects no element: write \"VALUE\" in LIST, or LIST.FIELD"),
+        new Mistake("'([^']*)'?", "$0 has single quotation marks: write [\"$1\"]"),
+        new Mistake("[^\\s\\]]+", "the key $0 has no quotation marks: write [\"$0\"]")),
+    BRACKET("a closing bracket"),
+    CONJUNCTION(
+        "\"and\" or \"or\"",
+        new Mistake("&&?|,", "$0 is not an operator: write and"),
+        new Mistake("\\|\\|?", "$0 is not an operator: write or"),
+        new Mistake("\\)", "a closing parenthesis has no opening one: remove it"),
+        new Mistake("$", "a parenthesis is not closed: add ) at the end"),
+        UPPER_CASE,
+        new Mistake(
+            "[^\\s()]+",
+            "$0 follows a complete comparison: write and or or before it, or put a value with"
+                + " spaces between quotation marks"));
+
+    private final String words;
+
+    @SuppressWarnings("ImmutableEnumChecker") // The list and its elements are immutable.
+    private final List<Mistake> mistakes;
+
+    Expected(String words, Mistake... mistakes) {
+      this.words = words;
+      this.mistakes = List.of(mistakes);
+    }
+  }
+
+  private SyntaxErrors() {}
+
+  /**
+   * @param rest the expression from the position at which the parser has stopped
+   */
+  static FilterException of(Expected expected, String rest) {
+    for (Mistake mistake : expected.mistakes) {
+      Matcher found = mistake.pattern().matcher(rest);
+      if (found.lookingAt()) {
+        StringBuilder message = new StringBuilder();
+        found.appendReplacement(message, mistake.message());
+        return new FilterException(message.toString());
+      }
+    }
+    return new FilterException(
+        rest.isEmpty()
+            ? "the expression ends too early: add " + expected.words
+            : "\"%s\" is unexpected: write %s before it"
+                .formatted(Json.beginning(rest, MAX_SHOWN), expected.words));
+  }
+}
