@@ -87,7 +87,6 @@ class ErrorsTest {
           GET    | /v1/catalog/service/                    | 400 | Missing service name
           GET    | /v1/catalog/node/                       | 400 | Missing node name
           GET    | /v1/catalog/node-services/              | 400 | Missing node name
-          GET    | /v1/catalog/nodes?node-meta=bad         | 400 | not of the form key:value
           PUT    | /v1/kv/                                 | 400 | Missing key name
           PUT    | /v1/kv/a?cas=abc                        | 400 | Invalid cas: "abc"
           PUT    | /v1/kv/a?cas=-1                         | 400 | Invalid cas: "-1"

@@ -4,6 +4,7 @@ import io.discovery.api.http.BodyProblems;
 import io.discovery.api.http.CatalogRead;
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.ListFilter;
 import io.discovery.api.http.Permission;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
@@ -12,6 +13,7 @@ import io.discovery.api.model.CatalogJson.NodeJson;
 import io.discovery.api.model.CatalogJson.NodeServiceListJson;
 import io.discovery.api.model.CatalogJson.NodeServicesJson;
 import io.discovery.api.model.CatalogJson.ServiceJson;
+import io.discovery.catalog.Instance;
 import io.discovery.catalog.InstanceKey;
 import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Registry;
@@ -19,17 +21,24 @@ import io.discovery.catalog.Service;
 import io.discovery.catalog.ServiceEntry;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/catalog}, read access: the registered nodes and services, whether healthy or not. */
 public record CatalogListEndpoints(String datacenter) implements Endpoints {
+  /** The members of {@link InstanceJson} that describe the node. */
+  private static final Set<String> NODE_FIELDS =
+      Set.of("ID", "Node", "Address", "TaggedAddresses", "NodeMeta");
+
   @Override
   public void addTo(Routes routes) {
     routes
@@ -38,6 +47,7 @@ public record CatalogListEndpoints(String datacenter) implements Endpoints {
         .filtered(NodeJson.class)
         .in(Route.Scope.CLUSTER_OBJECTS)
         .read("services", Permission.SERVICE_READ, this::services, "Names of services, their tags.")
+        .filtered(InstanceJson.class)
         .read("service/", Permission.SERVICE_READ, this::service, "Instances of a service.")
         .filtered(InstanceJson.class)
         .read("node/", Permission.NODE_READ, this::node, "A node, its services by id.")
@@ -57,22 +67,40 @@ public record CatalogListEndpoints(String datacenter) implements Endpoints {
                 .filter(exchange.listFilter()));
   }
 
+  /**
+   * The services that have a matching instance, with the tags of those instances. A filter that
+   * looks at nodes makes the read depend on them: it waits for their changes, and sees only the
+   * nodes that the client may read.
+   */
   private CatalogRead services(HttpExchange exchange) {
     InstanceFilter filter = InstanceFilter.of(exchange.query());
+    Set<String> fields = ListFilter.fields(exchange.query(), InstanceJson.class);
     return new CatalogRead(
-        filter.topics(new Topic.Services()),
+        Collections.disjoint(fields, NODE_FIELDS)
+            ? filter.topics(new Topic.Services())
+            : List.of(new Topic.Services(), new Topic.Nodes()),
         CatalogRead.Part.REGISTRY,
-        snapshot -> tagsByService(snapshot.registry(), filter));
+        snapshot ->
+            tagsByService(
+                snapshot.registry(),
+                each ->
+                    filter.matches(each.node())
+                        && (fields.isEmpty()
+                            || exchange.listFilter().test(InstanceJson.of(datacenter, each)))));
   }
 
-  private static Map<String, Set<String>> tagsByService(Registry registry, InstanceFilter filter) {
-    Map<String, Set<String>> tags = new LinkedHashMap<>();
+  private static Map<String, Set<String>> tagsByService(
+      Registry registry, Predicate<Instance> wanted) {
+    Map<String, Set<String>> tags = new TreeMap<>();
     for (ServiceEntry entry : registry.services().values()) {
       for (InstanceKey key : entry.instances()) {
         NodeEntry on = registry.nodes().get(key.node());
         Versioned<Service> service = on == null ? null : on.services().get(key.serviceId());
-        if (on != null && service != null && filter.matches(on.node())) {
-          tags.computeIfAbsent(entry.name(), _ -> new TreeSet<>()).addAll(service.value().tags());
+        if (on != null
+            && service != null
+            && wanted.test(new Instance(on.node(), service, List.of()))) {
+          tags.computeIfAbsent(service.value().name(), _ -> new TreeSet<>())
+              .addAll(service.value().tags());
         }
       }
     }

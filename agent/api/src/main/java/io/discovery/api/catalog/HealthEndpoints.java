@@ -22,6 +22,7 @@ import io.discovery.catalog.Versioned;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +32,26 @@ public record HealthEndpoints(String datacenter) implements Endpoints {
   /** Matches every status. */
   private static final String ANY = "any";
 
+  /** States that clients ask for, but no check has: maintenance is a critical check. */
+  private static final Set<String> UNUSED_STATES = Set.of("unknown", "maintenance");
+
   /** The routes from which monitors read {@link ExternalDefinition}s. Local users differ there. */
-  public static final Set<String> OF_MONITORS = Set.of("/v1/health/node/", "/v1/health/state/");
+  public static final Set<String> OF_MONITORS =
+      Set.of("/v1/health/node/", "/v1/health/checks/", "/v1/health/state/");
+
+  /** A check and the name of its node. */
+  private record NodeCheck(String node, Versioned<Check> check) {
+    static Stream<NodeCheck> all(NodeEntry on) {
+      return on.checks().values().stream()
+          .map(each -> new NodeCheck(on.node().value().name(), each));
+    }
+
+    static Stream<NodeCheck> ofService(Instance instance) {
+      return instance.checks().stream()
+          .filter(each -> !each.value().serviceId().isEmpty())
+          .map(each -> new NodeCheck(instance.node().value().name(), each));
+    }
+  }
 
   @Override
   public void addTo(Routes routes) {
@@ -53,7 +72,8 @@ public record HealthEndpoints(String datacenter) implements Endpoints {
     String name = exchange.tail("Missing node name");
     return CatalogRead.ofRegistry(
         new Topic.OfNode(name),
-        snapshot -> forMonitor(exchange, snapshot.registry().node(name).stream(), null));
+        snapshot ->
+            forMonitor(exchange, snapshot.registry().node(name).stream().flatMap(NodeCheck::all)));
   }
 
   /** The checks of the instances of a service, without the checks of their nodes. */
@@ -63,21 +83,19 @@ public record HealthEndpoints(String datacenter) implements Endpoints {
     return CatalogRead.ofRegistry(
         new Topic.OfService(name),
         snapshot ->
-            exchange.nearSort().sorted(snapshot.registry().instances(name)).stream()
-                .filter(each -> filter.matches(each.node()))
-                .flatMap(HealthEndpoints::ownChecks)
-                .filter(exchange.listFilter()));
-  }
-
-  private static Stream<CheckJson> ownChecks(Instance instance) {
-    return instance.checks().stream()
-        .filter(each -> !each.value().serviceId().isEmpty())
-        .map(each -> CheckJson.of(instance.node().value().name(), each));
+            forMonitor(
+                exchange,
+                exchange.nearSort().sorted(snapshot.registry().instances(name)).stream()
+                    .filter(each -> filter.matches(each.node()))
+                    .flatMap(NodeCheck::ofService)));
   }
 
   /** All checks with one status, or with any. */
   private CatalogRead state(HttpExchange exchange) {
-    String state = exchange.tail("Missing check state");
+    String state = exchange.tail("Missing check state").toLowerCase(Locale.ROOT);
+    if (UNUSED_STATES.contains(state)) {
+      return CatalogRead.ofRegistry(new Topic.Checks(), _ -> List.of());
+    }
     @Nullable CheckStatus status = CheckStatus.ofWireName(state).orElse(null);
     if (status == null && !state.equals(ANY)) {
       throw HttpProblem.bad(
@@ -90,27 +108,25 @@ public record HealthEndpoints(String datacenter) implements Endpoints {
         snapshot -> {
           Collection<NodeEntry> nodes = exchange.nearSort().nodes(snapshot.registry());
           return forMonitor(
-              exchange, nodes.stream().filter(each -> filter.matches(each.node())), status);
+              exchange,
+              nodes.stream()
+                  .filter(each -> filter.matches(each.node()))
+                  .flatMap(NodeCheck::all)
+                  .filter(each -> status == null || each.check().value().status() == status));
         });
   }
 
-  /**
-   * The checks of the nodes in that status, or in any, with the secrets that the client may see.
-   */
-  private static Object forMonitor(
-      HttpExchange exchange, Stream<NodeEntry> nodes, @Nullable CheckStatus status) {
+  /** The checks, with the secrets that the client may see. */
+  private static Object forMonitor(HttpExchange exchange, Stream<NodeCheck> checks) {
     List<CheckJson> found = new ArrayList<>();
     boolean anySecrets = false;
-    for (NodeEntry entry : nodes.toList()) {
-      String node = entry.node().value().name();
-      for (Versioned<Check> check : entry.checks().values()) {
-        if (status == null || check.value().status() == status) {
-          String definition = check.value().externalDefinition();
-          boolean hasSecrets = !ExternalDefinition.withoutSecrets(definition).equals(definition);
-          anySecrets |= hasSecrets;
-          found.add(CheckJson.of(node, check, hasSecrets && showsSecrets(exchange, node)));
-        }
-      }
+    for (NodeCheck each : checks.toList()) {
+      String definition = each.check().value().externalDefinition();
+      boolean hasSecrets = !ExternalDefinition.withoutSecrets(definition).equals(definition);
+      anySecrets |= hasSecrets;
+      found.add(
+          CheckJson.of(
+              each.node(), each.check(), hasSecrets && showsSecrets(exchange, each.node())));
     }
     found.removeIf(exchange.listFilter().negate());
     return anySecrets ? new CatalogRead.Private(found) : found;

@@ -1,28 +1,25 @@
 package io.discovery.api.catalog;
 
-import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.Query;
 import io.discovery.catalog.Instance;
 import io.discovery.catalog.Node;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
  * Selects nodes by {@code node-meta=key:value}, and instances also by {@code tag}, in any case.
- * Both parameters can be repeated; all must match then.
+ * Both parameters can be repeated; all must match then. Of several values for one key, the last
+ * counts.
  */
-record InstanceFilter(List<String> tags, List<Map.Entry<String, String>> meta) {
+record InstanceFilter(List<String> tags, Map<String, String> meta) {
   static InstanceFilter of(Query query) {
-    List<Map.Entry<String, String>> meta = new ArrayList<>();
+    Map<String, String> meta = new HashMap<>();
     for (String pair : query.all("node-meta")) {
-      int colon = pair.indexOf(':');
-      if (colon < 1) {
-        throw HttpProblem.bad("Invalid node-meta: \"" + pair + "\" is not of the form key:value");
-      }
-      meta.add(Map.entry(pair.substring(0, colon), pair.substring(colon + 1)));
+      String[] parts = pair.split(":", 2);
+      meta.put(parts[0], parts.length == 2 ? parts[1] : "");
     }
     return new InstanceFilter(query.all("tag"), meta);
   }
@@ -33,7 +30,7 @@ record InstanceFilter(List<String> tags, List<Map.Entry<String, String>> meta) {
   }
 
   boolean matches(Versioned<Node> node) {
-    return meta.isEmpty() || node.value().meta().entrySet().containsAll(meta);
+    return meta.isEmpty() || node.value().meta().entrySet().containsAll(meta.entrySet());
   }
 
   boolean matches(Instance instance) {
