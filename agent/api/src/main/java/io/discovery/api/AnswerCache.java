@@ -23,6 +23,9 @@ final class AnswerCache {
    */
   private static final String NEAR = "near=";
 
+  /** Nor are those with this parameter: they grow too old although the catalog is the same. */
+  private static final String MAX_STALE = "max_stale=";
+
   private record Key(String target, Permissions visibility) {}
 
   /** Number of answers by target. */
@@ -53,7 +56,8 @@ final class AnswerCache {
         || answer.size() > HttpLimits.CACHED_ANSWER
         || answer.content().kind() == ResponseContent.Kind.PRIVATE_JSON
         || hidesParameters(target)
-        || target.contains(NEAR)) {
+        || target.contains(NEAR)
+        || target.contains(MAX_STALE)) {
       return;
     }
     EncodedAnswer old =

@@ -195,6 +195,12 @@ final class CatalogReadHandler {
    * @param cached whether the data was on this agent before the client asked for it
    */
   void answer(HttpExchange exchange, CatalogRead read, ReadOptions options, boolean cached) {
+    // An agent that caches the catalog has compared the age when it chose not to forward the read.
+    if (options.isTooStale(catalog) && !cachesCatalog()) {
+      exchange.afterOnLoop(
+          lease.confirm(), () -> answer(exchange, read, options.fromLeader(), cached));
+      return;
+    }
     PublishedState published = published(read);
     requireAnswerable(published, options);
     authorize(exchange, read);

@@ -9,6 +9,7 @@ import io.discovery.api.http.Authentication;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.Query;
+import io.discovery.api.http.ReadOptions;
 import io.discovery.api.http.Request;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
@@ -95,7 +96,10 @@ final class OtherDatacenters {
     Copy copy = mayUseCopy(exchange) ? copy(datacenter) : null;
     Route.Reading reading =
         copy == null || !row.method().equals("GET") ? null : copy.byPattern().get(row.pattern());
-    if (copy != null && reading != null && copy.catalog().canHold(reading.of(exchange).topics())) {
+    if (copy != null
+        && reading != null
+        && !ReadOptions.of(exchange.query()).isTooStale(copy.catalog())
+        && copy.catalog().canHold(reading.of(exchange).topics())) {
       guard.admit(
           row,
           exchange,
@@ -113,7 +117,6 @@ final class OtherDatacenters {
     return (query.has("stale") || query.has("cached"))
         && !query.has("consistent")
         && query.text("near").isEmpty()
-        && query.text("ns").isEmpty()
         && Authentication.clientSecret(exchange).equals(AclToken.ANONYMOUS_SECRET);
   }
 

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 final class RequestForwarding {
   /** Headers that can influence the answer; all others concern only the client and this agent. */
   private static final List<String> HEADERS =
-      List.of("Accept", "Accept-Encoding", "Cache-Control", "Content-Type", "X-Consul-Namespace");
+      List.of("Accept", "Accept-Encoding", "Cache-Control", "Content-Type");
 
   private static final byte[] NOTHING = {};
 
@@ -65,8 +65,11 @@ final class RequestForwarding {
     if (access.settings().acls() && !access.identities().self().withAcls().readsRegistry()) {
       return false;
     }
-    return switch (ReadOptions.of(exchange.query()).consistency()) {
-      case STALE, CACHED -> agent.catalog().canHold(read.reading().of(exchange).topics());
+    ReadOptions options = ReadOptions.of(exchange.query());
+    return switch (options.consistency()) {
+      case STALE, CACHED ->
+          !options.isTooStale(agent.catalog())
+              && agent.catalog().canHold(read.reading().of(exchange).topics());
       case LEADER, CONSISTENT -> false;
     };
   }

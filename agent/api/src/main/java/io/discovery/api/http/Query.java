@@ -42,7 +42,19 @@ public final class Query {
     int equals = pair.indexOf('=');
     String name = equals < 0 ? pair : pair.substring(0, equals);
     String value = equals < 0 ? "" : pair.substring(equals + 1);
-    return new Parameter(PercentEncoding.decodeQuery(name), PercentEncoding.decodeQuery(value));
+    return new Parameter(
+        canonical(PercentEncoding.decodeQuery(name)), PercentEncoding.decodeQuery(value));
+  }
+
+  /** Later versions of Consul have a second name for some parameters. */
+  private static String canonical(String name) {
+    return switch (name) {
+      case "datacenter" -> "dc";
+      case "namespace" -> "ns";
+      case "ap" -> "partition";
+      case "sg" -> "sameness-group";
+      default -> name;
+    };
   }
 
   /** Whether the parameter is present, with or without a value. */

@@ -4,16 +4,19 @@ import io.discovery.backend.CatalogAccess;
 import io.discovery.document.Durations;
 import io.discovery.raft.ReadConsistency;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How a read is answered.
  *
+ * @param maxStale age above which stale data is not accepted; zero: any age
  * @param index the client waits until the index exceeds this one; 0: no wait
  * @param maxWait longest wait for that
  * @param pretty whether the body is indented
  */
-public record ReadOptions(Consistency consistency, long index, Duration maxWait, boolean pretty) {
+public record ReadOptions(
+    Consistency consistency, Duration maxStale, long index, Duration maxWait, boolean pretty) {
 
   /** How current the answer must be. */
   public enum Consistency {
@@ -36,13 +39,31 @@ public record ReadOptions(Consistency consistency, long index, Duration maxWait,
   }
 
   public static ReadOptions of(Query query) {
+    String limit = query.text("max_stale");
+    Duration maxStale = limit.isEmpty() ? Duration.ZERO : durationOf(limit).orElse(Duration.ZERO);
     return new ReadOptions(
-        consistencyOf(query), indexOf(query), waitOf(query.text("wait")), query.has("pretty"));
+        consistencyOf(query, !maxStale.isZero()),
+        maxStale,
+        indexOf(query),
+        waitOf(query.text("wait")),
+        query.has("pretty"));
+  }
+
+  /** Whether the data of this agent is older than {@code max_stale} allows. */
+  public boolean isTooStale(CatalogAccess catalog) {
+    return consistency == Consistency.STALE
+        && !maxStale.isZero()
+        && catalog.lastContactMillis() > maxStale.toMillis();
+  }
+
+  /** The options for a read whose stale data is too old. */
+  public ReadOptions fromLeader() {
+    return new ReadOptions(Consistency.LEADER, Duration.ZERO, index, maxWait, pretty);
   }
 
   /** Runs the step once the published state is as new as the client requires. */
   public void whenCurrent(HttpExchange exchange, CatalogAccess catalog, Runnable then) {
-    switch (consistency) {
+    switch (isTooStale(catalog) ? Consistency.LEADER : consistency) {
       case STALE -> then.run();
       case LEADER, CACHED ->
           exchange.after(catalog.current(ReadConsistency.LEASE), _ -> then.run());
@@ -50,7 +71,7 @@ public record ReadOptions(Consistency consistency, long index, Duration maxWait,
     }
   }
 
-  private static Consistency consistencyOf(Query query) {
+  private static Consistency consistencyOf(Query query, boolean hasMaxStale) {
     boolean stale = query.has("stale");
     boolean consistent = query.has("consistent");
     if (stale && consistent) {
@@ -59,11 +80,11 @@ public record ReadOptions(Consistency consistency, long index, Duration maxWait,
     if (consistent && query.has("cached")) {
       throw HttpProblem.bad("Cannot specify ?cached with ?consistent, conflicting semantics.");
     }
-    if (stale) {
-      return Consistency.STALE;
-    }
     if (consistent) {
       return Consistency.CONSISTENT;
+    }
+    if (stale || hasMaxStale) {
+      return Consistency.STALE;
     }
     return query.has("cached") ? Consistency.CACHED : Consistency.LEADER;
   }
@@ -83,7 +104,7 @@ public record ReadOptions(Consistency consistency, long index, Duration maxWait,
       return HttpLimits.WAIT_DEFAULT;
     }
     Duration wait =
-        Durations.parse(text)
+        durationOf(text)
             .orElseThrow(
                 () ->
                     HttpProblem.bad(
@@ -92,5 +113,19 @@ public record ReadOptions(Consistency consistency, long index, Duration maxWait,
       return HttpLimits.WAIT_DEFAULT;
     }
     return wait.compareTo(HttpLimits.WAIT_MAX) > 0 ? HttpLimits.WAIT_MAX : wait;
+  }
+
+  /**
+   * Reads a duration. As in Consul, a negative one counts as none; clients compute it from a
+   * deadline. Others send the largest duration that they have for "no limit".
+   */
+  private static Optional<Duration> durationOf(String text) {
+    boolean negative = text.startsWith("-");
+    String unsigned = negative || text.startsWith("+") ? text.substring(1) : text;
+    Optional<Duration> duration = Durations.parse(unsigned);
+    if (duration.isEmpty() && unsigned.matches("[0-9]{1,19}(ns|us|ms|s|m|h)")) {
+      duration = Optional.of(Durations.LONGEST);
+    }
+    return negative && duration.isPresent() ? Optional.of(Duration.ZERO) : duration;
   }
 }
