@@ -61,6 +61,11 @@ public final class Durations {
     return Optional.of(Duration.ofNanos(total.longValue()));
   }
 
+  /** Whether the text is a duration of zero, such as {@code 0s}. */
+  public static boolean isZero(String text) {
+    return parse(text).filter(Duration::isZero).isPresent();
+  }
+
   /** Writes as Go does: {@code 1h0m0s}, {@code 1m30s}, {@code 1.5s}, {@code 500ms}, {@code 0s}. */
   public static String format(Duration duration) {
     if (duration.isZero()) {

@@ -37,20 +37,28 @@ public final class Fields {
   private final Problems problems;
   private final List<Fields> children = new ArrayList<>();
 
-  private Fields(Value.Obj object, String path, Problems problems) {
+  private Fields(Value.Obj object, String path, Problems problems, boolean unwraps) {
     this.object = object;
-    this.members = new ObjectMembers(object, path, problems);
+    this.members = new ObjectMembers(object, path, problems, unwraps);
     this.problems = problems;
   }
 
   /** Reads the top level of a document. */
   public static Fields of(Value.Obj object, Problems problems) {
-    return new Fields(object, "", problems);
+    return of(object, "", problems);
+  }
+
+  /**
+   * Reads the top level of a configuration or definition file. As in Consul, a list with one entry
+   * may stand for a single value or object there: converters from HCL write blocks so.
+   */
+  public static Fields ofFile(Value.Obj object, Problems problems) {
+    return new Fields(object, "", problems, /* unwraps= */ true);
   }
 
   /** Reads an object at {@code path} of its document. */
   public static Fields of(Value.Obj object, String path, Problems problems) {
-    return new Fields(object, path, problems);
+    return new Fields(object, path, problems, /* unwraps= */ false);
   }
 
   /** Where the object begins. */
@@ -72,7 +80,7 @@ public final class Fields {
     return problems;
   }
 
-  /** Accepts {@code others} as aliases of {@code key}; an object with both is refused. */
+  /** Accepts {@code others} as aliases of {@code key}; they must not contradict it. */
   public Fields alias(String key, String... others) {
     members.alias(key, others);
     return this;
@@ -144,7 +152,7 @@ public final class Fields {
       return fallback;
     }
     String range = "write a whole number from " + least + " to " + most;
-    String digits = digits(value);
+    String digits = Numbers.digits(value);
     if (digits == null) {
       mistyped(key, value, "a whole number", range);
       return fallback;
@@ -177,7 +185,7 @@ public final class Fields {
     if (value == null) {
       return Optional.empty();
     }
-    String text = digits(value);
+    String text = Numbers.digits(value);
     if (text == null) {
       mistyped(key, value, "a duration", DURATION_REMEDY);
       return Optional.empty();
@@ -208,7 +216,7 @@ public final class Fields {
   public List<String> textList(String key) {
     List<String> texts = new ArrayList<>();
     List<Value> items = items(key);
-    var _ = members.plain(key);
+    members.markPlain(key);
     for (int i = 0; i < items.size(); i++) {
       if (items.get(i) instanceof Value.Text text) {
         texts.add(text.text());
@@ -223,7 +231,7 @@ public final class Fields {
   public List<Integer> integers(String key, int least, int most) {
     List<Integer> numbers = new ArrayList<>();
     for (Value item : items(key)) {
-      String digits = digits(item);
+      String digits = Numbers.digits(item);
       Long number = digits == null ? null : Numbers.whole(digits);
       if (number == null || number < least || number > most) {
         String range = least + " to " + most;
@@ -243,11 +251,11 @@ public final class Fields {
     if (map == null) {
       return texts;
     }
-    var _ = members.plain(key);
+    members.markPlain(key);
     map.members()
         .forEach(
             (name, member) -> {
-              switch (member.value()) {
+              switch (members.single(member.value())) {
                 case Value.Text text -> texts.put(name, text.text());
                 case Value.Null none -> {}
                 case Value other ->
@@ -312,7 +320,7 @@ public final class Fields {
         .forEach(
             (name, member) -> {
               String place = "." + DisplayText.printable(name);
-              if (member.value() instanceof Value.Obj child) {
+              if (members.single(member.value()) instanceof Value.Obj child) {
                 found.put(name, child(child, key, place));
               } else if (!(member.value() instanceof Value.Null)) {
                 members.mistyped(
@@ -323,7 +331,7 @@ public final class Fields {
   }
 
   private Fields child(Value.Obj child, String key, String place) {
-    Fields fields = new Fields(child, pathOf(key + place), problems);
+    Fields fields = new Fields(child, pathOf(key + place), problems, members.unwraps());
     if (members.isSecret(key)) {
       child.members().keySet().forEach(fields::secret);
     }
@@ -354,7 +362,7 @@ public final class Fields {
   private List<Value> items(String key) {
     return switch (raw(key)) {
       case null -> List.of();
-      case Value.Arr list when list.items().size() <= MAX_ENTRIES -> list.items();
+      case Value.Arr list when list.items().size() <= MAX_ENTRIES -> members.singles(list);
       case Value.Arr list -> {
         refuse(key, "has " + list.items().size() + " entries", "write at most " + MAX_ENTRIES);
         yield List.of();
@@ -367,7 +375,7 @@ public final class Fields {
   }
 
   private Value.@Nullable Obj objectAt(String key) {
-    return switch (raw(key)) {
+    return switch (members.single(key)) {
       case null -> null;
       case Value.Obj child when child.members().size() <= MAX_ENTRIES -> child;
       case Value.Obj child -> {
@@ -378,17 +386,6 @@ public final class Fields {
         mistyped(key, other, "an object", "write { } with its keys");
         yield null;
       }
-    };
-  }
-
-  private static @Nullable String digits(Value value) {
-    return switch (value) {
-      case Value.Text text -> text.text();
-      case Value.Num number -> number.plain();
-      case Value.Obj object -> null;
-      case Value.Arr list -> null;
-      case Value.Bool bool -> null;
-      case Value.Null none -> null;
     };
   }
 }

@@ -24,9 +24,11 @@ final class HclBlocks {
           "segments",
           "services",
           "services.checks",
+          "services.ports",
           "services.proxy.expose.paths",
           "services.proxy.upstreams",
-          "watches");
+          "watches",
+          "zonetransfer.secondaries");
 
   /** Blocks that may be repeated although JSON has one object there, with the key of their list. */
   private static final Map<String, String> PLURALS =

@@ -19,6 +19,15 @@ final class Numbers {
 
   private Numbers() {}
 
+  /** The text of a string or a number; null for any other value. */
+  static @Nullable String digits(Value value) {
+    return switch (value) {
+      case Value.Text text -> text.text();
+      case Value.Num number -> number.plain();
+      case Value.Obj _, Value.Arr _, Value.Bool _, Value.Null _ -> null;
+    };
+  }
+
   /**
    * The number without exponent and trailing zeros of the fraction. A text that is not a number is
    * returned unchanged.

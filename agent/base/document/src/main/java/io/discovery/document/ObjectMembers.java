@@ -3,6 +3,7 @@ package io.discovery.document;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ final class ObjectMembers {
   private final Value.Obj object;
   private final String path;
   private final Problems problems;
+  private final boolean unwraps;
   private final SequencedMap<String, Entry> entries = new LinkedHashMap<>();
   private final SequencedMap<String, String> known = new LinkedHashMap<>();
   private final Set<String> plain = new HashSet<>();
@@ -28,29 +30,48 @@ final class ObjectMembers {
     boolean absent() {
       return member.value() instanceof Value.Null;
     }
-  }
 
-  ObjectMembers(Value.Obj object, String path, Problems problems) {
-    this.object = object;
-    this.path = path;
-    this.problems = problems;
-    object.members().forEach(this::enter);
-  }
-
-  private void enter(String name, Value.Member member) {
-    Entry first = entries.putIfAbsent(Keys.fold(name), new Entry(name, member));
-    if (first != null) {
-      refuseSecond(name, member, "the same key as ", first);
+    /** Clients send every spelling that they know, with an empty value for the unused ones. */
+    boolean empty() {
+      return absent()
+          || (member.value() instanceof Value.Text text && text.text().isEmpty())
+          || (member.value() instanceof Value.Arr list && list.items().isEmpty());
     }
   }
 
-  private void refuseSecond(String name, Value.Member member, String what, Entry first) {
-    problems.add(
-        member.keyAt(),
-        pathOf(DisplayText.printable(name)),
-        "",
-        what + DisplayText.printable(first.name()) + " in line " + first.line(),
-        "keep one of the two");
+  /**
+   * @param unwraps whether a list with one entry may stand for a single value
+   */
+  ObjectMembers(Value.Obj object, String path, Problems problems, boolean unwraps) {
+    this.object = object;
+    this.path = path;
+    this.problems = problems;
+    this.unwraps = unwraps;
+    object
+        .members()
+        .forEach(
+            (name, member) -> enter(Keys.fold(name), new Entry(name, member), "the same key as "));
+  }
+
+  /** Refuses a second entry for the key if the two contradict each other. */
+  private void enter(String folded, Entry given, String conflict) {
+    Entry first = entries.get(folded);
+    if (first == null || first.absent() || (first.empty() && !given.empty())) {
+      entries.put(folded, given);
+    } else if (!given.empty()
+        && !ValueJson.canonical(given.member().value())
+            .equals(ValueJson.canonical(first.member().value()))) {
+      problems.add(
+          given.member().keyAt(),
+          pathOf(DisplayText.printable(given.name())),
+          "",
+          conflict + DisplayText.printable(first.name()) + " in line " + first.line(),
+          "keep one of the two");
+    }
+  }
+
+  boolean unwraps() {
+    return unwraps;
   }
 
   String path() {
@@ -70,14 +91,8 @@ final class ObjectMembers {
       String otherFolded = Keys.fold(other);
       known.put(otherFolded, other);
       Entry given = entries.get(otherFolded);
-      if (given == null || given.absent()) {
-        continue;
-      }
-      Entry first = entries.get(folded);
-      if (first == null || first.absent()) {
-        entries.put(folded, given);
-      } else {
-        refuseSecond(given.name(), given.member(), "means the same as ", first);
+      if (given != null) {
+        enter(folded, given, "means the same as ");
       }
     }
   }
@@ -95,13 +110,37 @@ final class ObjectMembers {
     return entry == null || entry.absent() ? null : entry.member().value();
   }
 
-  /** Like {@link #get}; problems may then quote the value, unless the key is secret. */
-  @Nullable Value plain(String key) {
-    Value value = get(key);
-    if (value != null) {
-      plain.add(Keys.fold(key));
+  /** Like {@link #get}, for a key that takes no list. From now on it has the unwrapped value. */
+  @Nullable Value single(String key) {
+    String folded = Keys.fold(key);
+    Entry entry = entries.get(folded);
+    if (unwraps && entry != null && entry.member().value() instanceof Value.Arr list) {
+      Value.Member unwrapped = new Value.Member(entry.member().keyAt(), single(list));
+      entries.put(folded, new Entry(entry.name(), unwrapped));
     }
-    return value;
+    return get(key);
+  }
+
+  /** The value for a place that takes no list. */
+  Value single(Value value) {
+    return unwraps && value instanceof Value.Arr list && list.items().size() == 1
+        ? single(list.items().getFirst())
+        : value;
+  }
+
+  /** The entries of a list that takes no further lists. */
+  List<Value> singles(Value.Arr list) {
+    return unwraps ? list.items().stream().map(this::single).toList() : list.items();
+  }
+
+  /** Like {@link #single(String)}; problems may then quote the value, unless the key is secret. */
+  @Nullable Value plain(String key) {
+    markPlain(key);
+    return single(key);
+  }
+
+  void markPlain(String key) {
+    plain.add(Keys.fold(key));
   }
 
   void markSecret(String key) {

@@ -24,6 +24,16 @@ public sealed interface Value {
     };
   }
 
+  /** Whether it is Go's zero value of its type: like {@link #isBlank}, but also 0. */
+  default boolean isZero() {
+    return switch (this) {
+      case Num number -> number.plain().equals("0");
+      case Arr list -> list.items().stream().allMatch(Value::isZero);
+      case Obj object -> object.members().values().stream().allMatch(each -> each.value().isZero());
+      case Null _, Bool _, Text _ -> isBlank();
+    };
+  }
+
   /** An object: its members by key. */
   record Obj(Position at, SequencedMap<String, Member> members) implements Value {
     /** Whether it has the key, in any spelling. */
