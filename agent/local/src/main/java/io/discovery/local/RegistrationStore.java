@@ -191,7 +191,7 @@ public final class RegistrationStore {
     } catch (DocumentException e) {
       throw new IOException(e.problem().toString(), e);
     }
-    switch (DefinitionParser.file(source, line.text(), List.of(), trust)) {
+    switch (DefinitionParser.stored(source, line.text(), trust)) {
       case ParseResult.Accepted<Declared> accepted -> {
         Declaration declaration = accepted.value().declaration();
         into.services().addAll(declaration.services());

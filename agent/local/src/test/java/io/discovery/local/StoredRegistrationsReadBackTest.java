@@ -15,6 +15,7 @@ import io.discovery.localstate.Output;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.localstate.definition.Declaration;
+import io.discovery.localstate.definition.DefinitionPermissions;
 import io.discovery.localstate.definition.ResultHandling;
 import io.discovery.localstate.definition.ServiceDefinition;
 import io.discovery.localstate.intervention.Intervention;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The parser of definitions reads stored registrations back without a difference. */
 class StoredRegistrationsReadBackTest {
   private static Declaration read(byte[] bytes) {
-    return switch (DefinitionParser.file("stored.json", bytes, List.of())) {
+    return switch (DefinitionParser.stored("stored.json", bytes, DefinitionPermissions.FULL)) {
       case ParseResult.Accepted<?>(
               io.discovery.localstate.definition.Declared declared,
               var notices) -> {

@@ -162,7 +162,7 @@ class BrokenFilesTest {
             "misspelt top level",
             "{\"servcie\": {\"name\": \"broken\"}}",
             "1:2: servcie: unknown key; did you mean service?"),
-        text("service is a list", "{\"service\": [1]}", "1:13: service: is a list, not an object"),
+        text("service is a list", "{\"service\": []}", "1:13: service: is a list, not an object"),
         text(
             "services is an object", "{\"services\": {}}", "1:14: services: is an object, not a l"),
         text("no name", "{\"service\": {\"port\": 1}}", "1:13: service.name: a service needs a n"),

@@ -4,11 +4,16 @@ import io.discovery.document.Fields;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.localstate.definition.DefinitionPermissions;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Determines the kind of a check from its keys and reads it. A check has exactly one kind. */
 final class CheckKindReader {
+
+  /** Consul takes a check with several of these kinds, and runs the first of them. */
+  private static final List<CheckKindSchema> PRECEDENCE =
+      List.of(HttpKeys.KIND, TcpKeys.KIND, GrpcKeys.KIND, DockerKeys.KIND, ScriptKeys.KIND);
 
   private CheckKindReader() {}
 
@@ -30,11 +35,16 @@ final class CheckKindReader {
     }
     if (asked.isEmpty()) {
       known(fields);
-      fields.refuse(
-          "",
-          "the check has no key that selects its kind",
-          "write one of " + CheckKindTable.selectorKeyNames());
+      if (!TtlKeys.refuseZero(fields)) {
+        fields.refuse(
+            "",
+            "the check has no key that selects its kind",
+            "write one of " + CheckKindTable.selectorKeyNames());
+      }
       return null;
+    }
+    if (asked.size() > 1 && PRECEDENCE.containsAll(asked)) {
+      keepFirst(asked, fields);
     }
     CheckKindSchema row = asked.getLast();
     if (asked.size() > 1) {
@@ -51,6 +61,16 @@ final class CheckKindReader {
     }
     known(fields);
     return new Read(row, kind);
+  }
+
+  private static void keepFirst(List<CheckKindSchema> asked, Fields fields) {
+    asked.sort(Comparator.comparingInt(PRECEDENCE::indexOf));
+    while (asked.size() > 1) {
+      fields.notice(
+          givenBy(asked.removeLast(), fields),
+          "is not checked, because the check also has " + givenBy(asked.getFirst(), fields),
+          "write a separate check for each kind");
+    }
   }
 
   private static String givenBy(CheckKindSchema kind, Fields fields) {

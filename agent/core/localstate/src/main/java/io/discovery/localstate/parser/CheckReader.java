@@ -49,16 +49,17 @@ final class CheckReader {
   static CheckDefinition readEmbedded(
       Fields fields, Service service, int ordinal, DeclaredIds ids, DefinitionPermissions trust) {
     fields.alias(CheckKeys.ID.name(), CheckKeys.ID.others().toArray(String[]::new));
-    String name = fields.text("name", "Service '" + service.name() + "' check");
+    String given = fields.text("name", "");
+    String name = given.isEmpty() ? "Service '" + service.name() + "' check" : given;
     String id = fields.text("id", "");
     if (id.isEmpty()) {
       id = "service:" + service.id() + (ordinal == 0 ? "" : ":" + ordinal);
     }
     String serviceId = fields.text("service_id", service.id());
     if (!serviceId.isEmpty() && !serviceId.equals(service.id())) {
-      fields.refuse(
+      fields.notice(
           "service_id",
-          "names a different service than the one that contains the check",
+          "has no effect: the check applies to the service that contains it",
           "remove it, or move the check to the top level");
     }
     return read(fields, ids, trust, id, name, service.id());
@@ -72,7 +73,10 @@ final class CheckReader {
       String name,
       String serviceId) {
     NameRules.validate(fields, "id", fields.text("id", ""));
-    NameRules.validate(fields, "name", name);
+    if (fields.raw("name") instanceof Value.Text) {
+      // Only an id is part of URLs and commands, where whitespace at its ends would get lost.
+      NameRules.validate(fields, "name", name.equals(id) ? name : name.strip());
+    }
     NameRules.refuseReserved(fields, fields.has("id") ? "id" : "name", id);
     ids.claim(DeclaredId.check(id), fields);
     noticeWithoutEffect(fields, CheckKeys.TOKEN.name(), "tokens have no effect in this version");
@@ -120,20 +124,22 @@ final class CheckReader {
 
   private static Duration interval(Fields fields, CheckKindSchema kind) {
     DefinitionKey key = CheckKeys.INTERVAL;
-    Optional<Duration> given = fields.duration(key.name());
-    Duration interval = given.orElse(Duration.ZERO);
+    Duration interval = key.time(fields);
     if (!kind.runs()) {
-      if (!interval.isZero()) {
-        String remedy = "remove interval, or " + kind.selectorKeys().getFirst().name();
-        String article = kind.name().startsWith("a") ? "an " : "a ";
-        key.refuse(fields, article + kind.name() + " check does not run at intervals", remedy);
+      if (interval.isZero()) {
+        return interval;
+      }
+      if (kind.equals(AliasKeys.KIND)) {
+        fields.notice(key.name(), "has no effect on an alias check", "no change is needed");
+      } else {
+        key.refuse(fields, "a ttl check does not run at intervals", "remove interval, or ttl");
       }
       return Duration.ZERO;
     }
     if (!fields.has(key.name())) {
       key.refuse(
           fields, "a " + kind.name() + " check needs an interval", "write \"interval\": \"10s\"");
-    } else if (given.isPresent() && interval.isZero()) {
+    } else if (!key.given(fields)) {
       key.refuse(fields, "must be greater than zero", "write \"interval\": \"10s\"");
     } else if (!interval.isZero() && interval.compareTo(MIN_INTERVAL) < 0) {
       fields.notice(key.name(), "is less than the minimum and is raised to 1s", "write 1s or more");
@@ -165,20 +171,8 @@ final class CheckReader {
   /** Adds a notice if the key is set to something other than its empty value. */
   static void noticeWithoutEffect(Fields fields, String key, String reason) {
     Value value = fields.raw(key);
-    if (value != null && !isEmptyOrZero(value)) {
+    if (value != null && !value.isZero()) {
       fields.notice(key, reason, "no change is needed");
     }
-  }
-
-  static boolean isEmptyOrZero(Value value) {
-    return switch (value) {
-      case Value.Num number -> number.plain().equals("0");
-      case Value.Text text ->
-          text.text().isEmpty() || text.text().equals("0") || text.text().equals("0s");
-      case Value.Bool bool -> !bool.value();
-      case Value.Arr list -> list.items().isEmpty();
-      case Value.Obj object -> object.members().isEmpty();
-      case Value.Null _ -> true;
-    };
   }
 }

@@ -1,11 +1,13 @@
 package io.discovery.localstate.parser;
 
+import io.discovery.document.Durations;
 import io.discovery.document.Fields;
 import io.discovery.document.SecretFields;
 import io.discovery.document.Value;
 import io.discovery.document.secret.Secret;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One key of a definition. The parser reads values through it, so the schema and the manual always
@@ -70,16 +72,23 @@ record DefinitionKey(
   }
 
   /**
-   * Whether the key has a value that is not empty. Clients send empty values for keys that they do
-   * not use.
+   * Whether the key has another value than the zero value of its type, which clients send for the
+   * keys that they do not use.
    */
   boolean given(Fields fields) {
-    return switch (fields.raw(name)) {
+    return given(fields.raw(name));
+  }
+
+  private boolean given(@Nullable Value value) {
+    return switch (value) {
       case null -> false;
-      case Value.Text text -> !text.text().isEmpty();
+      case Value.Obj object -> form instanceof ValueForm.Part || !object.members().isEmpty();
+      case Value.Arr list when list.items().size() == 1 && !(form instanceof ValueForm.Texts) ->
+          given(list.items().getFirst());
       case Value.Arr list -> !list.items().isEmpty();
-      case Value.Bool bool -> bool.value();
-      case Value other -> true;
+      case Value.Text text when form instanceof ValueForm.Time && !text.text().isEmpty() ->
+          !Durations.isZero(text.text());
+      case Value other -> !other.isZero();
     };
   }
 
@@ -113,9 +122,10 @@ record DefinitionKey(
     return fields.bool(name, false);
   }
 
-  /** The duration, or zero if it is absent. */
+  /** The duration, or zero if it is absent, empty or refused. */
   Duration time(Fields fields) {
-    return fields.duration(name, Duration.ZERO);
+    boolean empty = fields.raw(name) instanceof Value.Text text && text.text().isEmpty();
+    return empty ? Duration.ZERO : fields.duration(name, Duration.ZERO);
   }
 
   /** The number, or the fallback. */

@@ -11,6 +11,7 @@ import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.Declared;
 import io.discovery.localstate.definition.DefinitionPermissions;
 import io.discovery.localstate.definition.ServiceDefinition;
+import io.discovery.localstate.parser.ServiceReader.Origin;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -61,12 +62,32 @@ public final class DefinitionParser {
     if (SourceKind.classify(top, configKeys) == SourceKind.CONFIG) {
       return new ParseResult.Accepted<>(Declared.NOTHING, List.of());
     }
+    return declared(source, top, configKeys, trust, Origin.FILE);
+  }
+
+  /** Reads a registration over the API that the agent has stored in the format of files. */
+  public static ParseResult<Declared> stored(
+      String source, byte[] bytes, DefinitionPermissions trust) {
+    try {
+      Value.Obj top = JsonDocument.readObject(source, bytes);
+      return declared(source, top, List.of(), trust, Origin.STORE);
+    } catch (DocumentException e) {
+      return new ParseResult.Refused<>(List.of(e.problem()));
+    }
+  }
+
+  private static ParseResult<Declared> declared(
+      String source,
+      Value.Obj top,
+      Collection<String> configKeys,
+      DefinitionPermissions trust,
+      Origin origin) {
     Problems problems = new Problems(source);
-    Fields fields = Fields.of(top, problems);
+    Fields fields = Fields.ofFile(top, problems);
     DeclaredIds ids = new DeclaredIds(problems);
     List<ServiceDefinition> services = new ArrayList<>();
     for (Fields service : singularAndPlural(fields, "service", "services")) {
-      services.add(ServiceReader.read(service, ids, trust, false));
+      services.add(ServiceReader.read(service, ids, trust, origin));
     }
     List<CheckDefinition> checks = new ArrayList<>();
     for (Fields check : singularAndPlural(fields, "check", "checks")) {
@@ -89,7 +110,8 @@ public final class DefinitionParser {
   public static ParseResult<ServiceDefinition> service(
       String source, byte[] body, boolean scriptChecks) {
     DefinitionPermissions trust = DefinitionPermissions.overApi(scriptChecks);
-    return request(source, body, (fields, ids) -> ServiceReader.read(fields, ids, trust, true));
+    return request(
+        source, body, (fields, ids) -> ServiceReader.read(fields, ids, trust, Origin.REQUEST));
   }
 
   /**
@@ -107,7 +129,8 @@ public final class DefinitionParser {
       String source, byte[] body, BiFunction<Fields, DeclaredIds, T> reader) {
     try {
       Problems problems = new Problems(source);
-      Fields fields = Fields.of(JsonDocument.readObject(source, body), problems);
+      Value.Obj top = RequestValues.translate(JsonDocument.readObject(source, body));
+      Fields fields = Fields.of(top, problems);
       T value = reader.apply(fields, new DeclaredIds(problems));
       fields.finishLeniently();
       return problems.none()

@@ -99,11 +99,21 @@ public final class DefinitionSchema {
     Node definitions =
         node("service", keys(ServiceKeys.ALL).with(anyOf(List.of(ServiceKeys.NAME))))
             .with("alone", reference("check").with(anyOf(List.of(CheckKeys.NAME, CheckKeys.ID))))
-            .with("check", check());
+            .with("check", check())
+            .with("zero", zero());
     return node("$schema", "https://json-schema.org/draft/2020-12/schema")
         .with("title", "Definitions of services and checks")
         .with(closedObject(properties))
         .with("$defs", definitions);
+  }
+
+  private static Node zero() {
+    return node(
+        "anyOf",
+        List.of(
+            node("type", "null"),
+            node("enum", List.of(false, 0, "", List.of())),
+            byName(reference("zero"))));
   }
 
   private static Node closedObject(Node properties) {
@@ -218,7 +228,7 @@ public final class DefinitionSchema {
       case ValueForm.Part part -> keys(part.keys());
       case ValueForm.Parts parts -> node("type", "array").with("items", keys(parts.keys()));
       case ValueForm.Named named -> byName(keys(named.keys()));
-      case ValueForm.EmptyObject _ -> node("type", "object").with("maxProperties", 0);
+      case ValueForm.EmptyObject _ -> byName(reference("zero"));
     };
   }
 

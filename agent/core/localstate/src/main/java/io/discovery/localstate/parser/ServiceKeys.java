@@ -141,11 +141,18 @@ final class ServiceKeys {
                       DefinitionKey.text("zone").doc("No effect."))))
           .doc("No effect: answers do not prefer a region or zone.");
 
+  static final String TYPICAL = "typical";
+
+  static final DefinitionKey KIND =
+      DefinitionKey.oneOf("kind", TYPICAL)
+          .doc("Only `typical`: the proxies and gateways of a service mesh are not supported.");
+
   /** Keys of Consul's service mesh, which clients send with empty values. */
   static final List<DefinitionKey> MESH =
       Stream.of("connect", "proxy", "ai")
           .map(name -> DefinitionKey.of(name, new ValueForm.EmptyObject()))
-          .map(key -> key.doc("Not supported; only `{}` is accepted."))
+          .map(
+              key -> key.doc("Not supported; only empty values, 0 and `false` are accepted in it."))
           .toList();
 
   static final List<DefinitionKey> ALL =
@@ -166,7 +173,7 @@ final class ServiceKeys {
           CHECK,
           CHECKS,
           TOKEN,
-          DefinitionKey.oneOf("kind").doc("Not supported; only an empty value is accepted."),
+          KIND,
           CheckKeys.NAMESPACE,
           CheckKeys.PARTITION,
           SOCKET_PATH,

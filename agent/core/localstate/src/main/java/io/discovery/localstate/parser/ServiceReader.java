@@ -11,7 +11,9 @@ import io.discovery.catalog.InstanceSelection;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.ServiceAddress;
 import io.discovery.catalog.Weights;
+import io.discovery.document.Durations;
 import io.discovery.document.Fields;
+import io.discovery.document.Problems;
 import io.discovery.document.Value;
 import io.discovery.localstate.definition.AnnouncePolicy;
 import io.discovery.localstate.definition.CheckDefinition;
@@ -19,9 +21,9 @@ import io.discovery.localstate.definition.DeclaredId;
 import io.discovery.localstate.definition.DefinitionPermissions;
 import io.discovery.localstate.definition.ServiceDefinition;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -32,13 +34,17 @@ final class ServiceReader {
 
   private ServiceReader() {}
 
-  /**
-   * Reads a service.
-   *
-   * @param overApi whether an API client declares the service, not a file
-   */
+  /** Where a definition comes from. */
+  enum Origin {
+    FILE,
+    REQUEST,
+    /** A request that the agent has stored in the format of files. */
+    STORE
+  }
+
   static ServiceDefinition read(
-      Fields fields, DeclaredIds ids, DefinitionPermissions trust, boolean overApi) {
+      Fields fields, DeclaredIds ids, DefinitionPermissions trust, Origin origin) {
+    boolean overApi = origin == Origin.REQUEST;
     refuseMesh(fields);
     String name = fields.text(NAME.name(), "");
     if (name.isEmpty()
@@ -53,7 +59,7 @@ final class ServiceReader {
     ids.claim(DeclaredId.service(id), fields);
     CheckReader.noticeWithoutEffect(
         fields, ServiceKeys.TOKEN.name(), "tokens have no effect in this version");
-    List<String> tags = tags(fields);
+    List<String> tags = tags(fields, origin);
     String address = address(fields);
     int port = port(fields, overApi);
     Service service =
@@ -90,16 +96,14 @@ final class ServiceReader {
 
   private static void refuseMesh(Fields fields) {
     for (DefinitionKey mesh : ServiceKeys.MESH) {
-      String key = mesh.name();
-      if (fields.raw(key) instanceof Value.Obj object && object.members().isEmpty()) {
-        continue;
-      }
-      if (fields.has(key)) {
-        fields.refuse(key, "service mesh is not supported", "remove it");
+      Value value = fields.raw(mesh.name());
+      if (value != null && (!value.isZero() || hasSidecar(value))) {
+        mesh.refuse(fields, "service mesh is not supported", "remove it");
       }
     }
-    if (!fields.text("kind", "").isEmpty()) {
-      fields.refuse("kind", "service mesh is not supported", "remove it");
+    String kind = ServiceKeys.KIND.text(fields);
+    if (!kind.isEmpty() && !kind.equals(ServiceKeys.TYPICAL)) {
+      ServiceKeys.KIND.refuse(fields, "service mesh is not supported", "remove it");
     }
     CheckReader.refuseTenancy(fields);
     CheckReader.noticeWithoutEffect(
@@ -110,6 +114,15 @@ final class ServiceReader {
         fields,
         ServiceKeys.LOCALITY.name(),
         "has no effect: answers do not prefer a region or zone");
+  }
+
+  /** Even an empty {@code sidecar_service} asks for a proxy. */
+  private static boolean hasSidecar(Value connect) {
+    return switch (connect) {
+      case Value.Arr list -> list.items().stream().anyMatch(ServiceReader::hasSidecar);
+      case Value.Obj object -> Fields.of(object, new Problems("")).has("sidecar_service");
+      default -> false;
+    };
   }
 
   /** The value of {@code port}, or the default one of {@code ports}. */
@@ -144,13 +157,14 @@ final class ServiceReader {
     return defaults.isEmpty() ? single : defaults.getFirst();
   }
 
-  private static List<String> tags(Fields fields) {
-    Set<String> tags = new LinkedHashSet<>();
+  /** Nomad registers a service again and again unless it gets the same tags back. */
+  private static List<String> tags(Fields fields, Origin origin) {
+    Collection<String> tags = origin == Origin.FILE ? new LinkedHashSet<>() : new ArrayList<>();
     for (String tag : fields.textList(TAGS.name())) {
       if (tag.length() > ServiceKeys.MAX_TAG) {
         TAGS.refuse(
             fields, "has a tag longer than " + ServiceKeys.MAX_TAG + " characters", "shorten it");
-      } else if (tag.isBlank()) {
+      } else if (origin == Origin.FILE && tag.isBlank()) {
         fields.notice(TAGS.name(), "contains an empty tag, which is ignored", "remove it");
       } else {
         tags.add(tag);
@@ -185,10 +199,15 @@ final class ServiceReader {
     }
     for (int i = 0; i < address.length(); i++) {
       char c = address.charAt(i);
-      if (Character.isISOControl(c) || Character.isWhitespace(c) || c == '/') {
+      if (Character.isISOControl(c) || Character.isWhitespace(c)) {
         ADDRESS.refuse(fields, "is not an address", "write only an IP address or a host name");
         return;
       }
+    }
+    // Some clients of the HTTP API keep a URL or the path of a socket there.
+    if (address.contains("/")) {
+      fields.notice(
+          ADDRESS.name(), "cannot be answered in DNS", "write only an IP address or a host name");
     }
   }
 
@@ -205,10 +224,10 @@ final class ServiceReader {
         .childrenByName(ServiceKeys.TAGGED_ADDRESSES.name())
         .forEach(
             (role, one) -> {
-              String address = address(one);
-              addresses.put(role, new ServiceAddress(address, ServiceKeys.PORT.whole(one, 0)));
-              if (address.isEmpty()) {
-                one.refuse(ADDRESS.name(), "a tagged address needs an address", "add an address");
+              ServiceAddress given =
+                  new ServiceAddress(address(one), ServiceKeys.PORT.whole(one, 0));
+              if (!given.address().isEmpty() || !addresses.containsKey(role)) {
+                addresses.put(role, given);
               }
             });
     return addresses;
@@ -325,9 +344,12 @@ final class ServiceReader {
    */
   private static boolean isEmptyCheck(Fields fields, Fields check) {
     return fields.raw(ServiceKeys.CHECK.name()) instanceof Value.Obj given
-        && given.members().values().stream()
-            .allMatch(member -> CheckReader.isEmptyOrZero(member.value()))
+        && given.members().values().stream().allMatch(member -> isZero(member.value()))
         && Stream.of("ttl", "interval", "timeout")
             .noneMatch(time -> check.raw(time) instanceof Value.Text text && text.text().isEmpty());
+  }
+
+  private static boolean isZero(Value value) {
+    return value.isZero() || (value instanceof Value.Text text && Durations.isZero(text.text()));
   }
 }

@@ -5,7 +5,6 @@ import io.discovery.localstate.definition.CheckKind;
 import io.discovery.localstate.definition.DefinitionPermissions;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** The key of a check whose status a client reports. */
 final class TtlKeys {
@@ -18,11 +17,17 @@ final class TtlKeys {
 
   private TtlKeys() {}
 
-  private static CheckKind read(Fields fields, DefinitionPermissions trust) {
-    Optional<Duration> ttl = fields.duration(TTL.name());
-    if (ttl.isPresent() && ttl.get().isZero()) {
+  /** Refuses a check that has no kind because its TTL is zero; returns whether it did. */
+  static boolean refuseZero(Fields fields) {
+    boolean zero = fields.has(TTL.name()) && !CheckKeys.INTERVAL.given(fields);
+    if (zero) {
+      Duration _ = TTL.time(fields);
       TTL.refuse(fields, "must be greater than zero", "write \"ttl\": \"30s\"");
     }
-    return new CheckKind.Ttl(ttl.orElse(Duration.ZERO));
+    return zero;
+  }
+
+  private static CheckKind read(Fields fields, DefinitionPermissions trust) {
+    return new CheckKind.Ttl(TTL.time(fields));
   }
 }

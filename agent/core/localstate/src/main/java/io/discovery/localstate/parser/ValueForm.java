@@ -86,6 +86,6 @@ sealed interface ValueForm {
   /** Checks: one, or a list of them. */
   record Checks(boolean many) implements ValueForm {}
 
-  /** An object that only Consul supports; it must be empty. */
+  /** An object that only Consul supports; it must have only zero values. */
   record EmptyObject() implements ValueForm {}
 }

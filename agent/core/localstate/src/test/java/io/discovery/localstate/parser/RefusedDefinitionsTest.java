@@ -98,10 +98,6 @@ class RefusedDefinitionsTest {
               service("\"kind\": \"connect-proxy\""),
               "service.kind: service mesh is not supported (\"connect-proxy\"); remove" + " it"),
           new Refused(
-              service("\"check\": {\"ttl\": \"5s\", \"service_id\": \"db\"}"),
-              "service.check.service_id: names a different service than the one that contains the"
-                  + " check (\"db\"); remove it, or move the check to the top level"),
-          new Refused(
               "{\"services\": [{\"name\": \"web\"}, {\"name\": \"x\", \"id\": \"web\"}]}",
               "services[1].id: the service id is already used by the definition in line 1"
                   + " (\"web\"); give each service its own id"),
@@ -121,8 +117,8 @@ class RefusedDefinitionsTest {
                   + " docker_container_id, grpc, h2ping, http, os_service, puppet, resolver, tcp,"
                   + " ttl or udp"),
           new Refused(
-              check("\"http\": \"http://x/\", \"tcp\": \"x:1\", \"interval\": 5"),
-              "check.tcp: a check can have only one kind, but this one has http and tcp;"
+              check("\"http\": \"http://x/\", \"udp\": \"x:1\", \"interval\": 5"),
+              "check.udp: a check can have only one kind, but this one has http and udp;"
                   + " write a separate check for each kind"),
           new Refused(
               check("\"script\": \"/bin/x -y\", \"args\": [\"/bin/x\"], \"interval\": 5"),
@@ -186,10 +182,6 @@ class RefusedDefinitionsTest {
           new Refused(
               check("\"udp\": \"localhost\", \"interval\": 5"),
               "check.udp: is not host:port (\"localhost\"); write localhost:8140 or [::1]:8140"),
-          new Refused(
-              check("\"alias_service\": \"web\", \"interval\": \"10s\""),
-              "check.interval: an alias check does not run at intervals (\"10s\"); remove interval,"
-                  + " or alias_service"),
           new Refused(
               check("\"http\": \"http://x/\", \"interval\": 5, \"expect_status\": [200, 99]"),
               "check.expect_status: has an entry that is not a whole number from 100 to 599 ([…]);"
