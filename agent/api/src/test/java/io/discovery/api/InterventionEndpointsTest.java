@@ -47,6 +47,20 @@ class InterventionEndpointsTest {
     assertEquals("[]", api.get("/v1/agent/interventions").body().strip());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "service/maintenance/web, _service_maintenance:web",
+    "maintenance, _node_maintenance"
+  })
+  void deregisteringItsCheckEndsAMaintenance(String maintenance, String check) {
+    api.put("/v1/agent/service/register", "{\"Name\": \"web\"}");
+    assertEquals(200, api.put("/v1/agent/" + maintenance + "?enable=true", "").statusCode());
+
+    assertEquals(200, api.put("/v1/agent/check/deregister/" + check, "").statusCode());
+
+    assertEquals("[]", api.get("/v1/agent/interventions").body().strip());
+  }
+
   /** Monitoring relies on this word: a service in maintenance must not raise an alert. */
   @ParameterizedTest
   @ValueSource(strings = {"service/maintenance/web", "maintenance"})

@@ -19,6 +19,7 @@ import io.discovery.document.Fields;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.LocalView;
 import io.discovery.localstate.definition.CheckDefinition;
+import io.discovery.localstate.intervention.Intervention;
 import io.discovery.localstate.parser.DefinitionParser;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -122,12 +123,18 @@ public record AgentCheckEndpoints(AgentParts agent) implements Endpoints {
 
   private void deregister(HttpExchange exchange) {
     String id = exchange.tail(MISSING);
-    new LocalWrites(exchange, agent.local().view()).check(id);
-    exchange.answerAfter(
-        agent
-            .local()
-            .deregisterCheck(id)
-            .exceptionallyCompose(AgentServiceEndpoints::ignoreUnknown));
+    LocalWrites writes = new LocalWrites(exchange, agent.local().view());
+    Intervention.Key key = Intervention.Key.ofCheck(id);
+    CompletionStage<Void> done;
+    if (key != null && key.kind() == Intervention.Kind.MAINTENANCE) {
+      // In Consul, maintenance is nothing but this check.
+      writes.service(key.serviceId());
+      done = agent.local().endIntervention(key);
+    } else {
+      writes.check(id);
+      done = agent.local().deregisterCheck(id);
+    }
+    exchange.answerAfter(done.exceptionallyCompose(AgentServiceEndpoints::ignoreUnknown));
   }
 
   private Route.Handler report(CheckStatus status) {

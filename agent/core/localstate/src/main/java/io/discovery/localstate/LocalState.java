@@ -149,7 +149,7 @@ public final class LocalState {
         await(r.ticket(), step);
       }
       case Input.DeregisterService d -> {
-        ownership.deregisterService(d.id(), step);
+        deregister(d.id(), step);
         await(d.ticket(), step);
       }
       case Input.DeregisterCheck d -> {
@@ -195,6 +195,16 @@ public final class LocalState {
               + "\" does not exist: check \""
               + check.id()
               + "\" refers to a service that is not registered on this agent; register it first");
+    }
+  }
+
+  /** As in Consul, the next registration with this id is not under maintenance. */
+  private void deregister(String id, StepContext step) {
+    Owned<Service> owned = ownership.service(id);
+    ownership.deregisterService(id, step);
+    if (owned != null && owned.owner() instanceof Owner.Api) {
+      Intervention.Key key = new Intervention.Key(Intervention.Kind.MAINTENANCE, id);
+      interventions.end(key, "the service was deregistered", step);
     }
   }
 

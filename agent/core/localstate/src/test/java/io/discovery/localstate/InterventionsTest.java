@@ -185,6 +185,22 @@ class InterventionsTest {
   }
 
   @Test
+  void aServiceThatIsDeregisteredAndRegisteredAgainIsNotUnderMaintenance() {
+    SimulatedMachine m = SimulatedMachine.ready();
+    m.take(new Input.Register(m.ticket(), service("web"), false));
+    begin(m, maintenance(WEB, 600));
+    assertNotNull(m.inCatalog(WEB.checkId()));
+
+    m.take(new Input.DeregisterService(m.ticket(), "web"));
+    m.commit();
+    m.take(new Input.Register(m.ticket(), service("web"), false));
+    m.commit();
+
+    assertNull(m.inCatalog(WEB.checkId()));
+    assertEquals(List.of(), stored(m));
+  }
+
+  @Test
   void interventionsOfAServiceEndAnHourAfterItsRemoval() {
     SimulatedMachine m = serving();
     begin(m, maintenance(WEB, 600));
