@@ -33,6 +33,11 @@ function discovery::agent_config(Hash[String[1], Any] $given) >> Hash[String[1],
     warning("discovery: the configuration has ${ignored.keys.join(', ')}, which the agent ignores")
   }
 
+  # Only a warning, because earlier versions accepted any value.
+  if $config['http_config'] !~ Variant[Discovery::Http_config, Discovery::Nothing] {
+    warning('discovery: http_config is no Discovery::Http_config, so the agent may ignore a part of it: check its keys and values')
+  }
+
   Hash($config.map |$key, $value| {
       $written = case $key {
         'bootstrap_expect': { Integer($value) }

@@ -106,8 +106,16 @@ class DatacenterTrustTest {
     awaitService(rome, "web", "paris");
     awaitService(rome, "web", "oslo");
     awaitService(oslo, "web", "rome");
+    Eventually.await(
+        "the instances of all datacenters are counted",
+        () -> rome.command("operator", "usage", "instances", "-all-datacenters").run(),
+        all -> all.status() == 0 && all.out().startsWith("Billable Service Instances Total: 6\n"));
 
     paris.kill();
+    Command.Finished part =
+        rome.command("operator", "usage", "instances", "-all-datacenters").run();
+    assertTrue(
+        part.status() == 1 && part.err().startsWith("paris is not counted: "), part.output());
     rome.kill();
     rome.start();
     awaitService(rome, "vault", "oslo");

@@ -288,6 +288,17 @@ class AgentTest {
         compiled.warnings());
   }
 
+  @Test
+  void aMistakeInHttpConfigCausesAWarning() {
+    String hash = "config_hash => { 'http_config' => { '%s' => ['/v1/kv'] } }";
+    assertEquals(List.of(), agent(hash.formatted("block_endpoints")).warnings());
+    assertTrue(
+        agent(hash.formatted("block_endpoint"))
+            .warnings()
+            .toString()
+            .contains("http_config is no"));
+  }
+
   /** Reads the ignored keys from the page that is generated from the table of the agent. */
   @Test
   void theModuleListsTheKeysThatTheAgentIgnores() {

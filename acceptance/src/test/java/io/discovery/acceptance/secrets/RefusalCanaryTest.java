@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.acceptance.Json;
 import io.discovery.agent.AgentSchema;
 import io.discovery.config.AgentOptions;
+import io.discovery.config.ConfigFindings;
 import io.discovery.config.ConfigReader;
 import io.discovery.config.schema.ConfigException;
+import io.discovery.config.schema.ConfigException.Kind;
 import io.discovery.document.Keys;
 import io.discovery.localstate.parser.DefinitionParser;
 import io.discovery.localstate.parser.DefinitionSchema;
@@ -156,10 +158,11 @@ class RefusalCanaryTest {
   }
 
   private String validate(Object configuration) throws IOException {
-    String problems =
-        ConfigReader.validateComplete(AgentSchema.ALL, write(configuration)).toString();
-    found.addAll(Canary.find(Mistakes.json(configuration), problems));
-    return problems;
+    ConfigFindings all = ConfigReader.inspectFile(AgentSchema.ALL, write(configuration));
+    found.addAll(
+        Canary.find(
+            Mistakes.json(configuration), all.errors(Kind.CONDITIONAL) + " " + all.notices()));
+    return all.errors(Kind.INCOMPLETE).toString();
   }
 
   private Path write(Object configuration) throws IOException {

@@ -38,7 +38,11 @@ final class AgentAdmission {
   }
 
   GossipAccess gossipAccess() {
-    return new GossipAccess(backend.access(), this::introduce, keyManagement());
+    return new GossipAccess(
+        backend.access(),
+        this::introduce,
+        config.get(MemberKeys.ALLOWED_NETWORKS)::allows,
+        keyManagement());
   }
 
   private KeyManagement keyManagement() {

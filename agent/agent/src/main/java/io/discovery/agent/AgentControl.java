@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,20 +48,17 @@ final class AgentControl implements Lifecycle {
   }
 
   @Override
-  public CompletionStage<List<String>> reload() {
+  public CompletionStage<Reloaded> reload() {
     return local.reloaded().thenCompose(_ -> reloadFiles());
   }
 
-  private CompletionStage<List<String>> reloadFiles() {
-    return concat(
-        concat(members.readKeys(), reloading.reload()),
-        definitions.rescan().thenApply(AgentControl::describe));
-  }
-
-  private static CompletionStage<List<String>> concat(
-      CompletionStage<List<String>> first, CompletionStage<List<String>> second) {
-    return first.thenCombine(
-        second, (one, two) -> Stream.concat(one.stream(), two.stream()).toList());
+  private CompletionStage<Reloaded> reloadFiles() {
+    return reloading
+        .reload()
+        .thenCombine(members.readKeys().thenApply(Reloaded::refusing), Reloaded::and)
+        .thenCombine(
+            definitions.rescan().thenApply(files -> Reloaded.refusing(describe(files))),
+            Reloaded::and);
   }
 
   private static List<String> describe(Map<String, List<Problem>> quarantined) {

@@ -139,6 +139,7 @@ final class AgentStartup implements AutoCloseable {
 
   private void logConfigurationProblems() {
     config.notices().forEach(notice -> LOG.log(System.Logger.Level.WARNING, notice.toString()));
+    StartChecks.warnings(config).forEach(each -> LOG.log(System.Logger.Level.WARNING, each));
     config
         .refused()
         .lines()

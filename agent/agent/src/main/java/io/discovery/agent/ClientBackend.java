@@ -70,12 +70,6 @@ final class ClientBackend implements AgentBackend {
   ClientBackend(AgentConfig config, Path data, ListenerTls tls, ShutdownStack parts, Vertx vertx)
       throws IOException {
     List<String> named = config.get(MemberKeys.SERVERS);
-    if (named.isEmpty()) {
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "this client agent knows no server; join it to any member (discovery join ADDRESS), name"
-              + " servers in retry_join, or set \"server\": true to run a server");
-    }
     AccessFiles files = AccessFiles.open(config.access(), data, parts);
     parts.started(DataDirectory.take(data)::close);
     id = id(data.resolve(ID_FILE));
@@ -212,10 +206,7 @@ final class ClientBackend implements AgentBackend {
   public void use(FollowedValues keys) {
     if (keys.hasEntries() && !warnedOfSections) {
       warnedOfSections = true;
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "consul_mirror, datacenters, git_sync, notify and queries have no effect on a client"
-              + " agent; put them on the servers");
+      LOG.log(System.Logger.Level.WARNING, StartChecks.SERVER_KEYS_ON_CLIENT);
     }
   }
 

@@ -18,10 +18,12 @@ import io.discovery.config.keys.MemberKeys;
 import io.discovery.config.keys.NetworkKeys;
 import io.discovery.config.keys.NodeKeys;
 import io.discovery.config.keys.ServerKeys;
+import io.discovery.config.keys.SocketPermissions;
 import io.discovery.config.keys.TlsKeys;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.ServiceTtls;
 import io.discovery.dns.transfer.TransferSettings;
+import io.discovery.os.FileFailure;
 import io.discovery.os.HostPort;
 import io.discovery.os.PortHolder;
 import io.discovery.serf.Gossip;
@@ -36,7 +38,7 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipalLookupService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -60,7 +62,7 @@ final class ClientListeners {
   /** Binding takes a few system calls; if it takes longer, the event loop is blocked. */
   private static final long BIND_TIMEOUT_S = 10;
 
-  private static final String UNIX = "unix://";
+  static final String UNIX = "unix://";
 
   private ClientListeners() {}
 
@@ -80,6 +82,38 @@ final class ClientListeners {
         config.get(ListenerKeys.UI_ADDRESSES),
         config.get(ListenerKeys.UI_PORT),
         api::startReadOnly);
+    for (var key :
+        List.of(ListenerKeys.ADDRESSES, ListenerKeys.HTTPS_ADDRESSES, ListenerKeys.UI_ADDRESSES)) {
+      for (String address : config.get(key)) {
+        if (address.startsWith(UNIX)) {
+          permit(Path.of(address.substring(UNIX.length())), config.get(ListenerKeys.UNIX_SOCKETS));
+        }
+      }
+    }
+  }
+
+  /** An owner that cannot be set does not stop the agent, because earlier versions ignored it. */
+  private static void permit(Path socket, SocketPermissions wanted) throws IOException {
+    try {
+      if (!wanted.group().isEmpty()) {
+        Files.setAttribute(
+            socket, "posix:group", names(socket).lookupPrincipalByGroupName(wanted.group()));
+      }
+      if (!wanted.user().isEmpty()) {
+        Files.setOwner(socket, names(socket).lookupPrincipalByName(wanted.user()));
+      }
+    } catch (IOException e) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          ("unix_sockets: user and group not set socket=%s why=%s; name a group of the agent's"
+                  + " user, and no other user")
+              .formatted(socket, FileFailure.why(e)));
+    }
+    Files.setAttribute(socket, "unix:mode", wanted.mode());
+  }
+
+  private static UserPrincipalLookupService names(Path file) {
+    return file.getFileSystem().getUserPrincipalLookupService();
   }
 
   private static void http(
@@ -106,13 +140,6 @@ final class ClientListeners {
     } catch (Exception e) {
       throw withPortHolder(e, port);
     }
-    for (SocketAddress each : addresses) {
-      if (each.isDomainSocket()) {
-        // Connecting requires write permission, which the usual umask denies to the group.
-        Files.setPosixFilePermissions(
-            Path.of(each.path()), PosixFilePermissions.fromString("rw-rw----"));
-      }
-    }
     LOG.log(System.Logger.Level.INFO, scheme + " listening on=" + on);
   }
 
@@ -127,6 +154,8 @@ final class ClientListeners {
         config.get(NodeKeys.SCRIPT_CHECKS_OVER_HTTP),
         config.puppetStateDirectory(),
         hostNames(config),
+        config.get(ListenerKeys.HTTP_CONFIG),
+        config.get(ServerKeys.SERVICE),
         page);
   }
 
@@ -205,9 +234,6 @@ final class ClientListeners {
               () -> whole.published().snapshot(),
               () -> whole.published().leader().equals(self)));
     }
-    if (transfers != null) {
-      warnOfUselessTransfers(config.server(), addresses);
-    }
     try {
       server.start();
     } catch (BindException e) {
@@ -219,19 +245,6 @@ final class ClientListeners {
         System.Logger.Level.INFO,
         "dns listening on=" + config.get(DnsKeys.ADDRESSES) + " port=" + config.get(DnsKeys.PORT));
     return server;
-  }
-
-  private static void warnOfUselessTransfers(boolean server, List<InetAddress> addresses) {
-    if (!server) {
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "zone_transfer has no effect on a client agent; configure it on the servers");
-    } else if (addresses.stream().allMatch(InetAddress::isLoopbackAddress)) {
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "zone_transfer serves only this machine, because dns listens on loopback; set"
-              + " addresses.dns for other machines");
-    }
   }
 
   /** Listens for other servers. A single server starts even if that fails, and logs a warning. */

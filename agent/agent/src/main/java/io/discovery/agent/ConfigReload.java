@@ -1,5 +1,6 @@
 package io.discovery.agent;
 
+import io.discovery.api.parts.Lifecycle.Reloaded;
 import io.discovery.backend.CommandFailure;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.LastGoodConfiguration;
@@ -38,16 +39,13 @@ final class ConfigReload {
     this.started = started;
   }
 
-  /**
-   * Reads the configuration on a temporary thread. Completes with messages for the operator, one
-   * line each.
-   */
-  CompletionStage<List<String>> reload() {
+  /** Reads the configuration on a temporary thread. */
+  CompletionStage<Reloaded> reload() {
     return CompletableFuture.supplyAsync(
         () -> {
-          List<String> messages = apply();
-          messages.forEach(each -> LOG.log(System.Logger.Level.WARNING, "reload: " + each));
-          return messages;
+          Reloaded result = apply();
+          result.lines().forEach(each -> LOG.log(System.Logger.Level.WARNING, "reload: " + each));
+          return result;
         },
         Threads.perTask("reload"));
   }
@@ -70,12 +68,13 @@ final class ConfigReload {
         Threads.perTask("reload"));
   }
 
-  private synchronized List<String> apply() {
+  private synchronized Reloaded apply() {
     AgentConfig current;
     try {
       current = source.read();
     } catch (ConfigException e) {
-      return List.of("the configuration is not changed: " + e.getMessage());
+      return Reloaded.refusing(
+          e.reason().lines().map(each -> "the configuration is not changed: " + each).toList());
     }
     Logging.change(current.get(NodeKeys.LOG_LEVEL));
     List<String> messages = new ArrayList<>();
@@ -88,6 +87,6 @@ final class ConfigReload {
               + ": changed, in force after a restart (run discovery restart; on servers with"
               + " -safe)");
     }
-    return messages;
+    return new Reloaded(List.of(), messages);
   }
 }

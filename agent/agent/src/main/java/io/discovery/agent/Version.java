@@ -9,7 +9,12 @@ public final class Version {
    * The version in the HTTP API. It begins with the version of Consul whose API this one resembles,
    * because clients such as Nomad check it for a minimum version.
    */
-  public static final String OF_API = "1.8.7+discovery." + CURRENT;
+  public static final String OF_API = ofApi(CURRENT);
 
   private Version() {}
+
+  /** {@link #OF_API} of an agent with any version. */
+  public static String ofApi(String version) {
+    return "1.8.7+discovery." + version;
+  }
 }

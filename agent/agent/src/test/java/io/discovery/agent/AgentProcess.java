@@ -49,7 +49,7 @@ final class AgentProcess implements AutoCloseable {
   public static void main(String[] args) {
     AgentOptions options = new AgentOptions();
     options.dev = true;
-    options.configDirectories.add(Path.of(args[0]));
+    options.configFiles.add(Path.of(args[0]));
     options.set(ListenerKeys.PORT, Integer.valueOf(args[1]));
     options.set(DnsKeys.PORT, Integer.valueOf(args[2]));
     options.set(NetworkKeys.SERVER_PORT, 1);

@@ -52,7 +52,8 @@ class AgentSchemaTest {
     String watches = ", \"watches\": [{\"type\": \"nodes\"}]";
     assertEquals("dc1", read(watches).datacenter());
     assertTrue(
-        ConfigReader.validateComplete(AgentSchema.ALL, directory.resolve("agent.json"))
+        ConfigReader.inspectFile(AgentSchema.ALL, directory.resolve("agent.json"))
+            .problems()
             .toString()
             .contains("watches[0]: needs exactly one of args and handler; write \"args\":"));
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.config.ConfigReader;
+import io.discovery.config.schema.ConfigException.Kind;
 import io.discovery.config.schema.ConfigSchema.Use;
 import io.discovery.config.schema.IgnoredKeys;
 import java.io.IOException;
@@ -91,7 +92,9 @@ class ConfigurationPagesTest {
     while (example.find()) {
       Path file = Files.writeString(directory.resolve(++examples + ".json"), example.group(1));
       assertEquals(
-          List.of(), ConfigReader.validateFragment(AgentSchema.ALL, file), example.group(1));
+          List.of(),
+          ConfigReader.inspectFile(AgentSchema.ALL, file).errors(Kind.INVALID),
+          example.group(1));
     }
     assertTrue(examples > 0, page + " has no example");
   }

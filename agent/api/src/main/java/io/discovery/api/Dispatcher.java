@@ -12,6 +12,7 @@ import io.discovery.api.http.Request;
 import io.discovery.api.http.RequestBodies;
 import io.discovery.api.http.ResponseContent;
 import io.discovery.api.http.Route;
+import io.discovery.api.http.Tenancy;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.access.AccessControl;
 import io.vertx.core.Context;
@@ -19,14 +20,9 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Random;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the route of each request and runs it. Belongs to one event loop. */
 final class Dispatcher {
-  private static final String NAMESPACE_HEADER = "X-Consul-Namespace";
-  private static final String NO_NAMESPACES =
-      "Bad request: Invalid query parameter: \"ns\" - Namespaces are a Consul Enterprise feature";
-
   /** Number of characters of an unknown path that are repeated to the client. */
   private static final int PATH_SHOWN = 80;
 
@@ -45,6 +41,7 @@ final class Dispatcher {
   private final Context loop;
   private final Authentication authentication;
   private final RouteGuard routeGuard;
+  private final HttpRestrictions restrictions;
   private final RequestBodies bodies = new RequestBodies();
 
   Dispatcher(
@@ -63,6 +60,7 @@ final class Dispatcher {
         new Authentication(
             access, new BrowserGuard(access, agent.settings().hostNames()), agent.node());
     routeGuard = new RouteGuard(authentication);
+    restrictions = new HttpRestrictions(agent.settings().http());
     reads = new CatalogReadHandler(agent.catalog(), loop, new Random());
     definitions = new DefinitionsWait(agent.info());
     forwarding = new RequestForwarding(agent);
@@ -90,12 +88,15 @@ final class Dispatcher {
     if (request.method().equals(GET)) {
       counters.read();
     }
+    restrictions.addHeaders(request);
     boolean repeatable = !request.hasBody() && isRepeatable(request);
     bare.guarded(
         () -> {
           boolean served =
               repeatable
                   && reads.hasAnswers(request.uri())
+                  // The answer may have been cached for a watch, or for a client of another agent.
+                  && !restrictions.blocks(request)
                   && authentication.authenticateAtOnce(bare)
                   && reads.serveCached(bare, () -> route(request, bare));
           if (!served) {
@@ -107,7 +108,7 @@ final class Dispatcher {
   private static boolean isRepeatable(Request request) {
     return request.method().equals(GET)
         && !request.isFromRemoteAgent()
-        && request.getHeader(NAMESPACE_HEADER) == null;
+        && !Tenancy.hasHeader(request);
   }
 
   /** Reports to the connection's guard how far the request and its answer are. */
@@ -141,17 +142,22 @@ final class Dispatcher {
       notFound(path, bare);
       return;
     }
+    if (restrictions.blocks(request)) {
+      throw new HttpProblem(403, "Endpoint is blocked by agent configuration");
+    }
     Route row = endpoint.row(request.method());
     if (row == null) {
       methodNotAllowed(request, endpoint, bare);
       return;
     }
+    restrictions.checkWrite(request);
     String tail = row.tail(path);
     HttpExchange exchange = bare.with(Query.parse(request.query()), tail);
     exchange.guarded(() -> admit(row, exchange));
   }
 
   private void admit(Route row, HttpExchange exchange) {
+    Tenancy.requireDefault(row.scope(), exchange);
     String other = others.target(row, exchange);
     if (other == null) {
       routeGuard.admit(row, exchange, () -> perform(row, exchange));
@@ -207,14 +213,8 @@ final class Dispatcher {
   }
 
   private void checkScope(Route.Scope scope, HttpExchange exchange) {
-    Query query = exchange.query();
-    @Nullable String namespace = exchange.request().getHeader(NAMESPACE_HEADER);
-    boolean named = !query.text("ns").isEmpty() || (namespace != null && !namespace.isEmpty());
-    if (scope.namespaced() && named) {
-      throw HttpProblem.bad(NO_NAMESPACES);
-    }
     if (scope.ofDatacenter()) {
-      BodyProblems.requireDatacenter(query.text("dc"), agent.datacenter());
+      BodyProblems.requireDatacenter(exchange.query().text("dc"), agent.datacenter());
     }
   }
 

@@ -26,6 +26,7 @@ import io.discovery.api.cluster.EventEndpoints;
 import io.discovery.api.cluster.KeyringEndpoint;
 import io.discovery.api.cluster.OperatorEndpoints;
 import io.discovery.api.cluster.StatusEndpoints;
+import io.discovery.api.cluster.UsageEndpoint;
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpLimits;
 import io.discovery.api.http.Route;
@@ -69,6 +70,7 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
 
   private final Context loop;
   private final AgentParts agent;
+  private final List<Route> routes;
   private final RouteMatcher table;
   private final Dispatcher dispatcher;
   private final Connections connections;
@@ -113,12 +115,17 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
     loop = ((VertxInternal) vertx).createEventLoopContext();
     this.agent = agent;
     connections = new Connections(loop, clock, sweep, connectionsPerClient, counters);
-    table = new RouteMatcher(routes(agent, features));
+    routes = routes(features);
+    table = new RouteMatcher(routes);
     dispatcher = new Dispatcher(agent, table, connections, counters, loop);
   }
 
   /** The table of all routes. */
-  public static List<Route> routes(AgentParts agent, List<Feature.Running> features) {
+  public List<Route> routes() {
+    return routes;
+  }
+
+  private List<Route> routes(List<Feature.Running> features) {
     CatalogWrites writes = new CatalogWrites(agent);
     List<Endpoints> groups =
         new ArrayList<>(
@@ -143,6 +150,7 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
                 new SessionEndpoints(agent),
                 new OperatorEndpoints(agent),
                 new AutopilotEndpoints(agent),
+                new UsageEndpoint(agent, this),
                 new DatacenterEndpoints(agent),
                 new KeyringEndpoint(agent),
                 new EventEndpoints(agent.gossip()),

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 /** A server without which its cluster would have no majority, so that it refuses to leave. */
 final class RequiredServer implements Lifecycle {
   /** The lines that a reload returns for settings and definitions that are not in effect. */
-  volatile List<String> notInEffect = List.of();
+  volatile Reloaded notInEffect = Reloaded.refusing(List.of());
 
   @Override
-  public CompletionStage<List<String>> reload() {
+  public CompletionStage<Reloaded> reload() {
     return CompletableFuture.completedStage(notInEffect);
   }
 

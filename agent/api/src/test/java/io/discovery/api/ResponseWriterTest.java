@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.api.http.Permission;
 import io.discovery.api.http.Route;
 import io.discovery.api.parts.AgentInfo;
+import io.discovery.api.parts.Lifecycle.Reloaded;
 import io.vertx.core.net.SocketAddress;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -220,11 +221,12 @@ class ResponseWriterTest {
   }
 
   @Test
-  void aReloadSucceedsAndNamesQuarantinedFiles() {
+  void aReloadFailsAndNamesQuarantinedFiles() {
     assertEquals("", api.put("/v1/agent/reload", "").body());
-    api.lifecycle.notInEffect = List.of("web.json:3:5: port: is not between 0 and 65535");
+    api.lifecycle.notInEffect =
+        Reloaded.refusing(List.of("web.json:3:5: port: is not between 0 and 65535"));
     HttpResponse<String> response = api.put("/v1/agent/reload", "");
-    assertEquals(200, response.statusCode());
+    assertEquals(500, response.statusCode());
     assertTrue(response.body().contains("web.json:3:5"), response.body());
   }
 
@@ -329,7 +331,11 @@ class ResponseWriterTest {
           open
               || ofPage
               || absent
-              || Set.of("/v1/catalog/datacenters", "/v1/acl/token/self", "/v1/git/webhook/")
+              || Set.of(
+                      "/v1/agent/version",
+                      "/v1/catalog/datacenters",
+                      "/v1/acl/token/self",
+                      "/v1/git/webhook/")
                   .contains(row.pattern());
       assertEquals(free, row.permission() == Permission.NONE, row::toString);
       assertTrue(endpoint != null && endpoint.rows().contains(row), row::toString);

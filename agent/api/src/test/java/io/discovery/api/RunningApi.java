@@ -24,6 +24,7 @@ import io.discovery.catalog.Node;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.Session;
 import io.discovery.catalog.Weights;
+import io.discovery.config.keys.HttpConfig;
 import io.discovery.local.why.ServiceExplainer;
 import io.discovery.localstate.explanation.ExplanationInput;
 import io.discovery.runtime.Scheduler;
@@ -209,8 +210,7 @@ public final class RunningApi implements AutoCloseable {
   }
 
   public List<Route> rows() {
-    AgentParts parts = parts(null);
-    return HttpApi.routes(parts, features.open(parts, vertx));
+    return answering.routes();
   }
 
   private HttpApi create(@Nullable RequestForwarder forwarder) {
@@ -241,6 +241,8 @@ public final class RunningApi implements AutoCloseable {
             false,
             Path.of("/nonexistent"),
             Set.of(NODE, "*.consul"),
+            HttpConfig.NONE,
+            "consul",
             new AgentParts.Page(true, false, false)),
         new Backend(
             forwarder == null ? catalog : new RemoteOnlyCatalog(catalog),

@@ -10,13 +10,14 @@ import io.discovery.config.keys.NetworkKeys;
 import io.discovery.config.keys.NodeKeys;
 import io.discovery.config.keys.ServerKeys;
 import io.discovery.document.secret.Secret;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /** {@code agent}: runs the agent until SIGINT or SIGTERM. */
@@ -26,7 +27,9 @@ final class AgentCommand extends Verb {
   @Option(
       names = "-config-file",
       paramLabel = "<file>",
-      description = "Configuration file in JSON, YAML or HCL; may be repeated.")
+      description =
+          "Configuration file in JSON, YAML or HCL; may be repeated. A file overrides the files and"
+              + " directories before it.")
   private List<Path> configFiles = new ArrayList<>();
 
   @Option(
@@ -40,7 +43,7 @@ final class AgentCommand extends Verb {
   @Option(
       names = "-hcl",
       paramLabel = "<text>",
-      description = "Configuration keys in HCL, which override the files; may be repeated.")
+      description = "Configuration keys in HCL, which override files and options; may be repeated.")
   private List<String> hcl = new ArrayList<>();
 
   @Option(
@@ -152,12 +155,14 @@ final class AgentCommand extends Verb {
   @Override
   protected void run() {
     AgentOptions options = new AgentOptions();
-    options.configFiles.addAll(configFiles);
-    for (Path directory : configDirectories) {
-      if (Files.exists(directory) && !Files.isDirectory(directory)) {
-        throw usageError("-config-dir " + directory + " is a file; use -config-file");
+    Iterator<Path> files = configFiles.iterator();
+    Iterator<Path> directories = configDirectories.iterator();
+    for (OptionSpec option : given().matchedOptions()) {
+      switch (option.longestName()) {
+        case "-config-file" -> options.configFiles.add(files.next());
+        case "-config-dir" -> options.configFiles.add(directories.next());
+        default -> {}
       }
-      options.configDirectories.add(directory);
     }
     options.servers.addAll(servers);
     options.keys.putAll(ConsulOptions.members(given()));

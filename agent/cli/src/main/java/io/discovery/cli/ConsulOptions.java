@@ -49,7 +49,8 @@ final class ConsulOptions {
         ValueType.NUMBER,
         "check_output_max_size check_output_max_size, log-rotate-bytes log_rotate_bytes,"
             + " log-rotate-max-files log_rotate_max_files, protocol protocol,"
-            + " raft-protocol raft_protocol, retry-max retry_max, retry-max-wan retry_max_wan");
+            + " raft-protocol raft_protocol, retry-max retry_max, retry-max-wan retry_max_wan,"
+            + " grpc-port ports.grpc, serf-wan-port ports.serf_wan");
     add(
         ValueType.BOOLEAN,
         "disable-host-node-id disable_host_node_id, disable-keyring-file disable_keyring_file,"
@@ -60,7 +61,8 @@ final class ConsulOptions {
         ValueType.LIST,
         "join-wan start_join_wan, primary-gateway primary_gateways, recursor recursors,"
             + " retry-join-wan retry_join_wan, serf-lan-allowed-cidrs serf_lan_allowed_cidrs,"
-            + " serf-wan-allowed-cidrs serf_wan_allowed_cidrs");
+            + " serf-wan-allowed-cidrs serf_wan_allowed_cidrs,"
+            + " allow-write-http-from http_config.allow_write_http_from");
     add(ValueType.PAIRS, "node-meta node_meta");
   }
 
@@ -84,7 +86,7 @@ final class ConsulOptions {
                   .type(key.type.type)
                   .paramLabel("<" + key.type.name().toLowerCase(Locale.ROOT) + ">")
                   .description(doc)
-                  // The option has no effect; the agent logs that when it starts.
+                  // It has no effect, which the agent logs, or sets one member of a key.
                   .hidden(doc.isEmpty())
                   .build());
         });
@@ -97,10 +99,25 @@ final class ConsulOptions {
       Key key = KEYS.get(option.longestName());
       if (key != null) {
         List<String> values = option.typedValues().stream().map(String::valueOf).toList();
-        members.put(key.name, member(value(key.type, values)));
+        put(members, key.name, value(key.type, values));
       }
     }
     return members;
+  }
+
+  private static void put(SequencedMap<String, Value.Member> members, String path, Value value) {
+    String[] names = path.split("\\.", 2);
+    if (names.length == 1) {
+      members.put(path, member(value));
+      return;
+    }
+    SequencedMap<String, Value.Member> inner = new LinkedHashMap<>();
+    Value.Member before = members.get(names[0]);
+    if (before != null && before.value() instanceof Value.Obj object) {
+      inner.putAll(object.members());
+    }
+    put(inner, names[1], value);
+    members.put(names[0], member(new Value.Obj(Position.START, inner)));
   }
 
   private static Value.Member member(Value value) {

@@ -2,8 +2,8 @@ package io.discovery.cli;
 
 import io.discovery.command.Arguments;
 import io.discovery.config.AgentOptions;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,21 +29,12 @@ final class FileArguments {
       } else if (i + 1 < args.length) {
         value = args[++i];
       }
-      if (value.isEmpty()
-          || value.startsWith("-")
-          || !take(Arguments.oneDash(name), Path.of(value), options)) {
+      boolean namesFiles = List.of("-config-file", "-config-dir").contains(Arguments.oneDash(name));
+      if (!namesFiles || value.isEmpty() || value.startsWith("-")) {
         return null;
       }
+      options.configFiles.add(Path.of(value));
     }
     return options;
-  }
-
-  private static boolean take(String name, Path path, AgentOptions options) {
-    return switch (name) {
-      case "-config-file" -> options.configFiles.add(path);
-      case "-config-dir" ->
-          (!Files.exists(path) || Files.isDirectory(path)) && options.configDirectories.add(path);
-      default -> false;
-    };
   }
 }

@@ -13,15 +13,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FileArgumentsTest {
   @ParameterizedTest
   @CsvSource({
-    "agent -config-file /e/a.json -config-dir /e/c.d -config-dir=/e/d.d,"
-        + " '[/e/a.json] [/e/c.d, /e/d.d]'",
-    "agent --config-file=/e/a=b.json, [/e/a=b.json] []",
-    "agent, [] []",
+    "agent -config-dir /e/d.d -config-file /e/a.json -config-dir=/e/c.d,"
+        + " '[/e/d.d, /e/a.json, /e/c.d]'",
+    "agent --config-file=/e/a=b.json, [/e/a=b.json]",
+    "agent, []",
   })
   void argumentsThatOnlyNameFilesAreParsed(String words, String read) {
     AgentOptions options = FileArguments.read(words.split(" "));
     assertNotNull(options);
-    assertEquals(read, options.configFiles + " " + options.configDirectories);
+    assertEquals(read, options.configFiles.toString());
   }
 
   @ParameterizedTest
@@ -32,7 +32,6 @@ class FileArgumentsTest {
         "agent -config-file",
         "agent -config-file=",
         "agent -config-file -dev",
-        "agent -config-dir /etc/passwd",
         "agent -help",
         "agent /e/a.json",
       })

@@ -284,9 +284,9 @@ class VerbsTest extends FakeAgent {
   }
 
   @Test
-  void reloadPrintsRefusedDefinitions() {
-    answers.put("PUT /v1/agent/reload", new Recorded(200, "bad.json:1:1: no"));
-    assertEquals(0, run("reload"));
+  void reloadFailsAndPrintsRefusedDefinitions() {
+    answers.put("PUT /v1/agent/reload", new Recorded(500, "bad.json:1:1: no"));
+    assertEquals(1, run("reload"));
     assertEquals("bad.json:1:1: no\n", err.toString());
   }
 

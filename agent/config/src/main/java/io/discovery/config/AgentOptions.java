@@ -1,8 +1,8 @@
 package io.discovery.config;
 
-import io.discovery.config.keys.MemberKeys;
 import io.discovery.config.schema.ConfigKey;
 import io.discovery.config.schema.ConfigValues;
+import io.discovery.document.Position;
 import io.discovery.document.Value;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,26 +10,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Options of the command line, which override all files. The parser of the command line fills it
- * in.
- */
+/** Options of the command line. Its parser fills them in. */
 public final class AgentOptions {
   /** Files and directories in the given order; the file system decides which of them a path is. */
   public final List<Path> configFiles = new ArrayList<>();
 
-  public final List<Path> configDirectories = new ArrayList<>();
-
   /** Addresses of other servers. */
   public final List<String> servers = new ArrayList<>();
 
-  /** Texts of {@code -hcl}, which are read after the files. */
+  /** Texts of {@code -hcl}, which override the files and the other options. */
   public final List<String> hcl = new ArrayList<>();
 
-  /** Configuration keys, as if a file had set them that is read last. */
+  /** Configuration keys, as a file would have them. */
   public final SequencedMap<String, Value.Member> keys = new LinkedHashMap<>();
 
   public boolean dev;
@@ -43,10 +37,14 @@ public final class AgentOptions {
     }
   }
 
+  /** The keys with lists, or all others. */
+  Value.Obj keys(boolean lists) {
+    SequencedMap<String, Value.Member> chosen = new LinkedHashMap<>(keys);
+    chosen.values().removeIf(member -> (member.value() instanceof Value.Arr) != lists);
+    return new Value.Obj(Position.START, chosen);
+  }
+
   void override(ConfigValues values) {
     overrides.forEach(each -> each.accept(values));
-    values.set(
-        MemberKeys.RETRY_JOIN,
-        Stream.concat(values.get(MemberKeys.RETRY_JOIN).stream(), servers.stream()).toList());
   }
 }

@@ -34,11 +34,11 @@ public record ConfigFile(Path path, boolean named, boolean trusted, byte[] conte
     } catch (IOException e) {
       if (named) {
         throw new ConfigException(
-            "configuration file "
+            "configuration "
                 + path
                 + " cannot be read ("
                 + FileFailure.why(e)
-                + "); correct the path or the file's permissions");
+                + "); create it, or correct the path or its permissions");
       }
       return null;
     }
@@ -70,7 +70,7 @@ public record ConfigFile(Path path, boolean named, boolean trusted, byte[] conte
               + directory
               + " cannot be read ("
               + FileFailure.why(e)
-              + "); create it, or name another with -config-dir");
+              + "); correct its permissions, or name another with -config-dir");
     }
     Collections.sort(found);
     return found;

@@ -1,11 +1,12 @@
 package io.discovery.config;
 
 import io.discovery.config.keys.ListenerKeys;
+import io.discovery.config.keys.MemberKeys;
 import io.discovery.config.keys.NetworkKeys;
 import io.discovery.config.keys.NodeKeys;
 import io.discovery.config.keys.ServerKeys;
-import io.discovery.config.keys.TlsKeys;
 import io.discovery.config.schema.ConfigException;
+import io.discovery.config.schema.ConfigException.Kind;
 import io.discovery.config.schema.ConfigSchema;
 import io.discovery.config.schema.ConfigValues;
 import io.discovery.config.schema.FollowedFiles;
@@ -20,13 +21,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 
-/** Reads the agent's configuration from files and options. Blocks; used once, at the start. */
+/**
+ * Reads the agent's configuration from files and options, for a start, a reload and {@code
+ * validate}. Blocks.
+ */
 public final class ConfigReader {
+  private static final String COMMAND_LINE = "command line";
 
   private final AgentOptions options;
   private final ConfigSchema schema;
@@ -38,6 +44,8 @@ public final class ConfigReader {
   /** Whether the followed keys are checked, too. An agent reads them with the definitions. */
   private boolean checksFollowedKeys;
 
+  private boolean configured;
+
   private ConfigReader(ConfigSchema schema, AgentOptions options) {
     this.schema = schema;
     this.options = options;
@@ -47,6 +55,9 @@ public final class ConfigReader {
       values.set(ServerKeys.BOOTSTRAP, true);
       values.set(NetworkKeys.BIND, "127.0.0.1");
     }
+    // As in Consul, the lists of options come before those of files.
+    values.set(MemberKeys.RETRY_JOIN, List.copyOf(options.servers));
+    read(COMMAND_LINE, options.keys(/* lists= */ true));
   }
 
   /**
@@ -82,110 +93,115 @@ public final class ConfigReader {
     } catch (ConfigException e) {
       // The values that were read before the failure are used.
     }
-    options.override(reader.values);
+    reader.readOptions();
     return reader.values.get(NodeKeys.DATA_DIR);
   }
 
   /**
-   * Finds the problems of the configuration in those files that contain any. Whether the
-   * configuration is complete is not checked, because options may add to it. Definitions and
-   * watches are ignored.
+   * Reads files and directories as a start without further options does. Definitions, followed keys
+   * and paths that cannot be read are left to {@code Validator}.
    */
-  public static List<Problem> validate(ConfigSchema schema, Collection<Path> paths) {
+  public static ConfigFindings inspect(ConfigSchema schema, Collection<Path> paths) {
     ConfigReader reader = new ConfigReader(schema, new AgentOptions());
     for (Path path : paths) {
-      reader.validate(path);
+      try {
+        if (Files.isDirectory(path) || Files.isRegularFile(path)) {
+          reader.readPath(path.toAbsolutePath().normalize());
+        }
+      } catch (ConfigException e) {
+        // It is reported with the definitions.
+      }
     }
-    return List.copyOf(reader.problems);
+    return reader.findings("");
   }
 
-  /**
-   * Finds the problems of one configuration file with any name. Whether the configuration is
-   * complete is not checked, because options and other files may add to it. Definitions in the same
-   * file are ignored.
-   */
-  public static List<Problem> validateFragment(ConfigSchema schema, Path file) {
-    return validate(schema, file, /* whole= */ false);
-  }
-
-  /**
-   * Finds the problems of a file that is the agent's only one. No option sets certificates, so a
-   * key that needs a missing certificate is refused, too.
-   */
-  public static List<Problem> validateComplete(ConfigSchema schema, Path file) {
-    return validate(schema, file, /* whole= */ true);
-  }
-
-  private static List<Problem> validate(ConfigSchema schema, Path file, boolean whole) {
+  /** Reads one file with any name, and its followed keys, too. Definitions are ignored. */
+  public static ConfigFindings inspectFile(ConfigSchema schema, Path file) {
     ConfigReader reader = new ConfigReader(schema, new AgentOptions());
     reader.checksFollowedKeys = true;
     try {
       reader.readFile(file, true);
-      if (reader.problems.isEmpty()) {
-        reader.checkValues();
-        if (whole) {
-          TlsKeys.checkComplete(reader.values);
-        }
-      }
     } catch (ConfigException e) {
-      String why = String.valueOf(e.getMessage());
-      reader.problems.add(new Problem(file.toString(), Position.START, "", "", why, ""));
+      reader.problems.add(new Problem(file.toString(), Position.START, "", "", e.reason(), ""));
     }
-    return List.copyOf(reader.problems);
-  }
-
-  private void validate(Path path) {
-    try {
-      for (Path file : Files.isDirectory(path) ? ConfigFile.in(path) : List.of(path)) {
-        readFile(file, false);
-      }
-    } catch (ConfigException e) {
-      // A directory that cannot be listed is reported with the definitions.
-    }
+    return reader.findings("");
   }
 
   private void readFiles() throws ConfigException {
-    for (Path file : options.configFiles) {
-      readFile(file, true);
+    for (Path path : options.configFiles) {
+      readPath(path);
     }
-    for (Path directory : options.configDirectories) {
-      for (Path file : ConfigFile.in(directory)) {
+  }
+
+  private void readPath(Path path) throws ConfigException {
+    if (Files.isDirectory(path)) {
+      for (Path file : ConfigFile.in(path)) {
         readFile(file, false);
       }
+    } else {
+      readFile(path, true);
     }
+  }
+
+  private void readOptions() {
+    read(COMMAND_LINE, options.keys(/* lists= */ false));
+    options.override(values);
+    options.hcl.forEach(text -> read(HclOption.NAME, HclOption.parse(schema, text, problems)));
   }
 
   private AgentConfig finish(String refused) throws ConfigException {
-    options.hcl.forEach(text -> read(HclOption.NAME, HclOption.parse(schema, text, problems)));
-    read("command line", new Value.Obj(Position.START, options.keys));
-    options.override(values);
-    if (!problems.isEmpty()) {
-      throw new ConfigException(problems);
+    ConfigFindings found = findings(refused);
+    List<String> errors = found.errors(Kind.CONDITIONAL);
+    if (!errors.isEmpty()) {
+      throw new ConfigException(String.join("\n", errors));
     }
-    if (values.get(NodeKeys.DATA_DIR).isEmpty() && !options.dev) {
-      throw new ConfigException("data_dir is not set; write data_dir in a file, or -data-dir=PATH");
-    }
-    ServerKeys.checkBootstrap(values);
-    checkValues();
-    values.derive();
-    if (ListenerKeys.lacksCertificate(values)) {
-      notices.add(
-          new Problem(
-              "configuration",
-              Position.START,
-              "ports.https",
-              String.valueOf(values.get(ListenerKeys.GIVEN_HTTPS_PORT)),
-              "the port stays closed, because there is no certificate",
-              "write cert_file and key_file, or \"https\": -1"));
-    }
-    List<Path> sources =
-        Stream.concat(options.configFiles.stream(), options.configDirectories.stream()).toList();
-    return new AgentConfig(values, sources, List.copyOf(files), refused, List.copyOf(notices));
+    return Objects.requireNonNull(found.config());
   }
 
-  private void checkValues() throws ConfigException {
-    values.check();
-    ListenerKeys.checkAddresses(values);
+  private ConfigFindings findings(String refused) {
+    readOptions();
+    List<ConfigException> refusals = problems.isEmpty() ? refusals() : List.of();
+    AgentConfig config = null;
+    if (problems.isEmpty() && refusals.stream().allMatch(each -> each.kind() == Kind.CONDITIONAL)) {
+      if (ListenerKeys.lacksCertificate(values)) {
+        notices.add(
+            new Problem(
+                "configuration",
+                Position.START,
+                "ports.https",
+                String.valueOf(values.get(ListenerKeys.GIVEN_HTTPS_PORT)),
+                "the port stays closed, because there is no certificate",
+                "write cert_file and key_file, or \"https\": -1"));
+      }
+      List<Path> sources = List.copyOf(options.configFiles);
+      config = new AgentConfig(values, sources, List.copyOf(files), refused, List.copyOf(notices));
+    }
+    return new ConfigFindings(
+        List.copyOf(problems),
+        refusals,
+        List.copyOf(notices),
+        configured,
+        !values.get(NodeKeys.DATA_DIR).isEmpty(),
+        config);
+  }
+
+  /** The rules between keys apply only once each value is valid. */
+  private List<ConfigException> refusals() {
+    List<ConfigException> found = new ArrayList<>(values.check());
+    if (!found.isEmpty()) {
+      return found;
+    }
+    if (values.get(NodeKeys.DATA_DIR).isEmpty() && !options.dev) {
+      found.add(
+          new ConfigException(
+              Kind.CONDITIONAL,
+              "data_dir is not set; write data_dir in a file, or -data-dir=PATH"));
+    }
+    found.addAll(values.derive());
+    // Several derived keys may need the same faulty value.
+    Set<String> reasons = new HashSet<>();
+    found.removeIf(each -> !reasons.add(each.reason()));
+    return found;
   }
 
   /**
@@ -205,7 +221,9 @@ public final class ConfigReader {
     String source = file.path().toString();
     try {
       Value.Obj object = Documents.readObject(source, file.content());
-      if (file.named() || isConfiguration(object)) {
+      boolean hasKeys = isConfiguration(object);
+      configured |= hasKeys;
+      if (file.named() || hasKeys) {
         files.add(file);
         read(source, object);
       }
@@ -218,9 +236,10 @@ public final class ConfigReader {
 
   private void read(String source, Value.Obj object) {
     Problems found = new Problems(source);
-    values.read(object, found);
+    List<Problem> ignored = values.read(object, found);
     problems.addAll(found.all());
     notices.addAll(found.notices());
+    notices.addAll(ignored);
     if (checksFollowedKeys) {
       problems.addAll(FollowedFiles.check(schema, source, object));
     }

@@ -9,10 +9,10 @@
  * refused, and the error suggests the most similar one.
  *
  * <p><b>Sources</b> are read in the order of the command line, the files of a directory by name.
- * Later values override earlier ones, lists are combined, and options override files. The same
- * files may contain definitions of services and checks; {@code io.discovery.config.files} reads
- * them and never merges them. They may also contain followed keys, such as {@code watches}, which a
- * running agent reads again after every change.
+ * Later values override earlier ones, lists are combined, options override files, and {@code -hcl}
+ * overrides both. The same files may contain definitions of services and checks; {@code
+ * io.discovery.config.files} reads them and never merges them. They may also contain followed keys,
+ * such as {@code watches}, which a running agent reads again after every change.
  *
  * <p><b>Restarts.</b> The files with which an agent has served are stored for a restart that finds
  * broken ones: {@link io.discovery.config.LastGoodConfiguration}.

@@ -120,10 +120,10 @@ class ConfigReaderTest {
         List.of(
             3,
             List.of(
+                "10.0.0.9:8300",
                 "10.0.0.2:8300",
                 "10.0.0.3:8300",
                 "s4.example.lan:8300",
-                "10.0.0.9:8300",
                 "[fd00::5]:8300"),
             2,
             new AutopilotSettings(true, Duration.ofSeconds(1), 250, 3, Duration.ofSeconds(10)),
@@ -135,7 +135,7 @@ class ConfigReaderTest {
             config.get(ServerKeys.AUTOPILOT),
             config.get(ServerKeys.STATE_MAX_MB)));
     assertEquals(
-        List.of("10.0.0.2:8301", "10.0.0.3:8301", "s4.example.lan:9000", "10.0.0.9:8301"),
+        List.of("10.0.0.9:8301", "10.0.0.2:8301", "10.0.0.3:8301", "s4.example.lan:9000"),
         config.get(MemberKeys.RETRY_MEMBERS));
     assertEquals(List.of("[fd00::5]:8301", "10.0.0.2:8301"), config.get(MemberKeys.START_MEMBERS));
   }
@@ -225,7 +225,7 @@ class ConfigReaderTest {
     Files.writeString(definitions.resolve("c.json"), "{\"datacenter\": \"home\"}");
     Files.createDirectory(definitions.resolve("d.json"));
     Files.writeString(definitions.resolve("e.yaml"), "node_name: web-1\n");
-    options.configDirectories.add(definitions);
+    options.configFiles.add(definitions);
     assertEquals("home", ConfigReader.read(SCHEMA, options).datacenter());
     assertEquals("web-1", ConfigReader.read(SCHEMA, options).nodeName());
   }

@@ -137,7 +137,7 @@ class TlsConfigurationTest {
         "\"crl_file\": \"/crl\" | ca_file is not set; write the file of the authority",
         "\"crl_url\": \"https://ca/crl\" | ca_file is not set; write the file of the authority",
         "\"crl_url\": [\"https://a/crl\", \"http://b/crl\"] | is not an HTTPS address",
-        "\"tls_min_version\": \"tls10\" | write TLSv1_2 or TLSv1_3",
+        "\"tls_min_version\": \"ssl3\" | write TLSv1_2 or TLSv1_3",
         "\"tls\": {\"defualts\": {}} | tls.defualts: unknown key; did you mean defaults?",
       })
   void anInvalidSettingIsRefusedWithItsRemedy(String keys, String expected) {

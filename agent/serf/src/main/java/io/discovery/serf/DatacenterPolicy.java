@@ -3,22 +3,27 @@ package io.discovery.serf;
 import io.discovery.gossip.Member;
 import io.discovery.gossip.MembershipPolicy;
 import io.discovery.gossip.message.Endpoint;
-import java.time.Duration;
+import java.net.InetAddress;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Accepts members of this datacenter, and members that publish no datacenter, as plain Serf agents
- * do.
+ * do, if their addresses are in the allowed networks.
  */
-record DatacenterPolicy(Map<String, String> self, Duration reconnectTimeout)
+record DatacenterPolicy(GossipSettings self, Predicate<InetAddress> networks)
     implements MembershipPolicy {
   private static final String DATACENTER = "dc";
 
   @Override
   public @Nullable String refusal(String node, Endpoint endpoint, Map<String, String> tags) {
+    if (!node.equals(self.node()) && !networks.test(endpoint.address())) {
+      return "its address %s is not in serf_lan_allowed_cidrs of %s; add its network there"
+          .formatted(endpoint.address().getHostAddress(), self.node());
+    }
     String theirs = tags.get(DATACENTER);
-    String ours = self.get(DATACENTER);
+    String ours = self.tags().get(DATACENTER);
     return theirs == null || ours == null || theirs.equals(ours)
         ? null
         : ("it is in datacenter \"%s\", but this agent is in \"%s\"; correct datacenter on one of"
@@ -28,6 +33,6 @@ record DatacenterPolicy(Map<String, String> self, Duration reconnectTimeout)
 
   @Override
   public long reconnectNanos(Member gone) {
-    return reconnectTimeout.toNanos();
+    return self.reconnectTimeout().toNanos();
   }
 }

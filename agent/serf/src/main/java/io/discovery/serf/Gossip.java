@@ -107,7 +107,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
         new SecureRandom().nextLong(),
         keyring,
         settings.timing(),
-        new DatacenterPolicy(settings.tags(), settings.reconnectTimeout()),
+        new DatacenterPolicy(settings, access.networks()),
         true,
         SwimRules.OF_SWIM);
   }

@@ -14,7 +14,7 @@ record FixedEnforcement(boolean isEnforcing, List<String> reported) implements E
 
   static GossipAccess access(GossipAccess.KeyManagement keys) {
     return new GossipAccess(
-        new FixedEnforcement(true), _ -> CompletableFuture.completedStage(true), keys);
+        new FixedEnforcement(true), _ -> CompletableFuture.completedStage(true), _ -> true, keys);
   }
 
   @Override

@@ -15,6 +15,8 @@ import java.util.TreeMap;
 
 /** The configuration under the names and in the forms of Consul's {@code DebugConfig}. */
 final class DebugConfig {
+  private static final int DNS_PORT = 53;
+
   private final Map<String, Object> settings = new TreeMap<>();
 
   private DebugConfig() {}
@@ -60,6 +62,21 @@ final class DebugConfig {
     settings.put("HTTPPort", config.get(ListenerKeys.PORT));
     settings.put("HTTPSAddrs", urls(config.get(ListenerKeys.HTTPS_ADDRESSES)));
     settings.put("HTTPSPort", config.get(ListenerKeys.HTTPS_PORT));
+    settings.put("HTTPBlockEndpoints", config.get(ListenerKeys.HTTP_CONFIG).blockedEndpoints());
+    settings.put(
+        "AllowWriteHTTPFrom",
+        config.get(ListenerKeys.HTTP_CONFIG).writers().ranges().stream()
+            .map(each -> each.network().getHostAddress() + "/" + each.bits())
+            .toList());
+    settings.put(
+        "DNSRecursors",
+        config.get(DnsKeys.RECURSORS).stream()
+            .map(
+                each ->
+                    each.getPort() == DNS_PORT
+                        ? each.getHostString()
+                        : new HostPort(each.getHostString(), each.getPort()).toString())
+            .toList());
     settings.put("GRPCAddrs", List.of());
     settings.put("GRPCPort", -1);
   }
@@ -80,6 +97,7 @@ final class DebugConfig {
         "SerfBindAddrLAN",
         url("tcp", config.get(MemberKeys.BIND), config.get(NetworkKeys.GOSSIP_PORT)));
     settings.put("SerfPortLAN", config.get(NetworkKeys.GOSSIP_PORT));
+    settings.put("RetryJoinLAN", config.get(MemberKeys.RETRY_JOIN));
     settings.put("LeaveOnTerm", config.get(MemberKeys.LEAVE_ON_TERMINATE));
     settings.put("SkipLeaveOnInt", config.get(MemberKeys.SKIP_LEAVE_ON_INTERRUPT));
     settings.put("RejoinAfterLeave", config.get(MemberKeys.REJOIN_AFTER_LEAVE));

@@ -7,6 +7,7 @@ import io.discovery.api.parts.AgentInfo;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.ServerView;
 import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.Datacenters;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.Check;
 import io.discovery.config.AgentConfig;
@@ -42,6 +43,7 @@ public final class SelfInfo implements AgentInfo, MetricValues.Source {
   private final CatalogAccess catalog;
   private final MemberInfo members;
   private final ServerView servers;
+  private final Datacenters datacenters;
   private final LocalAgent local;
   private final Supplier<ConfigDirectories.Definitions> definitions;
   private final Loading loading;
@@ -65,6 +67,7 @@ public final class SelfInfo implements AgentInfo, MetricValues.Source {
 
     catalog = backend.catalog();
     servers = backend.servers();
+    datacenters = backend.datacenters();
     members = new MemberInfo(config, nodeId, servers, gossip);
     this.local = local;
     this.definitions = definitions;
@@ -82,6 +85,18 @@ public final class SelfInfo implements AgentInfo, MetricValues.Source {
   @Override
   public Identity identity() {
     return identity;
+  }
+
+  @Override
+  public Map<String, String> versions() {
+    Map<String, String> versions = new TreeMap<>();
+    for (MemberJson each : members.all()) {
+      String build = each.tags().get("build");
+      if (build != null) {
+        versions.put(each.name(), Version.ofApi(build.replaceFirst(":.*", "")));
+      }
+    }
+    return versions;
   }
 
   @Override
@@ -113,6 +128,7 @@ public final class SelfInfo implements AgentInfo, MetricValues.Source {
       put(stats, "config", "in_force", "last good");
       put(stats, "config", "refused", config.refused());
     }
+    put(stats, "consul", "acl", config.access().acl().enabled() ? "enabled" : "disabled");
     put(stats, "consul", "server", config.server());
     if (config.server()) {
       addServerStats(stats);
@@ -128,7 +144,7 @@ public final class SelfInfo implements AgentInfo, MetricValues.Source {
     // Read after the applied index, so that they are not behind it.
     LogIndexes log = servers.indexes();
     put(stats, "consul", "bootstrap", config.get(ServerKeys.EXPECT) == 1);
-    put(stats, "consul", "known_datacenters", 1);
+    put(stats, "consul", "known_datacenters", 1 + datacenters.nearestFirst().size());
     put(stats, "consul", "leader", leads);
     put(stats, "consul", "leader_addr", published.leader());
     put(stats, "raft", "applied_index", published.snapshot().index());

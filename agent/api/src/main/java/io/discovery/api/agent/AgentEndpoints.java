@@ -10,6 +10,7 @@ import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.model.AgentJson.CoordinateJson;
 import io.discovery.api.model.AgentJson.DefinitionsJson;
+import io.discovery.api.model.AgentJson.Identity;
 import io.discovery.api.model.AgentJson.MemberJson;
 import io.discovery.api.model.AgentJson.QuarantinedFile;
 import io.discovery.api.model.AgentJson.SelfJson;
@@ -50,6 +51,7 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
     routes
         .at("/v1/agent/", Route.Scope.AGENT)
         .get("self", Permission.AGENT_READ, this::self, "This agent, its statistics.")
+        .get("version", Permission.NONE, this::version, "The version.")
         .get(
             "definitions",
             Permission.DIAGNOSTICS,
@@ -57,6 +59,7 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
             "Problems of definition files.")
         .get("host", Permission.DIAGNOSTICS, HostInfo::answer, "Memory, CPUs, system, disk.")
         .get("members", Permission.NODE_READ, this::members, "Gossip members.")
+        .filtered(MemberJson.class)
         .put("reload", Permission.AGENT_WRITE, this::reload, "Reads all files again.")
         .put("leave", Permission.AGENT_WRITE, this::leave, "Leaves the cluster, stops.")
         .get(
@@ -88,9 +91,45 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
                     info.identity(),
                     info.settings(),
                     found.orElse(null),
-                    agent.info().self(),
+                    member(),
                     stats(),
                     info.meta())));
+  }
+
+  /** Nomad reads Consul's version from the tag {@code build}, and warns of one before 0.7.2. */
+  private MemberJson member() {
+    MemberJson self = agent.info().self();
+    Identity identity = agent.info().identity();
+    Map<String, String> tags = new TreeMap<>(self.tags());
+    tags.put("build", identity.version() + ":" + identity.revision());
+    return new MemberJson(
+        self.name(),
+        self.addr(),
+        self.port(),
+        tags,
+        self.status(),
+        self.protocolMin(),
+        self.protocolMax(),
+        self.protocolCur(),
+        self.delegateMin(),
+        self.delegateMax(),
+        self.delegateCur());
+  }
+
+  /** A build records neither its commit nor its date. */
+  private void version(HttpExchange exchange) {
+    Identity self = agent.info().identity();
+    exchange.json(
+        new TreeMap<>(
+            Map.of(
+                "SHA",
+                self.revision(),
+                "BuildDate",
+                "",
+                "HumanVersion",
+                self.version(),
+                "FIPS",
+                "")));
   }
 
   private Map<String, Map<String, String>> stats() {
@@ -115,9 +154,10 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
     Predicate<MemberJson> shown =
         each -> exchange.shows(Requirement.read(Resource.NODE, each.name()));
     exchange.json(
-        exchange.query().has("wan")
-            ? wanMembers(shown)
-            : agent.info().members().stream().filter(shown));
+        (exchange.query().has("wan")
+                ? wanMembers(shown)
+                : agent.info().members().stream().filter(shown))
+            .filter(exchange.listFilter()));
   }
 
   /**
@@ -137,17 +177,18 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
   }
 
   /**
-   * Reads all definition files again. Quarantined files are named in the answer but do not fail the
-   * reload, because all other definitions are in effect.
+   * Reads all files again. As in Consul, a refused one fails the request, although the others are
+   * in effect here. A valid change that needs a restart does not.
    */
   private void reload(HttpExchange exchange) {
     exchange.after(
         agent.lifecycle().reload(),
-        quarantined ->
+        result ->
             exchange.answer(
-                quarantined.isEmpty()
+                result.lines().isEmpty()
                     ? ResponseContent.EMPTY
-                    : ResponseContent.text(200, reloadProblems(quarantined))));
+                    : ResponseContent.text(
+                        result.refused().isEmpty() ? 200 : 500, reloadProblems(result.lines()))));
   }
 
   private void leave(HttpExchange exchange) {

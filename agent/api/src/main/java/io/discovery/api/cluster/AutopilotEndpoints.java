@@ -9,6 +9,8 @@ import io.discovery.api.http.ResponseContent;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.model.OperatorJson.AutopilotJson;
+import io.discovery.api.model.OperatorJson.AutopilotServer;
+import io.discovery.api.model.OperatorJson.AutopilotStateJson;
 import io.discovery.api.model.OperatorJson.ClusterHealthJson;
 import io.discovery.api.model.OperatorJson.ServerHealth;
 import io.discovery.api.parts.AgentParts;
@@ -24,7 +26,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * {@code /v1/operator/autopilot}: the settings by which the leader manages the servers, and the
@@ -46,7 +52,8 @@ public record AutopilotEndpoints(AgentParts agent) implements Endpoints {
             this::configuration,
             "Settings for managing servers.")
         .put("configuration", Permission.OPERATOR_WRITE, this::configure, "Changes them.")
-        .get("health", Permission.OPERATOR_READ, this::health, "Health of each server.");
+        .get("health", Permission.OPERATOR_READ, this::health, "Health of each server.")
+        .get("state", Permission.OPERATOR_READ, this::state, "Health and role of each server.");
   }
 
   private Versioned<AutopilotSettings> current() {
@@ -100,23 +107,72 @@ public record AutopilotEndpoints(AgentParts agent) implements Endpoints {
   }
 
   private void health(HttpExchange exchange) {
-    exchange.after(agent.servers().health(), found -> report(exchange, found));
+    exchange.after(agent.servers().health(), found -> report(exchange, summary(found)));
   }
 
-  private void report(HttpExchange exchange, List<ServerView.Health> found) {
+  private void state(HttpExchange exchange) {
+    exchange.after(agent.servers().health(), found -> exchange.json(state(summary(found))));
+  }
+
+  private AutopilotStateJson state(ClusterHealthJson health) {
+    Map<String, AutopilotServer> servers = new TreeMap<>();
+    health.servers().forEach(each -> servers.put(each.id(), state(each)));
+    return new AutopilotStateJson(
+        health.healthy(),
+        health.failureTolerance(),
+        health.failureTolerance(),
+        servers,
+        ids(health, ServerHealth::leader).findFirst().orElse(""),
+        ids(health, ServerHealth::voter).toList());
+  }
+
+  private static Stream<String> ids(ClusterHealthJson health, Predicate<ServerHealth> wanted) {
+    return health.servers().stream().filter(wanted).map(ServerHealth::id);
+  }
+
+  private AutopilotServer state(ServerHealth server) {
+    String role = server.voter() ? "voter" : "non-voter";
+    return new AutopilotServer(
+        server.id(),
+        server.name(),
+        server.address(),
+        server.serfStatus(),
+        server.version(),
+        server.lastContact(),
+        server.lastTerm(),
+        server.lastIndex(),
+        server.healthy(),
+        server.stableSince(),
+        false,
+        server.leader() ? "leader" : role,
+        agent
+            .state()
+            .registry()
+            .node(server.name())
+            .<Map<String, String>>map(entry -> entry.node().value().meta())
+            .orElse(Map.of()),
+        "voter");
+  }
+
+  private ClusterHealthJson summary(List<ServerView.Health> found) {
     long voters = found.stream().filter(each -> each.server().votes()).count();
     long healthy = found.stream().filter(each -> each.server().votes() && each.healthy()).count();
-    boolean all = !found.isEmpty() && found.stream().allMatch(ServerView.Health::healthy);
-    Record json =
-        new ClusterHealthJson(
-            all, Math.max(0, healthy - (voters / 2 + 1)), found.stream().map(this::json).toList());
+    Map<String, String> versions = agent.info().versions();
+    return new ClusterHealthJson(
+        !found.isEmpty() && found.stream().allMatch(ServerView.Health::healthy),
+        Math.max(0, healthy - (voters / 2 + 1)),
+        found.stream().map(each -> json(each, versions)).toList());
+  }
+
+  private static void report(HttpExchange exchange, ClusterHealthJson json) {
+    boolean all = json.healthy();
     // Status and content type are Consul's: probes distinguish the two answers by them.
     ResponseContent.Kind kind = all ? ResponseContent.Kind.JSON : ResponseContent.Kind.PLAIN;
     exchange.answer(
         ResponseContent.json(all ? 200 : 429, kind, json, exchange.query().has("pretty")));
   }
 
-  private ServerHealth json(ServerView.Health health) {
+  private ServerHealth json(ServerView.Health health, Map<String, String> versions) {
     ServerView.Server server = health.server();
     Duration silent = health.lastContact().isNegative() ? Duration.ZERO : health.lastContact();
     Instant since = Instant.now().minus(health.since()).truncatedTo(ChronoUnit.SECONDS);
@@ -125,7 +181,7 @@ public record AutopilotEndpoints(AgentParts agent) implements Endpoints {
         server.node(),
         server.address(),
         server.alive() ? "alive" : "failed",
-        agent.info().identity().version(),
+        versions.getOrDefault(server.node(), agent.info().identity().version()),
         server.leads(),
         Durations.format(silent),
         agent.catalog().published().term(),

@@ -6,6 +6,7 @@ import io.discovery.backend.access.AccessControl;
 import io.discovery.backend.access.LocalUsers;
 import io.discovery.tls.PeerCertificate;
 import io.netty.channel.Channel;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -43,11 +44,15 @@ public final class ClientConnection {
     return new ClientConnection(channel, false, access, caller, true);
   }
 
-  /** The IP address of the client; empty on a Unix socket. */
+  /** The IP address of the client; null on a Unix socket. */
+  public @Nullable InetAddress remoteAddress() {
+    return channel.remoteAddress() instanceof InetSocketAddress client ? client.getAddress() : null;
+  }
+
+  /** The same as text; empty on a Unix socket. */
   String address() {
-    return channel.remoteAddress() instanceof InetSocketAddress client
-        ? client.getAddress().getHostAddress()
-        : "";
+    InetAddress client = remoteAddress();
+    return client == null ? "" : client.getHostAddress();
   }
 
   boolean isReadOnly() {

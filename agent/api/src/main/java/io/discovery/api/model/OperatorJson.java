@@ -50,6 +50,62 @@ public interface OperatorJson {
       boolean voter,
       String stableSince) {}
 
+  /** {@code autopilot/state}; servers are named by their ids. */
+  record AutopilotStateJson(
+      boolean healthy,
+      long failureTolerance,
+      long optimisticFailureTolerance,
+      Map<String, AutopilotServer> servers,
+      String leader,
+      List<String> voters) {}
+
+  /**
+   * A server in {@code autopilot/state}.
+   *
+   * @param status {@code leader}, {@code voter} or {@code non-voter}
+   * @param nodeType what autopilot makes of it: always {@code voter}
+   */
+  record AutopilotServer(
+      String id,
+      String name,
+      String address,
+      String nodeStatus,
+      String version,
+      String lastContact,
+      long lastTerm,
+      long lastIndex,
+      boolean healthy,
+      String stableSince,
+      boolean readReplica,
+      String status,
+      Map<String, String> meta,
+      String nodeType) {}
+
+  /**
+   * {@code usage}, by datacenter.
+   *
+   * @param unavailable the datacenters that did not answer, with the reason
+   * @param lastContact nanoseconds
+   */
+  record UsageJson(
+      Map<String, ServiceUsage> usage,
+      @OmitEmpty Map<String, String> unavailable,
+      long index,
+      long lastContact,
+      boolean knownLeader,
+      String consistencyLevel) {}
+
+  /**
+   * The services of a datacenter.
+   *
+   * @param billableServiceInstances all instances but those of the servers' own service
+   */
+  record ServiceUsage(
+      long services,
+      long serviceInstances,
+      Map<String, Integer> connectServiceInstances,
+      long billableServiceInstances) {}
+
   /** An element of {@code keyring}: each key with the number of members that have it. */
   record KeyringJson(
       boolean wan,

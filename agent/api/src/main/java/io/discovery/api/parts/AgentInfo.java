@@ -21,6 +21,11 @@ public interface AgentInfo {
   /** All members, this agent included. */
   List<MemberJson> members();
 
+  /** The version of each member by its name, in the form of {@link Identity#version}. */
+  default Map<String, String> versions() {
+    return Map.of();
+  }
+
   /** The metadata of the node. */
   Map<String, String> meta();
 

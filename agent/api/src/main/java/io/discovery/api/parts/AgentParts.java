@@ -10,6 +10,7 @@ import io.discovery.backend.sessions.Renewals;
 import io.discovery.catalog.NodeCoordinate;
 import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Snapshot;
+import io.discovery.config.keys.HttpConfig;
 import io.discovery.gossip.message.Coordinate;
 import io.discovery.local.LocalAgent;
 import io.discovery.local.why.ServiceExplainer;
@@ -40,12 +41,15 @@ public record AgentParts(
    * @param scriptChecks whether checks that are registered over HTTP may run programs
    * @param hostNames names under which clients reach this agent, in lower case; {@code *.} stands
    *     for a whole domain
+   * @param serverService name of the service that consists of the servers
    */
   public record Settings(
       Duration shortestTtl,
       boolean scriptChecks,
       Path puppetState,
       Set<String> hostNames,
+      HttpConfig http,
+      String serverService,
       Page page) {}
 
   /**

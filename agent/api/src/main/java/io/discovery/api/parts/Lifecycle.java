@@ -2,15 +2,36 @@ package io.discovery.api.parts;
 
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Controls the process of this agent. Any thread; all methods return at once. */
 public interface Lifecycle {
   /**
-   * Applies the changes in configuration and definition files that need no restart; completes with
-   * one line for each problem or setting that is not in effect.
+   * What is not in effect after a reload, one line for each problem.
+   *
+   * @param refused problems of files
+   * @param pending valid changes that need a restart
    */
-  CompletionStage<List<String>> reload();
+  record Reloaded(List<String> refused, List<String> pending) {
+    public static Reloaded refusing(List<String> problems) {
+      return new Reloaded(problems, List.of());
+    }
+
+    /** The lines of both. */
+    public Reloaded and(Reloaded other) {
+      return new Reloaded(
+          Stream.concat(refused.stream(), other.refused.stream()).distinct().toList(),
+          Stream.concat(pending.stream(), other.pending.stream()).toList());
+    }
+
+    public List<String> lines() {
+      return Stream.concat(refused.stream(), pending.stream()).toList();
+    }
+  }
+
+  /** Applies the changes in configuration and definition files that need no restart. */
+  CompletionStage<Reloaded> reload();
 
   /**
    * Leaves the cluster and stops the agent; completes before the agent stops. Fails with {@link

@@ -1,6 +1,7 @@
 package io.discovery.cli.members;
 
 import io.discovery.command.ApiVerb;
+import io.discovery.command.Response;
 import picocli.CommandLine.Command;
 
 /** {@code reload}: makes the agent read its files now. It follows most of them by itself. */
@@ -10,16 +11,19 @@ import picocli.CommandLine.Command;
       "Makes the agent read its files again.",
       "The agent applies log_level, definitions and watches. Changed definitions and watches also"
           + " take effect without this command.",
-      "Prints the configuration changes that need a restart."
+      "Prints the configuration changes that need a restart.",
+      "Exits with 1 and names the file if one is refused; the other files are in effect."
     })
 public final class ReloadCommand extends ApiVerb {
+  private static final int REFUSED = 500;
 
   @Override
   protected void run() {
-    String quarantined = client().put("/v1/agent/reload").text();
-    println("Configuration reload triggered");
-    if (!quarantined.isEmpty()) {
-      err().println(quarantined);
+    Response answer = client().send("PUT", "/v1/agent/reload").okOr(REFUSED);
+    if (answer.status() != REFUSED) {
+      println("Configuration reload triggered");
     }
+    answer.text().lines().forEach(this::warn);
+    failIf(answer.status() == REFUSED);
   }
 }

@@ -2,26 +2,34 @@ package io.discovery.cli.operator;
 
 import io.discovery.api.json.Json;
 import io.discovery.api.model.OperatorJson.AutopilotJson;
+import io.discovery.api.model.OperatorJson.AutopilotServer;
+import io.discovery.api.model.OperatorJson.AutopilotStateJson;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
+import io.discovery.command.FormatOption;
 import io.discovery.command.VerbGroup;
 import io.discovery.document.Durations;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code operator autopilot}: settings by which the leader manages servers. */
 @Command(
     name = "autopilot",
-    description = "Shows and changes the settings by which the leader manages servers.",
+    description =
+        "Shows the state of the servers, and the settings by which the leader manages them.",
     subcommands = {
       OperatorAutopilotCommand.GetConfig.class,
-      OperatorAutopilotCommand.SetConfig.class
+      OperatorAutopilotCommand.SetConfig.class,
+      OperatorAutopilotCommand.State.class
     })
 final class OperatorAutopilotCommand extends VerbGroup {
   static final String CONFIGURATION = "/v1/operator/autopilot/configuration";
+  private static final String STATE = "/v1/operator/autopilot/state";
 
   @Command(
       name = "get-config",
@@ -36,6 +44,51 @@ final class OperatorAutopilotCommand extends VerbGroup {
       println("MaxTrailingLogs = " + config.maxTrailingLogs());
       println("MinQuorum = " + config.minQuorum());
       println("ServerStabilizationTime = " + config.serverStabilizationTime());
+    }
+  }
+
+  @Command(name = "state", description = "Shows the health and the role of each server.")
+  static final class State extends ApiVerb {
+    @Mixin private FormatOption format;
+
+    @Override
+    protected void run() {
+      if (format.isJson()) {
+        println(client().get(STATE + "?pretty").text().strip());
+        return;
+      }
+      AutopilotStateJson state = client().get(STATE).as(AutopilotStateJson.class);
+      println("Healthy:                      " + state.healthy());
+      println("Failure Tolerance:            " + state.failureTolerance());
+      println("Optimistic Failure Tolerance: " + state.optimisticFailureTolerance());
+      show("Leader:                       " + state.leader());
+      println("Voters:");
+      state.voters().forEach(id -> show("   " + id));
+      println("Servers:");
+      new TreeMap<>(state.servers()).values().forEach(this::print);
+    }
+
+    private void print(AutopilotServer server) {
+      show("   " + server.id());
+      line("Name", server.name());
+      line("Address", server.address());
+      line("Version", server.version());
+      line("Status", server.status());
+      line("Node Type", server.nodeType());
+      line("Node Status", server.nodeStatus());
+      line("Healthy", server.healthy());
+      line("Last Contact", server.lastContact());
+      line("Last Term", server.lastTerm());
+      line("Last Index", server.lastIndex());
+      if (!server.meta().isEmpty()) {
+        println("      Meta");
+        new TreeMap<>(server.meta())
+            .forEach((key, value) -> show("         " + Json.text(key) + ": " + Json.text(value)));
+      }
+    }
+
+    private void line(String name, Object value) {
+      show("      %-16s %s".formatted(name + ":", value));
     }
   }
 

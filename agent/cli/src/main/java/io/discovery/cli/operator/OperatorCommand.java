@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
       OperatorDatacentersCommand.class,
       OperatorRaftCommand.class,
       OperatorRecoverCommand.class,
-      OperatorSnapshotsCommand.class
+      OperatorSnapshotsCommand.class,
+      OperatorUsageCommand.class
     })
 public final class OperatorCommand extends VerbGroup {}

@@ -1,13 +1,20 @@
 package io.discovery.cli.services;
 
 import io.discovery.agent.AgentSchema;
+import io.discovery.agent.HostChecks;
+import io.discovery.agent.StartChecks;
 import io.discovery.command.Verb;
+import io.discovery.config.AgentConfig;
+import io.discovery.config.ConfigFindings;
 import io.discovery.config.ConfigReader;
 import io.discovery.config.files.Validator;
+import io.discovery.config.schema.ConfigException;
+import io.discovery.config.schema.FollowedValues;
 import io.discovery.document.Problem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -17,7 +24,8 @@ import picocli.CommandLine.Parameters;
     name = "validate",
     description = {
       "Checks definition and configuration files with the rules of the agent.",
-      "Exits with 0 if the agent would accept all of them, else with 1 and a line for each problem."
+      "Prints what a start would refuse or warn of. Exits with 1 if a file is invalid.",
+      "What an option, a further file or another host could avoid is only a warning."
     })
 public final class ValidateCommand extends Verb {
 
@@ -45,8 +53,18 @@ public final class ValidateCommand extends Verb {
       })
   private boolean whole;
 
+  @Option(
+      names = "-strict",
+      description = "Fails unless an agent could start on this host with only these files.")
+  private boolean strict;
+
   @Parameters(arity = "1..*", paramLabel = "PATH")
   private List<Path> paths = new ArrayList<>();
+
+  private final List<String> errors = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+  private int services;
+  private int checks;
 
   @Override
   protected void run() {
@@ -57,59 +75,89 @@ public final class ValidateCommand extends Verb {
       throw usageError("-whole requires -as-configuration");
     }
     if (asDefinition) {
-      report(
-          paths.stream().map(path -> Validator.definition(path, AgentSchema.ALL.names())).toList());
+      paths.forEach(path -> add(Validator.definition(path, AgentSchema.ALL.names())));
     } else if (asConfiguration) {
-      report(paths.stream().map(this::configuration).toList());
+      paths.forEach(this::configurationFile);
     } else {
-
-      report(
-          List.of(
-              with(
-                  ConfigReader.validate(AgentSchema.ALL, paths),
-                  Validator.validate(paths, AgentSchema.ALL))));
+      Validator.Verdict definitions = Validator.validate(paths, AgentSchema.ALL);
+      add(definitions);
+      add(ConfigReader.inspect(AgentSchema.ALL, paths), definitions);
     }
+    report();
   }
 
-  /**
-   * Checks a configuration file, which may contain definitions, too. An unreadable file is reported
-   * once.
-   */
-  private Validator.Verdict configuration(Path path) {
+  /** A configuration file may contain definitions, too. An unreadable file is reported once. */
+  private void configurationFile(Path path) {
     Validator.Verdict definitions =
         Validator.definitionsInConfigFile(path, AgentSchema.ALL.names());
-    if (!definitions.problems().isEmpty()) {
-      return definitions;
+    add(definitions);
+    if (definitions.problems().isEmpty()) {
+      add(ConfigReader.inspectFile(AgentSchema.ALL, path), definitions);
     }
-    return with(
-        whole
-            ? ConfigReader.validateComplete(AgentSchema.ALL, path)
-            : ConfigReader.validateFragment(AgentSchema.ALL, path),
-        definitions);
   }
 
-  private static Validator.Verdict with(List<Problem> more, Validator.Verdict verdict) {
-    List<Problem> problems = new ArrayList<>(verdict.problems());
-    problems.addAll(more);
-    return new Validator.Verdict(problems, verdict.notices(), verdict.services(), verdict.checks());
+  private void add(Validator.Verdict verdict) {
+    verdict.problems().forEach(problem -> errors.add(shown(problem).toString()));
+    verdict.notices().forEach(notice -> warnings.add(shown(notice).toString()));
+    services += verdict.services();
+    checks += verdict.checks();
   }
 
-  private void report(List<Validator.Verdict> verdicts) {
-    boolean valid = true;
-    int services = 0;
-    int checks = 0;
-    for (Validator.Verdict verdict : verdicts) {
-      verdict.problems().forEach(problem -> err().println(shown(problem)));
-      if (!quiet) {
-        verdict.notices().forEach(notice -> out().println(shown(notice)));
+  private void add(ConfigFindings found, Validator.Verdict definitions) {
+    found.problems().stream()
+        // Both readers refuse a file that is no document, or that has only unknown keys.
+        .filter(
+            problem -> definitions.problems().stream().noneMatch(each -> samePlace(each, problem)))
+        .forEach(problem -> errors.add(shown(problem).toString()));
+    found.notices().forEach(notice -> warnings.add(shown(notice).toString()));
+    // No agent starts without data_dir, so files that have it are meant to be complete.
+    boolean complete = strict || (asConfiguration ? whole : found.hasDataDirectory());
+    boolean explained = complete || (!asConfiguration && found.configured());
+    for (ConfigException refusal : found.refusals()) {
+      boolean fails =
+          switch (refusal.kind()) {
+            case INVALID -> true;
+            case INCOMPLETE -> complete;
+            case CONDITIONAL -> strict;
+          };
+      if (fails) {
+        errors.add(refusal.reason());
+      } else if (explained) {
+        warnings.add("warning: no agent starts with only these files: " + refusal.reason());
       }
-      valid &= verdict.problems().isEmpty();
-      services += verdict.services();
-      checks += verdict.checks();
     }
-    failIf(!valid);
-    if (valid && !quiet) {
-      println("Valid: " + count(services, "service") + ", " + count(checks, "check"));
+    AgentConfig config = found.config();
+    if (complete && config != null) {
+      addChecksOfStart(config, definitions.followed());
+    }
+  }
+
+  private static boolean samePlace(Problem one, Problem other) {
+    return one.source().equals(other.source()) && one.at().equals(other.at());
+  }
+
+  private void addChecksOfStart(AgentConfig config, @Nullable FollowedValues followed) {
+    StartChecks.warnings(config).forEach(each -> warnings.add("warning: " + each));
+    if (followed != null) {
+      StartChecks.warnings(config, followed).forEach(each -> warnings.add("warning: " + each));
+    }
+    for (String failure : HostChecks.failures(config)) {
+      if (strict) {
+        errors.add(failure);
+      } else {
+        warnings.add("warning: on this host: " + failure);
+      }
+    }
+  }
+
+  private void report() {
+    errors.forEach(err()::println);
+    failIf(!errors.isEmpty());
+    if (!quiet) {
+      warnings.forEach(this::println);
+      if (errors.isEmpty()) {
+        println("Valid: " + count(services, "service") + ", " + count(checks, "check"));
+      }
     }
   }
 

@@ -43,17 +43,20 @@ public final class PolicySync implements AutoCloseable {
     if (server) {
       sync.use(state -> declaration(state, files));
     } else if (!files.policies().isEmpty() && !warned.getAndSet(true)) {
-      LOG.log(
-          Level.WARNING,
-          "policies ignored file="
-              + files.policies().getFirst().file()
-              + " why=only servers read policies; put the file on the servers");
+      LOG.log(Level.WARNING, ignoredOnClient(files));
     }
   }
 
   /** Reports that the catalog of this agent is current. */
   public void caughtUp() {
     sync.caughtUp();
+  }
+
+  /** The warning of a client agent whose files have policies. */
+  public static String ignoredOnClient(PolicyFiles.Declared files) {
+    return "policies ignored file="
+        + files.policies().getFirst().file()
+        + " why=only servers read policies; put the file on the servers";
   }
 
   private Declaration declaration(Snapshot state, PolicyFiles.Declared files) {

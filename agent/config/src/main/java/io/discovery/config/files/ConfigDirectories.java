@@ -134,7 +134,7 @@ public final class ConfigDirectories implements AutoCloseable {
     this.listener = listener;
     this.set =
         new DefinitionSet(new DefinitionSet.Settings(settleRemoved, Set.copyOf(schema.names())));
-    this.followed = new FollowedFiles(schema);
+    this.followed = new FollowedFiles(schema, WatchedPath.order(roots));
     this.states = new FileStates(roots, schema);
     this.latest = new Definitions(Collections.emptySortedMap(), quarantined, followed.inEffect());
   }

@@ -2,6 +2,7 @@ package io.discovery.config.files;
 
 import io.discovery.config.schema.ConfigSchema;
 import io.discovery.config.schema.FollowedFiles;
+import io.discovery.config.schema.FollowedValues;
 import io.discovery.document.DocumentException;
 import io.discovery.document.Documents;
 import io.discovery.document.Keys;
@@ -95,12 +96,12 @@ public final class Validator {
     return switch (parsed) {
       case ParseResult.Refused<Declared> refused -> refused(refused.problems());
       case ParseResult.Accepted<Declared> accepted ->
-          verdict(List.of(), accepted.notices(), List.of(accepted.value().declaration()));
+          verdict(List.of(), accepted.notices(), List.of(accepted.value().declaration()), null);
     };
   }
 
   private static Verdict refused(List<Problem> problems) {
-    return new Verdict(problems, List.of(), 0, 0);
+    return new Verdict(problems, List.of(), 0, 0, null);
   }
 
   private static Value.@Nullable Obj read(Path path, List<Problem> problems)
@@ -147,8 +148,14 @@ public final class Validator {
    * @param notices what it would accept with a notice, and files that it would not read
    * @param services how many services would be in effect
    * @param checks how many checks would be in effect, including those inside services
+   * @param followed the values of the followed keys; null if they were not read
    */
-  public record Verdict(List<Problem> problems, List<Problem> notices, int services, int checks) {}
+  public record Verdict(
+      List<Problem> problems,
+      List<Problem> notices,
+      int services,
+      int checks,
+      @Nullable FollowedValues followed) {}
 
   /**
    * Checks directories and single files together, including ids that two of them declare. Blocks
@@ -173,7 +180,8 @@ public final class Validator {
       }
     }
     List<Problem> notices = new ArrayList<>();
-    seen = new FollowedFiles(schema).observe(0, seen);
+    FollowedFiles followed = new FollowedFiles(schema, WatchedPath.order(roots));
+    seen = followed.observe(0, seen);
     for (Report report : set.step(0, new DefinitionSet.Input.Seen(seen)).reports()) {
       if (report instanceof Report.Noticed noticed) {
         notices.addAll(noticed.notices());
@@ -183,11 +191,14 @@ public final class Validator {
     List<Problem> problems = new ArrayList<>();
     output.quarantined().values().forEach(problems::addAll);
     notices.addAll(UnreadFiles.in(roots).values());
-    return verdict(problems, notices, output.inEffect().values());
+    return verdict(problems, notices, output.inEffect().values(), followed.inEffect());
   }
 
   private static Verdict verdict(
-      List<Problem> problems, List<Problem> notices, Collection<Declaration> declarations) {
+      List<Problem> problems,
+      List<Problem> notices,
+      Collection<Declaration> declarations,
+      @Nullable FollowedValues followed) {
     int services = 0;
     int checks = 0;
     for (Declaration declaration : declarations) {
@@ -197,6 +208,6 @@ public final class Validator {
         checks += service.checks().size();
       }
     }
-    return new Verdict(problems, notices, services, checks);
+    return new Verdict(problems, notices, services, checks, followed);
   }
 }

@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -53,6 +55,20 @@ record WatchedPath(Path path, boolean single) {
   /** Whether the name of the path makes it one of the files. */
   boolean covers(Path file) {
     return single ? file.equals(path) : path.equals(file.getParent()) && isDefinition(file);
+  }
+
+  /** Sorts the paths of files by the order of their roots, then by name. */
+  static Comparator<String> order(List<WatchedPath> roots) {
+    return Comparator.<String>comparingInt(file -> position(roots, Path.of(file)))
+        .thenComparing(Comparator.naturalOrder());
+  }
+
+  private static int position(List<WatchedPath> roots, Path file) {
+    int at = 0;
+    while (at < roots.size() && !roots.get(at).covers(file)) {
+      at++;
+    }
+    return at;
   }
 
   /** The result of listing the files. */

@@ -1,6 +1,7 @@
 package io.discovery.config.keys;
 
 import io.discovery.config.schema.ConfigException;
+import io.discovery.config.schema.ConfigException.Kind;
 import io.discovery.os.FileFailure;
 import io.discovery.os.HostPort;
 import java.io.IOException;
@@ -38,6 +39,7 @@ public final class Addresses {
       return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
     } catch (IOException e) {
       throw new ConfigException(
+          Kind.CONDITIONAL,
           "the host's name cannot be read (" + FileFailure.why(e) + "); set node_name");
     }
   }
@@ -172,12 +174,14 @@ public final class Addresses {
       }
     } catch (SocketException e) {
       throw new ConfigException(
+          Kind.CONDITIONAL,
           "the host's addresses cannot be listed (" + e.getMessage() + "); set advertise_addr");
     }
     if (candidates.size() == 1) {
       return candidates.getFirst();
     }
     throw new ConfigException(
+        Kind.CONDITIONAL,
         candidates.isEmpty()
             ? "no private IPv4 address found; set bind_addr or advertise_addr"
             : "several private IPv4 addresses found ("

@@ -44,8 +44,10 @@ public final class ListenerKeys {
   /** The same for HTTPS; empty: it is off. */
   public static final ConfigKey<List<String>> HTTPS_ADDRESSES =
       SECTION.derive(
-          config ->
-              lacksCertificate(config) ? List.of() : listeners(config, GIVEN_HTTPS, HTTPS_PORT));
+          config -> {
+            List<String> given = listeners(config, GIVEN_HTTPS, GIVEN_HTTPS_PORT);
+            return lacksCertificate(config) ? List.of() : given;
+          });
 
   /** The same for the read-only port. */
   public static final ConfigKey<List<String>> UI_ADDRESSES =
@@ -88,6 +90,24 @@ public final class ListenerKeys {
   public static final ConfigKey<Duration> RPC_HANDSHAKE =
       SECTION.positive("limits.rpc_handshake_timeout", Duration.ofSeconds(10));
 
+  public static final ConfigKey<HttpConfig> HTTP_CONFIG =
+      SECTION
+          .key(
+              "http_config",
+              HttpConfig.NONE,
+              (fields, name, before) ->
+                  LenientFields.object(fields, name, before, HttpConfig::read))
+          .doc("block_endpoints, allow_write_http_from, response_headers: see below.");
+
+  public static final ConfigKey<SocketPermissions> UNIX_SOCKETS =
+      SECTION
+          .key(
+              "unix_sockets",
+              SocketPermissions.DEFAULT,
+              (fields, name, before) ->
+                  LenientFields.object(fields, name, before, SocketPermissions::read))
+          .doc("user, group (those of the agent) and mode (\"0660\") of the sockets of HTTP.");
+
   private ListenerKeys() {}
 
   /** As in Consul, 0 and -1 mean no limit; only the total is bounded then. */
@@ -100,12 +120,6 @@ public final class ListenerKeys {
   /** Whether HTTPS has a port that stays closed. */
   public static boolean lacksCertificate(ConfigValues config) {
     return config.get(GIVEN_HTTPS_PORT) >= 0 && config.get(HTTPS_PORT) < 0;
-  }
-
-  /** Refuses wrong addresses of the ports that are on. */
-  public static void checkAddresses(ConfigValues config) throws ConfigException {
-    var _ = listeners(config, GIVEN_HTTP, PORT);
-    var _ = listeners(config, GIVEN_HTTPS, GIVEN_HTTPS_PORT);
   }
 
   private static List<String> listeners(

@@ -126,6 +126,11 @@ public final class MemberKeys {
           .bool("disable_keyring_file", false)
           .doc("Whether the keys of gossip are kept in memory only.");
 
+  public static final ConfigKey<AllowedNetworks> ALLOWED_NETWORKS =
+      SECTION
+          .key("serf_lan_allowed_cidrs", AllowedNetworks.ALL, AllowedNetworks::read)
+          .doc("Networks in which the addresses of other members must be. Default: all.");
+
   private MemberKeys() {}
 
   /** A key with opposite defaults on servers and on client agents. */

@@ -68,6 +68,21 @@ public final class NetworkKeys {
           .also("advertise_addr_wan", NetworkKeys::wanAddress)
           .doc("Further addresses of this node, by role.");
 
+  static {
+    for (String role : List.of("lan_ipv4", "lan_ipv6", "wan_ipv4", "wan_ipv6")) {
+      String key = "advertise_addr_" + role.replace("lan_", "");
+      SECTION.describe(key, "Sets " + role + " in tagged_addresses.");
+      TAGGED_ADDRESSES.also(key, (fields, name, tagged) -> ofFamily(fields, name, role, tagged));
+    }
+  }
+
+  public static final ConfigKey<Boolean> TRANSLATE_WAN =
+      SECTION
+          .bool("translate_wan_addrs", false)
+          .doc(
+              "DNS answers for other datacenters have their WAN addresses: docs/dns.md. Default:"
+                  + " false.");
+
   private NetworkKeys() {}
 
   /** Earlier versions accepted any value, so one that cannot be used is only reported. */
@@ -80,6 +95,24 @@ public final class NetworkKeys {
     }
     if (ConfigSection.isSet(fields, key)) {
       fields.notice(key, "is not an IP address, and is ignored", "write one such as 192.0.2.7");
+    }
+    return tagged;
+  }
+
+  /** As tolerant as {@link #wanAddress}. */
+  private static Map<String, String> ofFamily(
+      Fields fields, String key, String role, Map<String, String> tagged) {
+    boolean six = role.endsWith("6");
+    if (fields.raw(key) instanceof Value.Text(var _, String address)
+        && io.discovery.catalog.Addresses.literal(address) != null
+        && address.contains(":") == six) {
+      return ConfigSection.merged(tagged, Map.of(role, address));
+    }
+    if (ConfigSection.isSet(fields, key)) {
+      fields.notice(
+          key,
+          "is not an " + (six ? "IPv6" : "IPv4") + " address, and is ignored",
+          "write one such as " + (six ? "2001:db8::7" : "192.0.2.7"));
     }
     return tagged;
   }

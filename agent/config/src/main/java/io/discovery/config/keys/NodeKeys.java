@@ -93,11 +93,21 @@ public final class NodeKeys {
 
   static {
     SECTION
-        .bool("enable_local_script_checks", true)
+        .key("enable_local_script_checks", true, NodeKeys::localScripts)
         .doc("No effect: commands in definition files always run.");
   }
 
   private NodeKeys() {}
+
+  private static boolean localScripts(Fields fields, String key, boolean before) {
+    if (!fields.bool(key, true)) {
+      fields.notice(
+          key,
+          "has no effect: commands run from files that only root and the agent's user can write",
+          "remove the checks that must not run");
+    }
+    return before;
+  }
 
   private static String datacenter(String key, String name) throws ConfigException {
     if (!name.matches("[A-Za-z0-9_-]+")) {

@@ -12,6 +12,7 @@ import io.discovery.document.Value;
 import io.discovery.localstate.definition.DefinitionPermissions;
 import io.discovery.localstate.parser.SourceKind;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -100,7 +101,7 @@ public final class PolicyFiles implements FileFollower<PolicyFiles.Declared> {
 
   /** Both files with a name are refused, so that the order of paths never decides about access. */
   @Override
-  public List<Problem> resolve() {
+  public List<Problem> resolve(Comparator<String> order) {
     List<Entry> entries = accepted.values().stream().flatMap(List::stream).toList();
     Map<String, Entry> byName = new HashMap<>();
     List<Problem> duplicates = new ArrayList<>();

@@ -5,6 +5,7 @@ import static io.discovery.catalog.AutopilotSettings.DEFAULT;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Session;
 import io.discovery.config.schema.ConfigException;
+import io.discovery.config.schema.ConfigException.Kind;
 import io.discovery.config.schema.ConfigKey;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.ConfigValues;
@@ -40,8 +41,7 @@ public final class ServerKeys {
           .doc("Number of servers that form a new cluster; required on servers.");
 
   /** Number of servers that form a new cluster; at least 1. */
-  public static final ConfigKey<Integer> EXPECT =
-      SECTION.derive(config -> Math.max(1, config.get(BOOTSTRAP_EXPECT)));
+  public static final ConfigKey<Integer> EXPECT = SECTION.derive(ServerKeys::expected);
 
   /** The upper bound is Consul's. */
   public static final ConfigKey<Integer> RAFT_MULTIPLIER =
@@ -92,16 +92,18 @@ public final class ServerKeys {
   private ServerKeys() {}
 
   /** Refuses a configuration with which no cluster can form. */
-  public static void checkBootstrap(ConfigValues config) throws ConfigException {
+  private static int expected(ConfigValues config) throws ConfigException {
     boolean bootstrap = config.get(BOOTSTRAP);
     int expect = config.get(BOOTSTRAP_EXPECT);
     if (!config.get(SERVER) && (bootstrap || expect > 0)) {
       throw new ConfigException(
+          Kind.CONDITIONAL,
           (bootstrap ? "bootstrap is true" : "bootstrap_expect is " + expect)
               + ", but this agent is not a server; write \"server\": true, or remove it");
     }
     if (config.get(SERVER) && !bootstrap && expect == 0) {
       throw new ConfigException(
+          Kind.CONDITIONAL,
           "a server needs bootstrap_expect, the number of servers that form its cluster;"
               + " write \"bootstrap_expect\": 1, or use -bootstrap-expect=1");
     }
@@ -109,15 +111,18 @@ public final class ServerKeys {
         && MemberKeys.joinAddresses(config).isEmpty()
         && config.get(NetworkKeys.GOSSIP_PORT) < 0) {
       throw new ConfigException(
+          Kind.CONDITIONAL,
           "bootstrap_expect is %d, but no other server is named, and without ports.serf_lan none"
                   .formatted(expect)
               + " can be found; write their addresses in retry_join, or use -retry-join=ADDRESS");
     }
     if (bootstrap && expect > 1) {
       throw new ConfigException(
+          Kind.CONDITIONAL,
           "bootstrap is true, so this server elects itself, but bootstrap_expect is %d;"
                   .formatted(expect)
               + " remove bootstrap");
     }
+    return Math.max(1, expect);
   }
 }

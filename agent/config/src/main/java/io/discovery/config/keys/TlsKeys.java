@@ -1,6 +1,7 @@
 package io.discovery.config.keys;
 
 import io.discovery.config.schema.ConfigException;
+import io.discovery.config.schema.ConfigException.Kind;
 import io.discovery.config.schema.ConfigKey;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.ConfigValues;
@@ -89,7 +90,8 @@ public final class TlsKeys {
   static {
     // These keys can only add to verify_incoming; those in tls.* can disable it.
     ConfigKey.Reader<Optional<Boolean>> adds =
-        (fields, name, before) -> fields.bool(name, false) ? Optional.of(true) : before;
+        (fields, name, before) ->
+            fields.bool(name, false) ? Optional.of(true) : before.filter(on -> !on);
     INCOMING.https().impliedBy("verify_incoming_https", "The same for HTTPS only.", adds);
     INCOMING.server().impliedBy("verify_incoming_rpc", "The same for the server port only.", adds);
   }
@@ -139,7 +141,9 @@ public final class TlsKeys {
 
   private static String minVersion(Fields fields, String key, String before) {
     String name = fields.text(key, before);
-    if (!name.isEmpty() && version(name) == null) {
+    if (Set.of("tls10", "tls11", "tlsv1_0", "tlsv1_1").contains(name.toLowerCase(Locale.ROOT))) {
+      fields.notice(key, "allows versions before TLS 1.2, which stay refused", "write TLSv1_2");
+    } else if (!name.isEmpty() && version(name) == null) {
       fields.refuse(key, "is not a supported version", "write TLSv1_2 or TLSv1_3");
     }
     return name;
@@ -147,7 +151,7 @@ public final class TlsKeys {
 
   private static @Nullable String version(String name) {
     return switch (name.toLowerCase(Locale.ROOT)) {
-      case "tlsv1_2", "tls12" -> "TLSv1.2";
+      case "tlsv1_2", "tls12", "tls_auto" -> "TLSv1.2";
       case "tlsv1_3", "tls13" -> "TLSv1.3";
       default -> null;
     };
@@ -182,12 +186,6 @@ public final class TlsKeys {
     }
   }
 
-  /** Refuses keys that need a certificate which the configuration lacks. */
-  public static void checkComplete(ConfigValues config) throws ConfigException {
-    var _ = servers(config);
-    var _ = https(config);
-  }
-
   private static Optional<TlsSettings> servers(ConfigValues config) throws ConfigException {
     TlsFiles files = files(config, Port.SERVER);
     boolean verifyName = config.get(VERIFY_SERVER_NAME);
@@ -207,6 +205,7 @@ public final class TlsKeys {
         && files.authorities().isEmpty()
         && files(config, Port.HTTPS).authorities().isEmpty()) {
       throw new ConfigException(
+          Kind.INCOMPLETE,
           "crl_url is set, but ca_file is not set; write the file of the authority that issues the"
               + " list");
     }
@@ -214,6 +213,7 @@ public final class TlsKeys {
         config.get(ServerKeys.BOOTSTRAP_EXPECT) <= 1 && MemberKeys.joinAddresses(config).isEmpty();
     if (incoming && !outgoing && !alone) {
       throw new ConfigException(
+          Kind.INCOMPLETE,
           "verify_incoming is true and verify_outgoing is not, so servers would refuse each other;"
               + " write \"verify_outgoing\": true");
     }
@@ -232,6 +232,7 @@ public final class TlsKeys {
           .forEach(domain -> names.add("server." + config.get(NodeKeys.DATACENTER) + "." + domain));
     } else if (!names.isEmpty()) {
       throw new ConfigException(
+          Kind.INCOMPLETE,
           "server_certnames has no effect without verify_server_hostname; write"
               + " \"verify_server_hostname\": true");
     }
@@ -262,12 +263,14 @@ public final class TlsKeys {
             CRL_FILE.get(config, port));
     if (files.certificate().isEmpty() != files.key().isEmpty()) {
       throw new ConfigException(
+          Kind.INCOMPLETE,
           files.key().isEmpty()
               ? "cert_file is set, but key_file is not set; write both"
               : "key_file is set, but cert_file is not set; write both");
     }
     if (files.authorities().isEmpty() && !files.revocations().isEmpty()) {
       throw new ConfigException(
+          Kind.INCOMPLETE,
           "crl_file is set, but ca_file is not set; write the file of the authority that issued the"
               + " list");
     }
@@ -277,12 +280,14 @@ public final class TlsKeys {
   private static void check(String key, TlsFiles files) throws ConfigException {
     if (files.authorities().isEmpty()) {
       throw new ConfigException(
+          Kind.INCOMPLETE,
           key
               + " is true, but no authority is trusted; write ca_file, the authority's"
               + " certificate");
     }
     if (files.certificate().isEmpty()) {
       throw new ConfigException(
+          Kind.INCOMPLETE,
           key + " is true, but this agent has no certificate; write cert_file and key_file");
     }
   }

@@ -8,9 +8,26 @@ import java.util.Collection;
 public final class ConfigException extends Exception {
   private static final long serialVersionUID = 1L;
 
+  /** What could avoid a refusal, besides a change of the values that were read. */
+  public enum Kind {
+    /** Nothing. */
+    INVALID,
+    /** Further keys, which only a file can have. */
+    INCOMPLETE,
+    /** An option of the command line, or another state of the host. */
+    CONDITIONAL
+  }
+
+  private final Kind kind;
+
   /** With a single reason that belongs to no line of a file. */
   public ConfigException(String message) {
+    this(Kind.INVALID, message);
+  }
+
+  public ConfigException(Kind kind, String message) {
     super(message);
+    this.kind = kind;
   }
 
   /** Refuses the value of a key, which is hidden if it looks like a secret. */
@@ -20,6 +37,14 @@ public final class ConfigException extends Exception {
 
   /** With one line for each problem. */
   public ConfigException(Collection<Problem> problems) {
-    super(String.join("\n", problems.stream().map(Problem::toString).toList()));
+    this(String.join("\n", problems.stream().map(Problem::toString).toList()));
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  public String reason() {
+    return String.valueOf(getMessage());
   }
 }

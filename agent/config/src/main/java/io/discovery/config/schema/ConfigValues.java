@@ -1,11 +1,17 @@
 package io.discovery.config.schema;
 
+import io.discovery.document.Position;
+import io.discovery.document.Problem;
 import io.discovery.document.Problems;
 import io.discovery.document.Value;
 import io.discovery.document.ValueJson;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -23,6 +29,17 @@ public final class ConfigValues {
    */
   private final Map<String, String> written = new HashMap<>();
 
+  /** The places in the sources from which a value has come, for messages. */
+  private final Map<ConfigKey<?>, String> origins = new HashMap<>();
+
+  /** The derived keys that have no value because of a refusal. */
+  private final Set<ConfigKey<?>> refused = new HashSet<>();
+
+  /** Ends a derivation that needs a refused key, whose refusal is reported already. */
+  private static final class Unavailable extends IllegalStateException {
+    private static final long serialVersionUID = 1L;
+  }
+
   /** Has the defaults at first. */
   public ConfigValues(ConfigSchema schema) {
     this.schema = schema;
@@ -33,24 +50,32 @@ public final class ConfigValues {
   }
 
   /** The value in effect. */
-  @SuppressWarnings("unchecked") // Only set() adds values.
+  @SuppressWarnings("unchecked") // Each value is stored with a key of its type.
   public <T> T get(ConfigKey<T> key) {
     Object value = values.get(key);
+    if (value == null && refused.contains(key)) {
+      throw new Unavailable();
+    }
     return value == null ? key.fallback() : (T) value;
   }
 
   /** Replaces a value, as an option of the command line does. */
   public <T> void set(ConfigKey<T> key, T value) {
     values.put(key, value);
+    origins.remove(key);
   }
 
-  /** Adopts the values of one more source. Its definitions and followed keys are not read. */
-  public void read(Value.Obj top, Problems problems) {
+  /**
+   * Adopts the values of one more source. Its definitions and followed keys are not read.
+   *
+   * @return a notice for each ignored key; {@link Problems} would keep only the first ones
+   */
+  public List<Problem> read(Value.Obj top, Problems problems) {
     Source source = new Source(schema, top, problems);
     for (ConfigSection section : schema.sections()) {
       section.keys.forEach(key -> read(key, source));
     }
-    IgnoredKeys.accept(source);
+    List<Problem> ignored = IgnoredKeys.accept(source);
     source.finish();
     top.members()
         .forEach(
@@ -60,40 +85,63 @@ public final class ConfigValues {
                 written.merge(row.name(), ValueJson.canonical(member.value()), String::concat);
               }
             });
+    return ignored;
   }
 
   private <T> void read(ConfigKey<T> key, Source source) {
     for (ConfigKey.Spelling<T> spelling : key.spellings()) {
       source.ifPresent(
           spelling.path(),
-          (fields, name) -> set(key, spelling.reader().read(fields, name, get(key))));
+          (fields, name) -> {
+            T value = spelling.reader().read(fields, name, get(key));
+            values.put(key, value);
+            Position at = Objects.requireNonNull(fields.raw(name)).at();
+            String origin = fields.problems().source() + ":" + at.line() + ":" + at.column();
+            origins.merge(
+                key, origin, (earlier, now) -> value instanceof List ? earlier + ", " + now : now);
+          });
     }
   }
 
-  /** Checks the values that no further source can make valid, except by replacing them. */
-  public void check() throws ConfigException {
+  /**
+   * Checks the values that no further source can make valid, except by replacing them. Returns the
+   * refusals.
+   */
+  public List<ConfigException> check() {
+    List<ConfigException> refusals = new ArrayList<>();
     for (ConfigSection section : schema.sections()) {
-      for (ConfigKey<?> key : section.keys) {
-        check(key);
-      }
+      section.keys.forEach(key -> check(key, refusals));
+    }
+    return refusals;
+  }
+
+  private <T> void check(ConfigKey<T> key, List<ConfigException> refusals) {
+    try {
+      values.put(key, key.checked(get(key)));
+    } catch (ConfigException e) {
+      String origin = origins.get(key);
+      refusals.add(origin == null ? e : new ConfigException(origin + ": " + e.reason()));
     }
   }
 
-  private <T> void check(ConfigKey<T> key) throws ConfigException {
-    set(key, key.checked(get(key)));
-  }
-
-  /** Computes the derived keys of a complete configuration. */
-  public void derive() throws ConfigException {
+  /** Computes the derived keys that it can, and returns the refusals of the others. */
+  public List<ConfigException> derive() {
+    List<ConfigException> refusals = new ArrayList<>();
     for (ConfigSection section : schema.sections()) {
-      for (ConfigSection.Derived<?> derived : section.derived) {
-        derive(derived);
-      }
+      section.derived.forEach(derived -> derive(derived, refusals));
     }
+    return refusals;
   }
 
-  private <T> void derive(ConfigSection.Derived<T> derived) throws ConfigException {
-    set(derived.key(), derived.derivation().apply(this));
+  private <T> void derive(ConfigSection.Derived<T> derived, List<ConfigException> refusals) {
+    try {
+      values.put(derived.key(), derived.derivation().apply(this));
+    } catch (ConfigException e) {
+      refusals.add(e);
+      refused.add(derived.key());
+    } catch (Unavailable e) {
+      refused.add(derived.key());
+    }
   }
 
   /** Names that have another value than before and take effect only after a restart. */

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The objects that all files declare under one key.
  *
- * @param all those in effect, in the order of the paths
+ * @param all those in effect, in the order of the sources
  * @param refusedFiles whose present entries are refused
  */
 public record Entries<T>(List<T> all, Set<String> refusedFiles) {

@@ -7,6 +7,7 @@ import io.discovery.document.Problems;
 import io.discovery.document.Value;
 import io.discovery.localstate.definition.DefinitionPermissions;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -84,12 +85,17 @@ final class EntryFiles<T> implements FileFollower<Entries<T>> {
     lastGood.remove(path);
   }
 
-  /** Of two entries in conflict, the first in the order of paths is in effect. */
+  /** Of two entries in conflict, the one that is read first is in effect. */
   @Override
-  public List<Problem> resolve() {
+  public List<Problem> resolve(Comparator<String> order) {
     List<Entry<T>> accepted = new ArrayList<>();
     List<Problem> conflicts = new ArrayList<>();
-    for (Entry<T> entry : lastGood.values().stream().flatMap(List::stream).toList()) {
+    List<Entry<T>> entries =
+        lastGood.values().stream()
+            .flatMap(List::stream)
+            .sorted(Comparator.comparing(Entry::path, order))
+            .toList();
+    for (Entry<T> entry : entries) {
       String why = conflict(entry, accepted);
       if (why.isEmpty()) {
         accepted.add(entry);

@@ -4,6 +4,7 @@ import io.discovery.document.Problem;
 import io.discovery.document.Value;
 import io.discovery.localstate.definition.DefinitionPermissions;
 import io.discovery.localstate.files.DefinitionSet.InEffect;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,8 +21,12 @@ public interface FileFollower<V> {
 
   void removed(long now, String path);
 
-  /** Called after the changes of one moment; returns the conflicts between entries. */
-  default List<Problem> resolve() {
+  /**
+   * Called after the changes of one moment; returns the conflicts between entries.
+   *
+   * @param order of paths, as the agent reads its files at a start
+   */
+  default List<Problem> resolve(Comparator<String> order) {
     return List.of();
   }
 

@@ -9,6 +9,7 @@ import io.discovery.localstate.definition.DefinitionPermissions;
 import io.discovery.localstate.files.DefinitionSet.InEffect;
 import io.discovery.localstate.files.DefinitionSet.PathState;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +33,18 @@ public final class FollowedFiles {
   private final Map<String, OfFile> byPath = new HashMap<>();
   private Map<String, Map<Problem, FileFollower<?>>> conflicts = Map.of();
 
+  private final Comparator<String> order;
+
+  /** For files in one directory. */
   public FollowedFiles(ConfigSchema schema) {
+    this(schema, Comparator.naturalOrder());
+  }
+
+  /**
+   * @param order of paths, as the agent reads its files at a start
+   */
+  public FollowedFiles(ConfigSchema schema, Comparator<String> order) {
+    this.order = order;
     schema.followed().forEach(key -> followers.put(key, key.follower().apply(schema)));
   }
 
@@ -94,7 +106,7 @@ public final class FollowedFiles {
   private Map<String, Map<Problem, FileFollower<?>>> resolve() {
     Map<String, Map<Problem, FileFollower<?>>> found = new HashMap<>();
     for (FileFollower<?> follower : followers.values()) {
-      for (Problem conflict : follower.resolve()) {
+      for (Problem conflict : follower.resolve(order)) {
         var ofFile = found.computeIfAbsent(conflict.source(), _ -> new LinkedHashMap<>());
         if (ofFile.size() < Problems.MAX_KEPT) {
           ofFile.put(conflict, follower);

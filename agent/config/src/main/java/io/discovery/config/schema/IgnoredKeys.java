@@ -1,6 +1,8 @@
 package io.discovery.config.schema;
 
+import io.discovery.document.Problem;
 import io.discovery.document.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -91,17 +93,9 @@ public final class IgnoredKeys {
               "agents do not get their configuration from servers",
               "write the gossip key, certificates and tokens on each agent"),
           new Row(
-              "http_config",
-              "no endpoint is blocked, no source of writes is excluded and no header is added",
-              "restrict clients with the key access: docs/security.md"),
-          new Row(
-              "serf_lan_allowed_cidrs serf_wan_allowed_cidrs",
-              "members are not restricted by address",
-              "restrict them with encrypt or a firewall"),
-          new Row(
-              "unix_sockets",
-              "only root and the agent's user and group can open a socket",
-              "add other users to that group"),
+              "serf_wan_allowed_cidrs",
+              "servers of other datacenters are admitted by name or certificate, not by network",
+              "name only those that may connect: docs/datacenters.md"),
           new Row(
               "disable_http_unprintable_char_filter",
               "paths with unprintable characters are always refused",
@@ -121,11 +115,6 @@ public final class IgnoredKeys {
               "the TLS library chooses the cipher suite",
               HARMLESS),
           // Addresses and members
-          new Row(
-              "advertise_addr_ipv4 advertise_addr_ipv6 advertise_addr_wan_ipv4"
-                  + " advertise_addr_wan_ipv6",
-              "a node advertises one address",
-              "publish others with tagged_addresses"),
           new Row("serf_lan_bind", "it is the name that Consul used before 1.0", "write serf_lan"),
           new Row(
               "serf_wan serf_wan_bind gossip_wan reconnect_timeout_wan",
@@ -146,10 +135,6 @@ public final class IgnoredKeys {
               "retry_interval_wan retry_max_wan",
               "other datacenters are dialed every few seconds, without an end",
               HARMLESS),
-          new Row(
-              "translate_wan_addrs",
-              "other datacenters get the same addresses as this one",
-              "register services with addresses that they can reach"),
           // Servers
           new Row(
               "protocol raft_protocol raft_prevote_disabled rpc use_streaming_backend"
@@ -170,7 +155,7 @@ public final class IgnoredKeys {
           new Row(
               "limits.request_limits limits.rpc_rate limits.rpc_max_burst",
               "connections and queues are limited, the rate of requests is not",
-              HARMLESS),
+              "limit the rate in a proxy if you rely on it"),
           new Row(
               "limits.kv_max_value_size limits.txn_max_req_len",
               "a value or a transaction has at most 512 KiB",
@@ -268,10 +253,11 @@ public final class IgnoredKeys {
   }
 
   /**
-   * Adds a notice for each ignored key that a source sets, and a problem for each refused one. Both
-   * omit the value, which may be a secret.
+   * Returns a notice for each ignored key that a source sets, and adds a problem for each refused
+   * one. Both omit the value, which may be a secret.
    */
-  static void accept(Source source) {
+  static List<Problem> accept(Source source) {
+    List<Problem> notices = new ArrayList<>();
     for (Row row : ALL) {
       for (String path : row.paths()) {
         source.ifPresent(
@@ -279,9 +265,10 @@ public final class IgnoredKeys {
             (fields, name) -> {
               Value value = fields.raw(name);
               if (value != null && !value.isBlank()) {
-                fields
-                    .problems()
-                    .notice(value.at(), path, "", "has no effect: " + row.why(), row.remedy());
+                String reason = "has no effect: " + row.why();
+                notices.add(
+                    new Problem(
+                        fields.problems().source(), value.at(), path, "", reason, row.remedy()));
               }
             });
       }
@@ -298,5 +285,6 @@ public final class IgnoredKeys {
             }
           });
     }
+    return notices;
   }
 }

@@ -121,8 +121,8 @@ class FollowedPoliciesTest {
     put(dir.resolve("b.yaml"), policy("b"));
     String problems = problems();
     assertTrue(problems.contains(file + ":" + line + ":") && problems.contains(reason), problems);
-    assertEquals(List.of(), ConfigReader.validate(SCHEMA, List.of(dir)));
-    assertNotEquals(List.of(), ConfigReader.validateFragment(SCHEMA, file));
+    assertEquals(List.of(), ConfigReader.inspect(SCHEMA, List.of(dir)).problems());
+    assertNotEquals(List.of(), ConfigReader.inspectFile(SCHEMA, file).problems());
     try (WatchedDirectories watching = new WatchedDirectories(dir)) {
       await(watching, "[b]", file);
       assertEquals(Set.of(file.toString()), watching.rescan().keySet());

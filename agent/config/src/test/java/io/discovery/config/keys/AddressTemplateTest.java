@@ -72,7 +72,7 @@ class AddressTemplateTest {
         NetworkKeys.BIND,
         "{{ GetAllInterfaces | include \"flags\" \"loopback\" | sort \"type,address\" | attr"
             + " \"address\" }}");
-    values.check();
+    assertEquals(List.of(), values.check());
     assertEquals("127.0.0.1", values.get(NetworkKeys.BIND));
   }
 }

@@ -39,7 +39,7 @@ class ConfigValuesTest {
   void laterValuesReplaceEarlierOnesAndListsAreCombined() throws Exception {
     ConfigValues values =
         read("{'pool': {'size': 2, 'hosts': ['a']}}", "{'pool_size': 3, 'Pool': {'hosts': ['b']}}");
-    values.derive();
+    assertEquals(List.of(), values.derive());
     assertEquals(List.of(), problems.all());
     assertEquals(
         List.of(3, List.of("a", "b"), "info", 6),

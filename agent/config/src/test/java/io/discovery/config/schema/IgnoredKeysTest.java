@@ -19,7 +19,10 @@ class IgnoredKeysTest {
     String json = "{\"" + String.join("\": {\"", names) + "\": " + value + "}".repeat(names.length);
     Problems problems = new Problems("a.json");
     new ConfigValues(SCHEMA)
-        .read(JsonDocument.readObject("a.json", json.getBytes(UTF_8)), problems);
+        .read(JsonDocument.readObject("a.json", json.getBytes(UTF_8)), problems)
+        .forEach(
+            each ->
+                problems.notice(each.at(), each.key(), each.value(), each.reason(), each.remedy()));
     return problems;
   }
 

@@ -1,0 +1,53 @@
+package io.discovery.agent;
+
+import io.discovery.config.AgentConfig;
+import io.discovery.config.declarations.PolicySync;
+import io.discovery.config.keys.AccessKeys;
+import io.discovery.config.keys.DnsKeys;
+import io.discovery.config.keys.MemberKeys;
+import io.discovery.config.schema.FollowedValues;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The warnings about a valid configuration, for the log of a start and for {@code validate}. */
+public final class StartChecks {
+  static final String SERVER_KEYS_ON_CLIENT =
+      "consul_mirror, datacenters, git_sync, notify and queries have no effect on a client agent;"
+          + " put them on the servers";
+
+  private StartChecks() {}
+
+  /** Keys that do not have the effect that an operator would expect. */
+  public static List<String> warnings(AgentConfig config) {
+    List<String> warnings = new ArrayList<>();
+    if (!config.server() && config.get(MemberKeys.SERVERS).isEmpty()) {
+      warnings.add(
+          "this client agent knows no server; join it to any member (discovery join ADDRESS), name"
+              + " servers in retry_join, or set \"server\": true to run a server");
+    }
+    if (config.get(DnsKeys.TRANSFERS).isPresent() && config.get(DnsKeys.PORT) >= 0) {
+      if (!config.server()) {
+        warnings.add("zone_transfer has no effect on a client agent; configure it on the servers");
+      } else if (config.get(DnsKeys.ADDRESSES).stream()
+          .allMatch(each -> InetAddress.ofLiteral(each).isLoopbackAddress())) {
+        warnings.add(
+            "zone_transfer serves only this machine, because dns listens on loopback; set"
+                + " addresses.dns for other machines");
+      }
+    }
+    return warnings;
+  }
+
+  /** The same for the followed keys. An agent logs these when it has read its files. */
+  public static List<String> warnings(AgentConfig config, FollowedValues followed) {
+    List<String> warnings = new ArrayList<>();
+    if (!config.server() && followed.hasEntries()) {
+      warnings.add(SERVER_KEYS_ON_CLIENT);
+    }
+    if (!config.server() && !followed.get(AccessKeys.POLICIES).policies().isEmpty()) {
+      warnings.add(PolicySync.ignoredOnClient(followed.get(AccessKeys.POLICIES)));
+    }
+    return warnings;
+  }
+}

@@ -1,0 +1,77 @@
+package io.discovery.config.keys;
+
+import io.discovery.config.schema.ConfigSection;
+import io.discovery.document.DisplayText;
+import io.discovery.document.Fields;
+import io.discovery.document.SecretFields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The key {@code http_config}.
+ *
+ * @param blockedEndpoints prefixes of the paths that are refused
+ * @param writers from where requests other than reads may come
+ */
+public record HttpConfig(
+    List<String> blockedEndpoints, AllowedNetworks writers, Map<String, String> responseHeaders) {
+  public static final HttpConfig NONE = new HttpConfig(List.of(), AllowedNetworks.ALL, Map.of());
+
+  /** The beginning of all paths that can be blocked. */
+  public static final String API = "/v1/";
+
+  private static final String BLOCK = "block_endpoints";
+  private static final String HEADERS = "response_headers";
+
+  /** Another value of these would make an answer unreadable. */
+  private static final Set<String> FRAMING =
+      Set.of("connection", "content-encoding", "content-length", "transfer-encoding");
+
+  /** Adds the settings of one more source. */
+  static HttpConfig read(Fields fields, HttpConfig before) {
+    for (String key : List.of("use_cache", "max_header_bytes")) {
+      if (fields.has(key)) {
+        fields.notice(key, "has no effect: it is fixed", "no change is needed");
+      }
+    }
+    List<String> blocked = new ArrayList<>(before.blockedEndpoints);
+    for (String prefix : LenientFields.texts(fields, BLOCK)) {
+      if (prefix.startsWith(API) || API.startsWith(prefix)) {
+        blocked.add(prefix);
+      } else {
+        fields.notice(
+            BLOCK,
+            "contains " + DisplayText.quoted(prefix) + ", which blocks no endpoint",
+            "write the beginning of a path below " + API);
+      }
+    }
+    return new HttpConfig(
+        List.copyOf(blocked),
+        AllowedNetworks.read(fields, "allow_write_http_from", before.writers),
+        ConfigSection.merged(before.responseHeaders, headers(fields)));
+  }
+
+  private static Map<String, String> headers(Fields fields) {
+    Map<String, String> headers = new TreeMap<>();
+    fields
+        .textMap(HEADERS)
+        .forEach(
+            (name, value) -> {
+              if (name.matches(SecretFields.HTTP_TOKEN)
+                  && !FRAMING.contains(name.toLowerCase(Locale.ROOT))
+                  && value.matches("[\t -~]*")) {
+                headers.put(name, value.strip());
+              } else {
+                fields.notice(
+                    HEADERS,
+                    "contains " + DisplayText.quoted(name) + ", which is not sent",
+                    "write a header in ASCII that does not describe the transfer of the body");
+              }
+            });
+    return headers;
+  }
+}
