@@ -10,6 +10,7 @@ import io.discovery.catalog.AclRule.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +62,34 @@ class RuleSetTest {
     RuleSet rules =
         new RuleSet(List.of(new AclRule(Resource.SERVICE, "Vault", false, Level.DENY)), true);
     assertFalse(rules.allows(Requirement.read(Resource.SERVICE, "VAULT")));
+  }
+
+  @Test
+  void onlyNamesOfNodesAndServicesMatchInAnyCase() {
+    Set<Resource> anyCase =
+        Set.of(Resource.AGENT, Resource.NODE, Resource.SERVICE, Resource.SESSION);
+    for (Resource resource : Stream.of(Resource.values()).filter(Resource::isNamed).toList()) {
+      for (boolean prefix : List.of(false, true)) {
+        for (Level level : List.of(Level.WRITE, Level.DENY)) {
+          boolean denies = level == Level.DENY;
+          RuleSet rules = new RuleSet(List.of(new AclRule(resource, "Web", prefix, level)), denies);
+          assertEquals(!denies, rules.allows(Requirement.write(resource, "Web")));
+          assertEquals(
+              anyCase.contains(resource) != denies,
+              rules.allows(Requirement.write(resource, "wEB")),
+              resource + " " + level);
+        }
+      }
+    }
+  }
+
+  @Test
+  void aRuleThatDeniesWinsOverOneForAnotherSpelling() {
+    List<AclRule> rules =
+        List.of(
+            new AclRule(Resource.SERVICE, "web", false, Level.WRITE),
+            new AclRule(Resource.SERVICE, "WEB", false, Level.DENY));
+    assertFalse(new RuleSet(rules, true).allows(Requirement.read(Resource.SERVICE, "web")));
   }
 
   /** Unfiltered answers and the deletion of trees rely on it. */
