@@ -3,7 +3,6 @@ package io.discovery.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.backend.access.AccessConfig;
 import io.discovery.catalog.AclGrants;
 import io.discovery.catalog.AclPolicy;
 import io.discovery.catalog.AclToken;
@@ -11,8 +10,6 @@ import io.discovery.catalog.CertificateSelector;
 import io.discovery.catalog.Command;
 import java.net.http.HttpResponse;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -20,27 +17,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class AclEndpointsTest {
-  private static final String ADMIN = "11111111-1111-4111-8111-111111111111";
+  private static final String ADMIN = AclApi.ADMIN;
   private static final String ACCESSOR = "22222222-2222-4222-8222-222222222222";
   private static final String SECRET = "33333333-3333-4333-8333-333333333333";
   private static final String TOKEN = "token/" + ACCESSOR;
 
-  private final RunningApi api =
-      new RunningApi(
-          new AccessConfig(
-              true,
-              Set.of(),
-              List.of(),
-              Set.of(),
-              Set.of(),
-              Set.of(),
-              AccessConfig.MAX_STALE,
-              new AccessConfig.Acl(true, false, false, false, "", Map.of()),
-              null));
+  private final RunningApi api = AclApi.start();
 
   @BeforeEach
   void aTokenMayReadAcls() {
-    expect(200, ADMIN, api.put("/v1/acl/bootstrap", "{\"BootstrapSecret\": \"" + ADMIN + "\"}"));
     expect(200, "reader", put("policy", "{'Name': 'reader', 'Rules': 'acl = \\'read\\''}"));
     expect(
         200,
@@ -133,7 +118,8 @@ class AclEndpointsTest {
         new Command.TokenCreate(
             new AclToken(id, AclToken.hash("old"), "", AclGrants.NONE, false, 1, 2)));
     expect(403, "ACL not found", get("old", "token/self"));
-    expect(500, "expired", put("token/" + id + "/clone", ""));
+    expect(403, "ACL not found", put("token/" + id + "/clone", ""));
+    expect(500, "expired", put("token/" + id, ""));
     expect(200, "ExpirationTime", put("token", "{'ExpirationTTL': 3600000000000}"));
     expect(403, "ACL not found", get(ADMIN, "token/" + id));
   }

@@ -78,6 +78,13 @@ class AclVerbsTest extends FakeAgent {
   }
 
   @Test
+  void aServerThatIgnoresExpandedIsReported() {
+    response = "{\"AccessorID\": \"a\"}";
+    assertEquals(1, run("acl token read -expanded -id=anonymous"));
+    assertTrue(output.toString().contains("upgrade all servers"), output.toString());
+  }
+
+  @Test
   void disabledAclsAreNamed() {
     status = 401;
     response = "ACL support disabled";

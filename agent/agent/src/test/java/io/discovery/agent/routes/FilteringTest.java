@@ -85,7 +85,7 @@ class FilteringTest {
                     ACCESSOR,
                     AclToken.hash("web"),
                     "",
-                    new AclGrants(List.of(POLICY), List.of(), List.of(), List.of()),
+                    AclGrants.ofPolicies(POLICY),
                     false,
                     0,
                     0)));

@@ -9,6 +9,7 @@ import io.discovery.catalog.AclPolicy;
 import io.discovery.catalog.AclRole;
 import io.discovery.catalog.AclRule;
 import io.discovery.catalog.AclState;
+import io.discovery.catalog.AclTemplate;
 import io.discovery.catalog.AclToken;
 import io.discovery.catalog.CertificateSelector;
 import io.discovery.catalog.Versioned;
@@ -21,18 +22,14 @@ import io.discovery.document.Problems;
 import io.discovery.document.SecretFields;
 import io.discovery.document.Value;
 import io.discovery.localstate.policy.RuleReader;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
-import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -49,6 +46,8 @@ final class AclBodies {
   private static final int MAX_POLICY_NAME = 128;
   private static final int MAX_NAME = 256;
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]+");
+  private static final Pattern POLICY_NAME =
+      Pattern.compile("(?!(?i)" + AclPolicy.BUILT_IN_PREFIX + ")[\\w-]+(/[\\w-]*)?");
   private static final String RESERVED_IDS = "00000000-0000-0000-0000-0000000000";
 
   /** Go's clients send this for a time that is not set. */
@@ -58,14 +57,31 @@ final class AclBodies {
   private static final List<String> READ_ONLY =
       List.of("Hash", "CreateIndex", "ModifyIndex", "CreateTime");
 
+  /** Members of a token that the body of a clone may have without any effect. */
+  private static final List<String> NOT_CLONED =
+      List.of(
+          "AccessorID",
+          "SecretID",
+          "Name",
+          "Local",
+          "Policies",
+          "Roles",
+          "ServiceIdentities",
+          "NodeIdentities",
+          "TemplatedPolicies");
+
   private final Fields fields;
   private final AclState state;
 
   /** Parses a body, which may be empty; names of policies and roles refer to the state. */
   AclBodies(byte[] body, AclState state) {
     this.state = state;
+    // Go's client sends null for a template without variables.
+    boolean none =
+        body.length == 0 || new String(body, StandardCharsets.ISO_8859_1).strip().equals("null");
     try {
-      Value.Obj object = JsonDocument.readObject(BodyProblems.SOURCE, BodyProblems.orEmpty(body));
+      Value.Obj object =
+          JsonDocument.readObject(BodyProblems.SOURCE, none ? new byte[] {'{', '}'} : body);
       fields = Fields.of(object, new Problems(BodyProblems.SOURCE)).known(READ_ONLY);
     } catch (DocumentException e) {
       // The parser's message may quote a secret.
@@ -101,19 +117,19 @@ final class AclBodies {
       throw HttpProblem.bad(
           "Failed to parse ACL rules: " + BodyProblems.of(inRules.all()).responseText());
     }
-    Versioned<AclPolicy> old = state.policies().get(id);
-    if (old != null && old.value().isFromFile()) {
-      // The catalog refuses the update and names the file, which says more than an unknown key.
+    Versioned<AclPolicy> old = state.policy(id);
+    if (old != null && (old.value().isFromFile() || id.equals(AclPolicy.READ_ONLY_ID))) {
+      // The catalog refuses the update with the reason, which says more than an invalid key.
       return old.value();
     }
     return checked(
         new AclPolicy(
             id("ID", id),
-            name(MAX_POLICY_NAME),
+            name(POLICY_NAME, MAX_POLICY_NAME, ", and at most one /, not after builtin"),
             description(),
             text,
             rules,
-            datacenters(fields),
+            GrantsReader.datacenters(fields),
             CertificateSelector.NONE,
             ""));
   }
@@ -122,7 +138,17 @@ final class AclBodies {
    * @param id from the path; empty for a new role
    */
   AclRole role(String id) {
-    return checked(new AclRole(id("ID", id), name(MAX_NAME), description(), grants(List.of())));
+    return checked(
+        new AclRole(
+            id("ID", id),
+            name(NAME, MAX_NAME, ""),
+            description(),
+            new GrantsReader(fields, state).ofRole()));
+  }
+
+  /** The policy that a template generates from the variables in the body. */
+  AclPolicy preview(AclTemplate template) {
+    return checked(GrantsReader.templated(template, fields, List.of())).policy();
   }
 
   AclToken newToken(String secret, long now) {
@@ -162,15 +188,13 @@ final class AclBodies {
 
   AclToken clonedToken(AclToken old, String secret, long now) {
     // Go's client sends a whole token in which only the description is set.
-    fields.known(List.of("AccessorID", "SecretID", "Local", "Policies", "Roles"));
+    fields.known(NOT_CLONED);
     String description = description();
     AclGrants grants = old.grants();
     AclGrants existing =
-        new AclGrants(
-            grants.policies().stream().filter(state.policies()::containsKey).toList(),
-            grants.roles().stream().filter(state.roles()::containsKey).toList(),
-            grants.services(),
-            grants.nodes());
+        grants.withLinks(
+            grants.policies().stream().filter(id -> state.policy(id) != null).toList(),
+            grants.roles().stream().filter(state.roles()::containsKey).toList());
     return checked(
         new AclToken(
             UUID.randomUUID().toString(),
@@ -211,13 +235,13 @@ final class AclBodies {
     return fromPath.isEmpty() ? UUID.randomUUID().toString() : fromPath;
   }
 
-  private String name(int maxLength) {
+  private String name(Pattern form, int maxLength, String more) {
     String name = fields.text("Name", "");
-    if (name.length() > maxLength || !NAME.matcher(name).matches()) {
+    if (name.length() > maxLength || !form.matcher(name).matches()) {
       fields.refuse(
           "Name",
           name.isEmpty() ? "is missing" : "is invalid",
-          "write up to " + maxLength + " letters, digits, - and _");
+          "write up to " + maxLength + " letters, digits, - and _" + more);
     }
     return name;
   }
@@ -266,73 +290,14 @@ final class AclBodies {
   }
 
   private AclGrants tokenGrants() {
-    for (String key : List.of("Rules", "Type", "AuthMethod")) {
+    for (String key : List.of("Rules", "Type", "AuthMethod", "AuthMethodNamespace", "Name")) {
       if (!fields.text(key, "").isEmpty()) {
         fields.refuse(
-            key, "is not supported for tokens", "create a policy and name it in Policies");
+            key,
+            "is not supported for tokens",
+            key.equals("Name") ? "use Description" : "create a policy and name it in Policies");
       }
     }
-    return grants(
-        links(
-            "Roles",
-            "role",
-            name -> Optional.ofNullable(state.roleByName(name)).map(each -> each.value().id())));
-  }
-
-  private AclGrants grants(List<String> roles) {
-    return new AclGrants(
-        links(
-            "Policies",
-            "policy",
-            name -> Optional.ofNullable(state.policyByName(name)).map(each -> each.value().id())),
-        roles,
-        fields.children("ServiceIdentities").stream()
-            .map(
-                each ->
-                    new AclGrants.ServiceIdentity(required(each, "ServiceName"), datacenters(each)))
-            .distinct()
-            .sorted(Comparator.comparing(AclGrants.ServiceIdentity::name))
-            .toList(),
-        fields.children("NodeIdentities").stream()
-            .map(
-                each ->
-                    new AclGrants.NodeIdentity(
-                        required(each, "NodeName"), required(each, "Datacenter")))
-            .distinct()
-            .sorted(Comparator.comparing(AclGrants.NodeIdentity::name))
-            .toList());
-  }
-
-  private List<String> links(String key, String kind, Function<String, Optional<String>> idOfName) {
-    Set<String> ids = new LinkedHashSet<>();
-    for (Fields link : fields.children(key)) {
-      String id = link.text("ID", "").toLowerCase(Locale.ROOT);
-      String name = link.text("Name", "");
-      Optional<String> found =
-          id.isEmpty() ? idOfName.apply(name) : Optional.of(id).filter(BodyProblems::isUuid);
-      found.ifPresentOrElse(
-          ids::add,
-          () ->
-              link.refuse(
-                  id.isEmpty() ? "Name" : "ID",
-                  "No such ACL " + kind,
-                  "see `discovery acl " + kind + " list`"));
-    }
-    return List.copyOf(ids);
-  }
-
-  private static List<String> datacenters(Fields of) {
-    List<String> names = of.textList("Datacenters");
-    names.forEach(each -> BodyProblems.checkName(of, "Datacenters", each));
-    return names;
-  }
-
-  private static String required(Fields of, String key) {
-    String text = of.text(key, "");
-    if (text.isEmpty()) {
-      of.refuse(key, "is missing", "add it, or remove the identity");
-    }
-    BodyProblems.checkName(of, key, text);
-    return text;
+    return new GrantsReader(fields, state).ofToken();
   }
 }

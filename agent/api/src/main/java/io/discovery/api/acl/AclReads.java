@@ -5,6 +5,8 @@ import io.discovery.api.http.CatalogRead;
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HashBlockingQuery;
 import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpLimits;
+import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.Permission;
 import io.discovery.api.http.Query;
 import io.discovery.api.http.ReadOptions;
@@ -15,18 +17,23 @@ import io.discovery.api.http.Routes;
 import io.discovery.api.model.AclJson;
 import io.discovery.api.model.AclJson.PolicyJson;
 import io.discovery.api.model.AclJson.RoleJson;
+import io.discovery.api.model.AclJson.TemplateJson;
 import io.discovery.api.model.AclJson.TokenJson;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
+import io.discovery.backend.access.AccessConfig;
 import io.discovery.catalog.AclGrants;
 import io.discovery.catalog.AclPolicy;
 import io.discovery.catalog.AclRole;
 import io.discovery.catalog.AclState;
+import io.discovery.catalog.AclTemplate;
 import io.discovery.catalog.AclToken;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -67,6 +74,17 @@ public record AclReads(CatalogAccess catalog) implements Endpoints {
         .read("role/", Permission.ACL_READ, this::roleById, "A role.")
         .read("role/name/", Permission.ACL_READ, this::roleByName, "A role by name.")
         .read("roles", Permission.ACL_READ, this::roles, "All roles.")
+        .read(
+            "templated-policies",
+            Permission.ACL_READ,
+            _ -> templates(),
+            "All templates of policies.")
+        .read("templated-policy/name/", Permission.ACL_READ, this::template, "A template.")
+        .post(
+            "templated-policy/preview/",
+            Permission.ACL_READ,
+            this::preview,
+            "The policy that a template generates.")
         .read("auth-methods", Permission.ACL_READ, _ -> read(_ -> List.of()), "Always empty.")
         .read("binding-rules", Permission.ACL_READ, _ -> read(_ -> List.of()), "Always empty.");
   }
@@ -78,10 +96,17 @@ public record AclReads(CatalogAccess catalog) implements Endpoints {
 
   private CatalogRead token(HttpExchange exchange) {
     String id = id(exchange, "token");
+    AccessConfig.Acl config = exchange.access().config().acl();
+    AclJson.Resolver resolver =
+        exchange.query().has("expanded")
+            ? new AclJson.Resolver(exchange.node(), config.defaultAllow(), config.downDeny())
+            : null;
     return read(
         state -> {
           Versioned<AclToken> found = state.tokens().get(id);
-          return found == null ? NOT_FOUND : TokenJson.of("", found, AclJson.HIDDEN, state);
+          return found == null
+              ? NOT_FOUND
+              : TokenJson.of("", found, AclJson.HIDDEN, state, resolver);
         });
   }
 
@@ -132,11 +157,12 @@ public record AclReads(CatalogAccess catalog) implements Endpoints {
 
   private CatalogRead policyById(HttpExchange exchange) {
     String id = id(exchange, "policy");
-    return read(state -> policy(state.policies().get(id)));
+    return read(state -> policy(state.policy(id)));
   }
 
   private CatalogRead policyByName(HttpExchange exchange) {
-    String name = exchange.tail("Missing policy name");
+    // Go's client encodes a slash in the name twice.
+    String name = exchange.tail("Missing policy name").replace("%2F", "/");
     return read(state -> policy(state.policyByName(name)));
   }
 
@@ -145,7 +171,7 @@ public record AclReads(CatalogAccess catalog) implements Endpoints {
   }
 
   private static Object policies(AclState state) {
-    return state.policies().values().stream().map(each -> PolicyJson.of(each, /* listed= */ true));
+    return state.allPolicies().stream().map(each -> PolicyJson.of(each, /* listed= */ true));
   }
 
   private CatalogRead roleById(HttpExchange exchange) {
@@ -171,6 +197,37 @@ public record AclReads(CatalogAccess catalog) implements Endpoints {
                 .map(each -> RoleJson.of(each, state)));
   }
 
+  private CatalogRead templates() {
+    Map<String, TemplateJson> all = new TreeMap<>();
+    for (AclTemplate each : AclTemplate.values()) {
+      all.put(each.templateName(), TemplateJson.of(each));
+    }
+    return read(_ -> all);
+  }
+
+  private CatalogRead template(HttpExchange exchange) {
+    AclTemplate template = templateInPath(exchange);
+    return read(_ -> TemplateJson.of(template));
+  }
+
+  private void preview(HttpExchange exchange) {
+    AclTemplate template = templateInPath(exchange);
+    exchange.body(
+        HttpLimits.BODY,
+        body -> {
+          AclPolicy policy = new AclBodies(body, AclState.EMPTY).preview(template);
+          exchange.json(PolicyJson.of(policy));
+        });
+  }
+
+  private static AclTemplate templateInPath(HttpExchange exchange) {
+    return AclTemplate.named(exchange.tail("Missing templated policy Name"))
+        .orElseThrow(
+            () ->
+                HttpProblem.bad(
+                    "Invalid templated policy Name; see `discovery acl templated-policy list`"));
+  }
+
   private static Predicate<AclGrants> selection(Query query) {
     String policy = query.text("policy").toLowerCase(Locale.ROOT);
     String role = query.text("role").toLowerCase(Locale.ROOT);
@@ -181,7 +238,10 @@ public record AclReads(CatalogAccess catalog) implements Endpoints {
             && (policy.isEmpty() || grants.policies().contains(policy))
             && (role.isEmpty() || grants.roles().contains(role))
             && (service.isEmpty()
-                || grants.services().stream().anyMatch(each -> each.name().equals(service)));
+                || grants.templated().stream()
+                    .anyMatch(
+                        each ->
+                            each.template() == AclTemplate.SERVICE && each.name().equals(service)));
   }
 
   private static String id(HttpExchange exchange, String kind) {

@@ -109,12 +109,13 @@ public record AclWrites(CatalogAccess catalog) implements Endpoints {
             String secret = body.uuidOrRandom("SecretID");
             create(exchange, body.newToken(secret, now), secret);
           } else if (tail.endsWith(CLONE)) {
-            AclToken old =
-                validToken(tail.substring(0, tail.length() - CLONE.length()), now).value();
+            String accessor = tail.substring(0, tail.length() - CLONE.length());
+            // Consul's status and words for a clone; clients compare them.
+            AclToken old = validToken(accessor, now, 403, "ACL not found: no").value();
             String secret = UUID.randomUUID().toString();
             create(exchange, body.clonedToken(old, secret, now), secret);
           } else {
-            Versioned<AclToken> old = validToken(tail, now);
+            Versioned<AclToken> old = validToken(tail, now, 500, "Cannot find");
             AclToken token = body.updatedToken(old.value());
             store(
                 exchange,
@@ -135,12 +136,12 @@ public record AclWrites(CatalogAccess catalog) implements Endpoints {
         entry -> TokenJson.of("", entry, secret, state()));
   }
 
-  private Versioned<AclToken> validToken(String accessor, long now) {
+  private Versioned<AclToken> validToken(String accessor, long now, int status, String words) {
     Versioned<AclToken> found = state().tokens().get(id(accessor));
     if (found == null || found.value().isExpired(now)) {
-      throw HttpProblem.asConsul(
-          "Cannot find token with this AccessorID, or it has expired; see `discovery acl token"
-              + " list`");
+      throw new HttpProblem(
+          status,
+          words + " token with this AccessorID, or it has expired; see `discovery acl token list`");
     }
     return found;
   }

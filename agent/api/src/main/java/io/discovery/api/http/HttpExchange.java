@@ -291,6 +291,11 @@ public final class HttpExchange {
     tolerated = true;
   }
 
+  /** The name of this agent's node. */
+  public String node() {
+    return authentication.node();
+  }
+
   /**
    * Refuses the request unless the client may write something on this agent's node.
    *

@@ -5,7 +5,9 @@ import io.discovery.api.json.Json.OmitEmpty;
 import io.discovery.catalog.AclGrants;
 import io.discovery.catalog.AclPolicy;
 import io.discovery.catalog.AclRole;
+import io.discovery.catalog.AclRule;
 import io.discovery.catalog.AclState;
+import io.discovery.catalog.AclTemplate;
 import io.discovery.catalog.AclToken;
 import io.discovery.catalog.CertificateSelector;
 import io.discovery.catalog.Versioned;
@@ -30,6 +32,8 @@ public interface AclJson {
    *
    * @param id the secret again, in the answer to a bootstrap
    * @param secretId empty in lists
+   * @param expandedPolicies with {@code ?expanded}, like all that follow: the policies of the token
+   *     and of its roles, and those that their identities and templates generate
    */
   record TokenJson(
       @OmitEmpty String id,
@@ -40,14 +44,33 @@ public interface AclJson {
       @OmitEmpty List<Link> roles,
       @OmitEmpty List<ServiceIdentity> serviceIdentities,
       @OmitEmpty List<NodeIdentity> nodeIdentities,
+      @OmitEmpty List<TemplatedPolicy> templatedPolicies,
       boolean local,
       @OmitEmpty String expirationTime,
       String createTime,
       String hash,
       long createIndex,
-      long modifyIndex) {
+      long modifyIndex,
+      @NullIfEmpty Optional<List<PolicyJson>> expandedPolicies,
+      @NullIfEmpty Optional<List<RoleJson>> expandedRoles,
+      @NullIfEmpty Optional<List<String>> namespaceDefaultPolicyIds,
+      @NullIfEmpty Optional<List<String>> namespaceDefaultRoleIds,
+      @OmitEmpty String agentACLDefaultPolicy,
+      @OmitEmpty String agentACLDownPolicy,
+      @OmitEmpty String resolvedByAgent) {
     public static TokenJson of(
         String id, Versioned<AclToken> entry, String secret, AclState state) {
+      return of(id, entry, secret, state, null);
+    }
+
+    /** A token, which is expanded if there is a resolver. */
+    public static TokenJson of(
+        String id,
+        Versioned<AclToken> entry,
+        String secret,
+        AclState state,
+        @Nullable Resolver resolver) {
+      Optional<Resolver> expanded = Optional.ofNullable(resolver);
       AclToken token = entry.value();
       AclGrants grants = token.grants();
       boolean anonymous = !secret.isEmpty() && token.accessorId().equals(AclToken.ANONYMOUS_ID);
@@ -57,17 +80,34 @@ public interface AclJson {
           anonymous ? AclToken.ANONYMOUS_SECRET : secret,
           token.description(),
           policyLinks(grants, state),
-          links(grants.roles(), state.roles(), role -> new Link(role.id(), role.name())),
+          linked(grants.roles(), state.roles()::get)
+              .map(role -> new Link(role.value().id(), role.value().name()))
+              .toList(),
           servicesOf(grants),
           nodesOf(grants),
+          templatesOf(grants),
           token.local(),
           token.expiresAt() == 0 ? "" : Instant.ofEpochMilli(token.expiresAt()).toString(),
           Instant.ofEpochMilli(token.createdAt()).toString(),
           hashOf(token.description(), grants, token.local()),
           entry.createIndex(),
-          entry.modifyIndex());
+          entry.modifyIndex(),
+          expanded.map(_ -> policiesOf(state.grantsOf(token), state)),
+          expanded.map(
+              _ ->
+                  linked(grants.roles(), state.roles()::get)
+                      .map(role -> RoleJson.of(role, state))
+                      .toList()),
+          expanded.map(_ -> List.of()),
+          expanded.map(_ -> List.of()),
+          expanded.map(by -> by.defaultAllow() ? "allow" : "deny").orElse(""),
+          expanded.map(by -> by.downDeny() ? "deny" : "extend-cache").orElse(""),
+          expanded.map(Resolver::node).orElse(""));
     }
   }
+
+  /** The server that expands a token, and its configuration. */
+  record Resolver(String node, boolean defaultAllow, boolean downDeny) {}
 
   /** A policy. In a list it has no rules; one from a file names that file and its certificates. */
   record PolicyJson(
@@ -81,6 +121,11 @@ public interface AclJson {
       String hash,
       long createIndex,
       long modifyIndex) {
+    /** A policy that is generated, not stored. */
+    public static PolicyJson of(AclPolicy policy) {
+      return of(new Versioned<>(policy, 0, 0), /* listed= */ false);
+    }
+
     public static PolicyJson of(Versioned<AclPolicy> entry, boolean listed) {
       AclPolicy policy = entry.value();
       CertificateSelector of = policy.certificates();
@@ -106,6 +151,7 @@ public interface AclJson {
       @OmitEmpty List<Link> policies,
       @OmitEmpty List<ServiceIdentity> serviceIdentities,
       @OmitEmpty List<NodeIdentity> nodeIdentities,
+      @OmitEmpty List<TemplatedPolicy> templatedPolicies,
       String hash,
       long createIndex,
       long modifyIndex) {
@@ -118,6 +164,7 @@ public interface AclJson {
           policyLinks(role.grants(), state),
           servicesOf(role.grants()),
           nodesOf(role.grants()),
+          templatesOf(role.grants()),
           hashOf(role.name(), role.description(), role.grants()),
           entry.createIndex(),
           entry.modifyIndex());
@@ -133,6 +180,46 @@ public interface AclJson {
   /** The permissions that the agent of the node needs. */
   record NodeIdentity(String nodeName, String datacenter) {}
 
+  /** A template with its variables, on a token or a role. */
+  record TemplatedPolicy(
+      String templateName,
+      @OmitEmpty Map<String, String> templateVariables,
+      @OmitEmpty List<String> datacenters) {
+    private static final String VARIABLE = "name";
+
+    /** With a value of the only variable, or an empty one. */
+    public static TemplatedPolicy of(String template, String name, List<String> datacenters) {
+      return new TemplatedPolicy(
+          template, name.isEmpty() ? Map.of() : Map.of(VARIABLE, name), datacenters);
+    }
+
+    /** The value of the variable, whose name Consul spells in both cases; empty if it has none. */
+    public String variable() {
+      return templateVariables.getOrDefault(VARIABLE, templateVariables.getOrDefault("Name", ""));
+    }
+  }
+
+  /**
+   * A template.
+   *
+   * @param schema JSON Schema of its variables; empty if it has none
+   */
+  record TemplateJson(String templateName, String schema, String template, String description) {
+    private static final String SCHEMA =
+        """
+        {"type": "object", "properties": {"name": {"type": "string", "minLength": 1}}, \
+        "required": ["name"]}\
+        """;
+
+    public static TemplateJson of(AclTemplate template) {
+      return new TemplateJson(
+          template.templateName(),
+          template.needsName() ? SCHEMA : "",
+          AclRule.text(template.rules("{{.Name}}")),
+          template.description());
+    }
+  }
+
   /** The certificates that a policy from a file applies to. */
   record Certificates(
       @OmitEmpty List<String> certnames,
@@ -140,14 +227,33 @@ public interface AclJson {
       @OmitEmpty List<String> ppAuthRoles) {}
 
   private static List<Link> policyLinks(AclGrants grants, AclState state) {
-    return links(grants.policies(), state.policies(), each -> new Link(each.id(), each.name()));
+    return linked(grants.policies(), state::policy)
+        .map(each -> new Link(each.value().id(), each.value().name()))
+        .toList();
   }
 
-  private static <T> List<Link> links(
-      List<String> ids, Map<String, Versioned<T>> table, Function<T, Link> link) {
-    return ids.stream()
-        .flatMap(id -> Stream.ofNullable(table.get(id)))
-        .map(each -> link.apply(each.value()))
+  private static <T> Stream<Versioned<T>> linked(
+      List<String> ids, Function<String, @Nullable Versioned<T>> table) {
+    return ids.stream().flatMap(id -> Stream.ofNullable(table.apply(id)));
+  }
+
+  private static List<PolicyJson> policiesOf(List<AclGrants> sources, AclState state) {
+    List<String> ids =
+        sources.stream().flatMap(each -> each.policies().stream()).distinct().toList();
+    return Stream.concat(
+            linked(ids, state::policy).map(each -> PolicyJson.of(each, /* listed= */ false)),
+            sources.stream()
+                .flatMap(each -> each.templated().stream())
+                .distinct()
+                .map(each -> PolicyJson.of(each.policy())))
+        .toList();
+  }
+
+  private static List<TemplatedPolicy> templatesOf(AclGrants grants) {
+    return grants.templates().stream()
+        .map(
+            each ->
+                TemplatedPolicy.of(each.template().templateName(), each.name(), each.datacenters()))
         .toList();
   }
 

@@ -39,6 +39,8 @@ public record AccessConfig(
    * @param keyList whether reading a tree of keys requires the level {@code list}
    * @param persistTokens whether tokens that are set over HTTP survive a restart
    * @param initialManagement secret of a management token that the servers create, or empty
+   * @param downDeny whether {@code down_policy} is {@code deny}; it takes effect as {@code
+   *     maxStale}
    */
   public record Acl(
       boolean enabled,
@@ -46,7 +48,19 @@ public record AccessConfig(
       boolean keyList,
       boolean persistTokens,
       String initialManagement,
-      Map<AgentTokens.Kind, String> tokens) {
+      Map<AgentTokens.Kind, String> tokens,
+      boolean downDeny) {
+    /** With the default {@code down_policy}. */
+    public Acl(
+        boolean enabled,
+        boolean defaultAllow,
+        boolean keyList,
+        boolean persistTokens,
+        String initialManagement,
+        Map<AgentTokens.Kind, String> tokens) {
+      this(enabled, defaultAllow, keyList, persistTokens, initialManagement, tokens, false);
+    }
+
     /** Without the secrets. */
     @Override
     public String toString() {

@@ -2,27 +2,18 @@ package io.discovery.cli.acl;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.json.Json;
-import io.discovery.api.model.AclJson.Link;
-import io.discovery.api.model.AclJson.NodeIdentity;
-import io.discovery.api.model.AclJson.ServiceIdentity;
+import io.discovery.api.json.Property;
 import io.discovery.command.ApiClient;
 import io.discovery.command.Response;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON object of an ACL request. */
 final class AclBody {
   private final Map<String, Object> members = new LinkedHashMap<>();
-  private Grants present = new Grants(List.of(), List.of(), List.of(), List.of());
-
-  record Grants(
-      List<Link> policies,
-      List<Link> roles,
-      List<ServiceIdentity> serviceIdentities,
-      List<NodeIdentity> nodeIdentities) {}
+  private Grants present = Grants.NONE;
 
   /** Begins with all members of an object that was read from the agent. */
   static AclBody copyOf(Response existing) {
@@ -45,9 +36,15 @@ final class AclBody {
     return present;
   }
 
-  /** Sets a list; with {@code merge}, the given entries follow the kept ones. */
-  <T> void list(String key, boolean merge, List<T> kept, List<T> given) {
-    set(key, merge ? Stream.concat(kept.stream(), given.stream()).toList() : given);
+  /** Sets the lists. Empty ones are left out: a role has no roles, an old server no templates. */
+  AclBody grants(Grants grants) {
+    for (Property list : Property.of(Grants.class)) {
+      members.remove(list.name());
+      if (list.valueIn(grants) instanceof List<?> items && !items.isEmpty()) {
+        members.put(list.name(), items);
+      }
+    }
+    return this;
   }
 
   /** Sends the object and returns the response. */

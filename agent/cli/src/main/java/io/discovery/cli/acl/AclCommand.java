@@ -19,6 +19,7 @@ import picocli.CommandLine.Parameters;
       AclPolicyCommand.class,
       AclRoleCommand.class,
       AclCommand.SetAgentToken.class,
+      AclTemplateCommand.class,
       AclTokenCommand.class
     })
 public final class AclCommand {

@@ -44,39 +44,51 @@ final class AclGrantOptions {
           "Allows registering the named node and discovering all services. May be repeated.")
   private List<String> nodes = new ArrayList<>();
 
-  boolean grantsNothing() {
-    return policyNames.isEmpty() && policyIds.isEmpty() && services.isEmpty() && nodes.isEmpty();
+  @Option(
+      names = "-templated-policy",
+      paramLabel = "<template>",
+      description = "Grants the rules of a template, such as builtin/service.")
+  private @Nullable String template;
+
+  @Option(
+      names = "-templated-policy-file",
+      paramLabel = "<file>",
+      description = "Grants the templated policies of a file in HCL or JSON.")
+  private @Nullable String templateFile;
+
+  @Option(
+      names = "-var",
+      paramLabel = "<name:value>",
+      description = "A variable of the template, such as name:web.")
+  private List<String> variables = new ArrayList<>();
+
+  @Nullable String description() {
+    return description;
   }
 
-  void addTo(AclBody body, ApiClient client, boolean merge) {
-    addTo(body, client, merge, merge, merge);
+  /** What the options grant. */
+  Grants given(ApiClient client) {
+    return given(client, /* variablesAreUsed= */ false);
   }
 
-  void addTo(
-      AclBody body,
-      ApiClient client,
-      boolean mergePolicies,
-      boolean mergeServices,
-      boolean mergeNodes) {
-    body.set("Description", description);
-    AclBody.Grants present = body.present();
-    body.list(
-        "Policies",
-        mergePolicies,
-        present.policies(),
-        AclKind.POLICY.links(client, policyNames, policyIds));
-    List<ServiceIdentity> given = services.stream().map(AclGrantOptions::service).toList();
-    List<ServiceIdentity> others = new ArrayList<>(present.serviceIdentities());
-    given.forEach(each -> others.removeIf(old -> old.serviceName().equals(each.serviceName())));
-    body.list("ServiceIdentities", mergeServices, others, given);
-    body.list(
-        "NodeIdentities",
-        mergeNodes,
-        present.nodeIdentities(),
-        nodes.stream().map(AclGrantOptions::node).toList());
+  /** Like {@link #given(ApiClient)}, for a verb with further options that take the variables. */
+  Grants given(ApiClient client, boolean variablesAreUsed) {
+    if (!variables.isEmpty() && template == null && !variablesAreUsed) {
+      throw new ApiException("-var needs a template; name it with -templated-policy.");
+    }
+    return new Grants(
+        AclKind.POLICY.links(client, policyNames, policyIds),
+        List.of(),
+        services.stream().map(AclGrantOptions::service).toList(),
+        nodes.stream().map(AclGrantOptions::node).toList(),
+        TemplateArguments.read(template, variables, templateFile));
   }
 
-  private static ServiceIdentity service(String text) {
+  List<String> variables() {
+    return variables;
+  }
+
+  static ServiceIdentity service(String text) {
     String[] parts = text.split(":", -1);
     if (parts.length > 2) {
       throw new ApiException(
@@ -86,7 +98,7 @@ final class AclGrantOptions {
         parts[0], parts.length == 1 ? List.of() : List.of(parts[1].split(",", -1)));
   }
 
-  private static NodeIdentity node(String text) {
+  static NodeIdentity node(String text) {
     String[] parts = text.split(":", -1);
     if (parts.length != 2) {
       throw new ApiException("-node-identity " + text + " is invalid; write NODE:DATACENTER.");

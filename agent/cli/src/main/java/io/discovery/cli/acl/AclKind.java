@@ -63,6 +63,9 @@ enum AclKind {
     if (this == POLICY && prefix.equals("global-management")) {
       return AclPolicy.MANAGEMENT_ID;
     }
+    if (this == POLICY && prefix.equals(AclPolicy.READ_ONLY_NAME)) {
+      return AclPolicy.READ_ONLY_ID;
+    }
     if (prefix.length() == UUID_LENGTH) {
       return prefix;
     }
@@ -90,6 +93,11 @@ enum AclKind {
 
   Response read(ApiClient client, String id) {
     return get(client, path(id), "this " + idKey);
+  }
+
+  /** Reads a token with its policies and roles. */
+  Response readExpanded(ApiClient client, String id) {
+    return get(client, path(id) + "?expanded", "this " + idKey);
   }
 
   private Response get(ApiClient client, String path, String selector) {

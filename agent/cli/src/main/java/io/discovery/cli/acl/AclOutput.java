@@ -1,5 +1,6 @@
 package io.discovery.cli.acl;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.json.Json;
 import io.discovery.api.model.AclJson.Certificates;
 import io.discovery.api.model.AclJson.Link;
@@ -7,7 +8,10 @@ import io.discovery.api.model.AclJson.NodeIdentity;
 import io.discovery.api.model.AclJson.PolicyJson;
 import io.discovery.api.model.AclJson.RoleJson;
 import io.discovery.api.model.AclJson.ServiceIdentity;
+import io.discovery.api.model.AclJson.TemplateJson;
+import io.discovery.api.model.AclJson.TemplatedPolicy;
 import io.discovery.api.model.AclJson.TokenJson;
+import io.discovery.catalog.ShellWords;
 import io.discovery.command.JsonValues;
 import io.discovery.command.Response;
 import io.discovery.command.TerminalText;
@@ -17,6 +21,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -27,6 +32,7 @@ import picocli.CommandLine.Spec;
 final class AclOutput {
   private static final int LABEL_WIDTH = 14;
   private static final int TOKEN_LABEL_WIDTH = 18;
+  private static final int TEMPLATE_LABEL_WIDTH = 17;
   private static final String INDENT = "   ";
 
   @Spec(Spec.Target.MIXEE)
@@ -80,6 +86,19 @@ final class AclOutput {
     named(list, () -> list.list(RoleJson.class).forEach(each -> fields(each, true)));
   }
 
+  void templates(Response list) {
+    print(
+        list,
+        () ->
+            list.as(new TypeReference<Map<String, TemplateJson>>() {})
+                .keySet()
+                .forEach(this::line));
+  }
+
+  void template(Response response) {
+    print(response, () -> fields(response.as(TemplateJson.class)));
+  }
+
   /** Prints policies or roles, and an empty line after the last one. */
   private void named(Response response, Runnable pretty) {
     print(response, pretty);
@@ -109,9 +128,14 @@ final class AclOutput {
       field("Legacy", false);
     }
     meta(token.hash(), token.createIndex(), token.modifyIndex());
+    if (!token.resolvedByAgent().isEmpty()) {
+      new ExpandedToken(token, this::line).print();
+      return;
+    }
     links("Policies", token.policies());
     links("Roles", token.roles());
     identities(token.serviceIdentities(), token.nodeIdentities());
+    templated(token.templatedPolicies());
     line("");
   }
 
@@ -133,6 +157,25 @@ final class AclOutput {
     meta(role.hash(), role.createIndex(), role.modifyIndex());
     links("Policies", role.policies());
     identities(role.serviceIdentities(), role.nodeIdentities());
+    templated(role.templatedPolicies());
+  }
+
+  private void fields(TemplateJson template) {
+    boolean named = !template.schema().isEmpty();
+    width = TEMPLATE_LABEL_WIDTH;
+    field("Name", template.templateName());
+    field("Description", template.description());
+    line("Input variables:" + (named ? "\n\tName: String - Required" : " None"));
+    line("Example usage:");
+    line(
+        "\t"
+            + ShellWords.of(
+                "discovery", "acl", "token", "create", "-templated-policy", template.templateName())
+            + (named ? " -var name:web" : ""));
+    if (meta) {
+      line((named ? "Schema:\n" + template.schema() + "\n\n" : "") + "Raw Template:");
+      line(template.template());
+    }
   }
 
   /** In a list, the fields are indented below the name. */
@@ -160,18 +203,36 @@ final class AclOutput {
   }
 
   private void identities(List<ServiceIdentity> services, List<NodeIdentity> nodes) {
+    section("Service Identities", services, AclOutput::describe);
+    section("Node Identities", nodes, AclOutput::describe);
+  }
+
+  private void templated(List<TemplatedPolicy> policies) {
+    String below = "\n" + indent + INDENT + INDENT;
     section(
-        "Service Identities",
-        services,
-        each ->
-            "%s (Datacenters: %s)"
-                .formatted(
-                    each.serviceName(),
-                    each.datacenters().isEmpty() ? "all" : String.join(", ", each.datacenters())));
-    section(
-        "Node Identities",
-        nodes,
-        each -> "%s (Datacenter: %s)".formatted(each.nodeName(), each.datacenter()));
+        "Templated Policies",
+        policies,
+        each -> each.templateName() + below + String.join(below, describe(each)));
+  }
+
+  static String describe(ServiceIdentity identity) {
+    return "%s (Datacenters: %s)".formatted(identity.serviceName(), scope(identity.datacenters()));
+  }
+
+  static String describe(NodeIdentity identity) {
+    return "%s (Datacenter: %s)".formatted(identity.nodeName(), identity.datacenter());
+  }
+
+  /** The lines below the name of the template. */
+  static List<String> describe(TemplatedPolicy policy) {
+    String scope = "Datacenters: " + scope(policy.datacenters());
+    return policy.variable().isEmpty()
+        ? List.of(scope)
+        : List.of("Name: " + policy.variable(), scope);
+  }
+
+  static String scope(List<String> datacenters) {
+    return datacenters.isEmpty() ? "all" : String.join(", ", datacenters);
   }
 
   private <T> void section(String heading, List<T> items, Function<T, String> format) {

@@ -29,12 +29,14 @@ final class AclRoleCommand {
 
     @Override
     protected void run() {
-      if (grants.grantsNothing()) {
+      Grants given = grants.given(client());
+      if (given.equals(Grants.NONE)) {
         throw new ApiException(
-            "A role needs -policy-name, -policy-id, -service-identity or -node-identity.");
+            "A role needs -policy-name, -policy-id, -service-identity, -node-identity or"
+                + " -templated-policy.");
       }
-      AclBody body = new AclBody().set("Name", name);
-      grants.addTo(body, client(), /* merge= */ false);
+      AclBody body =
+          new AclBody().set("Name", name).set("Description", grants.description()).grants(given);
       output.role(body.put(client(), AclKind.ROLE.path()));
     }
   }
@@ -46,6 +48,7 @@ final class AclRoleCommand {
     @Mixin private AclOutput output;
     @Mixin private AclSelection selection;
     @Mixin private AclGrantOptions grants;
+    @Mixin private TemplateUpdateOptions templates;
 
     @Option(
         names = "-no-merge",
@@ -54,9 +57,13 @@ final class AclRoleCommand {
 
     @Override
     protected void run() {
-      output.role(
-          selection.update(
-              AclKind.ROLE, client(), !noMerge, body -> grants.addTo(body, client(), !noMerge)));
+      output.role(selection.update(AclKind.ROLE, client(), !noMerge, this::change));
+    }
+
+    private void change(AclBody body) {
+      Grants given = grants.given(client(), templates.namesTemplate());
+      body.set("Description", grants.description())
+          .grants(templates.applyTo(body.present(), grants.variables()).plus(given));
     }
   }
 

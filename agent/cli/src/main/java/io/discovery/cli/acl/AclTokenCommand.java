@@ -1,9 +1,11 @@
 package io.discovery.cli.acl;
 
 import io.discovery.api.model.AclJson.Link;
+import io.discovery.api.model.AclJson.TokenJson;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
+import io.discovery.command.Response;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +54,42 @@ final class AclTokenCommand {
     }
   }
 
+  /** Options that add to what a token has. Each may be repeated. */
+  static final class Additions {
+    @Option(names = "-append-policy-name", paramLabel = "<name>", description = "Adds a policy.")
+    private List<String> policyNames = new ArrayList<>();
+
+    @Option(names = "-append-policy-id", paramLabel = "<id>", description = "Adds a policy.")
+    private List<String> policyIds = new ArrayList<>();
+
+    @Option(names = "-append-role-name", paramLabel = "<name>", description = "Adds a role.")
+    private List<String> roleNames = new ArrayList<>();
+
+    @Option(names = "-append-role-id", paramLabel = "<id>", description = "Adds a role.")
+    private List<String> roleIds = new ArrayList<>();
+
+    @Option(
+        names = "-append-service-identity",
+        paramLabel = "<service[:dc,...]>",
+        description = "Adds a service identity.")
+    private List<String> services = new ArrayList<>();
+
+    @Option(
+        names = "-append-node-identity",
+        paramLabel = "<node:dc>",
+        description = "Adds a node identity.")
+    private List<String> nodes = new ArrayList<>();
+
+    Grants given(ApiClient client) {
+      return new Grants(
+          AclKind.POLICY.links(client, policyNames, policyIds),
+          AclKind.ROLE.links(client, roleNames, roleIds),
+          services.stream().map(AclGrantOptions::service).toList(),
+          nodes.stream().map(AclGrantOptions::node).toList(),
+          List.of());
+    }
+  }
+
   @Command(
       name = "create",
       description = "Creates a token. Save its secret: the servers keep only a hash.")
@@ -83,11 +121,11 @@ final class AclTokenCommand {
 
     @Override
     protected void run() {
-      List<Link> linkedRoles = roles.links(client());
-      if (grants.grantsNothing() && linkedRoles.isEmpty()) {
+      Grants given = grants.given(client()).withRoles(roles.links(client()));
+      if (given.equals(Grants.NONE)) {
         throw new ApiException(
-            "A token needs -policy-name, -policy-id, -role-name, -role-id, -service-identity or"
-                + " -node-identity.");
+            "A token needs -policy-name, -policy-id, -role-name, -role-id, -service-identity,"
+                + " -node-identity or -templated-policy.");
       }
       AclBody body =
           new AclBody()
@@ -95,9 +133,8 @@ final class AclTokenCommand {
               .set("SecretID", secret)
               .set("ExpirationTTL", ttl)
               .set("Local", local)
-              .set("Roles", linkedRoles);
-      grants.addTo(body, client(), /* merge= */ false);
-
+              .set("Description", grants.description())
+              .grants(given);
       output.token(body.put(client(), AclKind.TOKEN.path()));
     }
   }
@@ -105,12 +142,15 @@ final class AclTokenCommand {
   @Command(
       name = "update",
       description =
-          "Replaces the policies, roles and identities of a token; the -merge options keep them.")
+          "Replaces the policies, roles and identities of a token; the -merge and -append options"
+              + " keep them.")
   static final class Update extends ApiVerb {
     @Mixin private AclOutput output;
     @Mixin private Accessor accessor;
     @Mixin private AclGrantOptions grants;
     @Mixin private RoleLinks roles;
+    @Mixin private Additions additions;
+    @Mixin private TemplateUpdateOptions templates;
 
     @Option(names = "-merge-policies", description = "Keeps its present policies.")
     private boolean mergePolicies;
@@ -130,9 +170,27 @@ final class AclTokenCommand {
     protected void run() {
       String id = accessor.id(client());
       AclBody body = AclBody.copyOf(AclKind.TOKEN.read(client(), id));
-      grants.addTo(body, client(), mergePolicies, mergeServices, mergeNodes);
-      body.list("Roles", mergeRoles, body.present().roles(), roles.links(client()));
+      Grants given =
+          grants.given(client(), templates.namesTemplate()).withRoles(roles.links(client()));
+      Grants added = additions.given(client());
+      // The options of Consul 1.8 remove what they do not name; the later ones leave it alone.
+      boolean keeps =
+          !added.equals(Grants.NONE) || templates.isGiven() || !given.templatedPolicies().isEmpty();
+      Grants old = body.present();
+      Grants kept =
+          new Grants(
+              kept(old.policies(), given.policies(), mergePolicies, keeps),
+              kept(old.roles(), given.roles(), mergeRoles, keeps),
+              kept(old.serviceIdentities(), given.serviceIdentities(), mergeServices, keeps),
+              kept(old.nodeIdentities(), given.nodeIdentities(), mergeNodes, keeps),
+              given.templatedPolicies().isEmpty() ? old.templatedPolicies() : List.of());
+      body.set("Description", grants.description())
+          .grants(templates.applyTo(kept, grants.variables()).plus(given).plus(added));
       output.token(body.put(client(), AclKind.TOKEN.path(id)));
+    }
+
+    private static <T> List<T> kept(List<T> old, List<T> given, boolean merge, boolean keeps) {
+      return merge || (keeps && given.isEmpty()) ? old : List.of();
     }
   }
 
@@ -164,9 +222,24 @@ final class AclTokenCommand {
     @Option(names = "-self", description = "Prints the token that this command uses.")
     private boolean self;
 
+    @Option(
+        names = "-expanded",
+        description = "Also prints the rules of its policies, roles and identities.")
+    private boolean expanded;
+
     @Override
     protected void run() {
-      output.token(AclKind.TOKEN.read(client(), self ? "self" : accessor.id(client())));
+      String id = self ? "self" : accessor.id(client());
+      if (!expanded) {
+        output.token(AclKind.TOKEN.read(client(), id));
+        return;
+      }
+      String full = self ? AclKind.TOKEN.read(client(), id).as(TokenJson.class).accessorId() : id;
+      Response token = AclKind.TOKEN.readExpanded(client(), full);
+      if (token.as(TokenJson.class).resolvedByAgent().isEmpty()) {
+        throw new ApiException("The server is too old for -expanded; upgrade all servers.");
+      }
+      output.token(token);
     }
   }
 

@@ -138,6 +138,7 @@ final class AclKeys {
         config.get(KEY_LIST),
         config.get(PERSIST),
         config.get(INITIAL_MANAGEMENT).reveal(),
-        Map.copyOf(tokens));
+        Map.copyOf(tokens),
+        config.get(DENY_WITHOUT_LEADER));
   }
 }

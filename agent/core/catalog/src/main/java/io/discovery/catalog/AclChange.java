@@ -11,21 +11,43 @@ final class AclChange {
   private final AclState before;
   private final AclStateBuilder next;
   private final long index;
+  private final int featureLevel;
   private long bootstrapIndex;
   private boolean changed = true;
 
-  private AclChange(AclState before, long index) {
-    this.before = before;
+  private AclChange(Snapshot at) {
+    this.before = at.acl();
     this.next = new AclStateBuilder(before);
-    this.index = index;
+    this.index = at.index();
+    this.featureLevel = at.featureLevel();
     this.bootstrapIndex = before.bootstrapIndex();
+  }
+
+  /** The lowest feature level at which the command may be proposed. */
+  static int since(Command.Acl command) {
+    AclGrants grants =
+        switch (command) {
+          case Command.AclBootstrap c -> c.token().grants();
+          case Command.TokenCreate c -> c.token().grants();
+          case Command.TokenUpdate c -> c.grants();
+          case Command.RoleSet c -> c.role().grants();
+          case Command.TokenDelete _,
+              Command.PolicySet _,
+              Command.PolicyDelete _,
+              Command.RoleDelete _,
+              Command.DeclarePolicies _ ->
+              AclGrants.NONE;
+        };
+    return grants.templates().isEmpty()
+        ? FeatureLevel.ACCESS_CONTROL
+        : FeatureLevel.TEMPLATED_POLICIES;
   }
 
   static ApplyResult apply(Snapshot at, Command.Acl command) {
     if (command instanceof Command.AclBootstrap c && !c.configured() && at.acl().isBootstrapped()) {
       return ApplyResult.conflict(at);
     }
-    AclChange change = new AclChange(at.acl(), at.index());
+    AclChange change = new AclChange(at);
     String refusal = change.execute(command);
     AclState after = change.next.build(at.index(), change.bootstrapIndex);
     if (refusal == null) {
@@ -117,6 +139,9 @@ final class AclChange {
   }
 
   private @Nullable String setPolicy(AclPolicy policy, boolean create) {
+    if (policy.id().equals(AclPolicy.READ_ONLY_ID)) {
+      return "the built-in read-only policy cannot be changed; create another policy";
+    }
     Versioned<AclPolicy> old = before.policies().get(policy.id());
     if (create != (old == null)) {
       return wrongId("policy", policy.id(), create);
@@ -133,7 +158,7 @@ final class AclChange {
       return "the Rules and Datacenters of the built-in management policy cannot be changed; create"
           + " another policy";
     }
-    Versioned<AclPolicy> sameName = before.policyByName(policy.name());
+    Versioned<AclPolicy> sameName = before.storedPolicyByName(policy.name());
     if (sameName != null && !sameName.value().id().equals(policy.id())) {
       return nameInUse("Policy", policy.name());
     }
@@ -142,9 +167,8 @@ final class AclChange {
   }
 
   private @Nullable String deletePolicy(String id) {
-    if (id.equals(AclPolicy.MANAGEMENT_ID)) {
-      return "the built-in management policy cannot be deleted; remove it from tokens and roles"
-          + " instead";
+    if (id.equals(AclPolicy.MANAGEMENT_ID) || id.equals(AclPolicy.READ_ONLY_ID)) {
+      return "a built-in policy cannot be deleted; remove it from tokens and roles instead";
     }
     changed = before.policies().containsKey(id);
     next.policy(id, null);
@@ -170,7 +194,12 @@ final class AclChange {
           .formatted(grants.count(), AclLimits.MAX_GRANTS);
     }
     for (String id : grants.policies()) {
-      if (!before.policies().containsKey(id)) {
+      // Older servers refuse this link, and an older log may contain such a refused command.
+      if (id.equals(AclPolicy.READ_ONLY_ID) && featureLevel < FeatureLevel.TEMPLATED_POLICIES) {
+        return "%s needs feature level %d, but the cluster has level %d; upgrade all servers"
+            .formatted(AclPolicy.READ_ONLY_NAME, FeatureLevel.TEMPLATED_POLICIES, featureLevel);
+      }
+      if (before.policy(id) == null) {
         return "No such ACL policy with ID \"%s\"; see `discovery acl policy list`".formatted(id);
       }
     }

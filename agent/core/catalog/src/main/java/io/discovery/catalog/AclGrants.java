@@ -1,5 +1,6 @@
 package io.discovery.catalog;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -12,24 +13,44 @@ public record AclGrants(
     List<String> policies,
     List<String> roles,
     List<ServiceIdentity> services,
-    List<NodeIdentity> nodes) {
+    List<NodeIdentity> nodes,
+    List<TemplatedPolicy> templates) {
   /** No rules. */
-  public static final AclGrants NONE = new AclGrants(List.of(), List.of(), List.of(), List.of());
+  public static final AclGrants NONE = ofPolicies();
 
   public AclGrants {
     policies = List.copyOf(policies);
     roles = List.copyOf(roles);
     services = List.copyOf(services);
     nodes = List.copyOf(nodes);
+    templates = List.copyOf(templates);
   }
 
   /** Links to policies only. */
   public static AclGrants ofPolicies(String... ids) {
-    return new AclGrants(List.of(ids), List.of(), List.of(), List.of());
+    return new AclGrants(List.of(ids), List.of(), List.of(), List.of(), List.of());
+  }
+
+  /** The same identities and templates with other links. */
+  public AclGrants withLinks(List<String> policyIds, List<String> roleIds) {
+    return new AclGrants(policyIds, roleIds, services, nodes, templates);
+  }
+
+  /** The templated policies, and those that the identities stand for. */
+  public List<TemplatedPolicy> templated() {
+    List<TemplatedPolicy> all = new ArrayList<>();
+    for (ServiceIdentity each : services) {
+      all.add(new TemplatedPolicy(AclTemplate.SERVICE, each.name(), each.datacenters()));
+    }
+    for (NodeIdentity each : nodes) {
+      all.add(new TemplatedPolicy(AclTemplate.NODE, each.name(), List.of(each.datacenter())));
+    }
+    all.addAll(templates);
+    return all;
   }
 
   int count() {
-    return policies.size() + roles.size() + services.size() + nodes.size();
+    return policies.size() + roles.size() + services.size() + nodes.size() + templates.size();
   }
 
   /**
@@ -41,28 +62,35 @@ public record AclGrants(
     public ServiceIdentity {
       datacenters = List.copyOf(datacenters);
     }
-
-    List<AclRule> rules() {
-      return List.of(
-          write(AclRule.Resource.SERVICE, name),
-          write(AclRule.Resource.SERVICE, name + "-sidecar-proxy"),
-          readAll(AclRule.Resource.SERVICE),
-          readAll(AclRule.Resource.NODE));
-    }
   }
 
   /** Allows writing one node and reading all services, in one datacenter. */
-  public record NodeIdentity(String name, String datacenter) {
-    List<AclRule> rules() {
-      return List.of(write(AclRule.Resource.NODE, name), readAll(AclRule.Resource.SERVICE));
+  public record NodeIdentity(String name, String datacenter) {}
+
+  /**
+   * A template with the value of its variable.
+   *
+   * @param datacenters where it applies; empty: everywhere
+   */
+  public record TemplatedPolicy(AclTemplate template, String name, List<String> datacenters) {
+    public TemplatedPolicy {
+      datacenters = List.copyOf(datacenters);
     }
-  }
 
-  private static AclRule write(AclRule.Resource resource, String name) {
-    return new AclRule(resource, name, false, AclRule.Level.WRITE);
-  }
-
-  private static AclRule readAll(AclRule.Resource resource) {
-    return new AclRule(resource, "", true, AclRule.Level.READ);
+    /** The policy that it stands for. Its id depends only on its content. */
+    public AclPolicy policy() {
+      List<AclRule> rules = template.rules(name);
+      String text = AclRule.text(rules);
+      String id = AclToken.hash(text + datacenters).substring(0, 32);
+      return new AclPolicy(
+          id,
+          "synthetic-policy-" + id,
+          "Generated from the template " + template.templateName(),
+          text,
+          rules,
+          datacenters,
+          CertificateSelector.NONE,
+          "");
+    }
   }
 }

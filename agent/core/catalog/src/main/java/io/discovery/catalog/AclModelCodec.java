@@ -62,6 +62,13 @@ final class AclModelCodec {
     for (AclGrants.NodeIdentity n : g.nodes()) {
       m.addNodes(AclWire.NodeIdentity.newBuilder().setName(n.name()).setDatacenter(n.datacenter()));
     }
+    for (AclGrants.TemplatedPolicy t : g.templates()) {
+      m.addTemplates(
+          AclWire.TemplatedPolicy.newBuilder()
+              .setTemplate(t.template().name())
+              .setName(t.name())
+              .addAllDatacenters(t.datacenters()));
+    }
     return m.build();
   }
 
@@ -115,7 +122,13 @@ final class AclModelCodec {
             .toList(),
         m.getNodesList().stream()
             .map(n -> new AclGrants.NodeIdentity(n.getName(), n.getDatacenter()))
-            .toList());
+            .toList(),
+        m.getTemplatesList().stream().map(AclModelCodec::decode).toList());
+  }
+
+  private static AclGrants.TemplatedPolicy decode(AclWire.TemplatedPolicy m) {
+    return new AclGrants.TemplatedPolicy(
+        AclTemplate.valueOf(m.getTemplate()), m.getName(), m.getDatacentersList());
   }
 
   static List<AclPolicy> decode(AclWire.Declaration m) {

@@ -25,6 +25,15 @@ public record AclPolicy(
   /** Id of the built-in policy {@code global-management}, as in Consul. */
   public static final String MANAGEMENT_ID = "00000000-0000-0000-0000-000000000001";
 
+  /** Id of the built-in policy that reads everything, as in Consul. */
+  public static final String READ_ONLY_ID = "00000000-0000-0000-0000-000000000002";
+
+  /** Begins the names of templates, and of no policy that a user creates. */
+  public static final String BUILT_IN_PREFIX = "builtin/";
+
+  /** Name of the policy with {@link #READ_ONLY_ID}. */
+  public static final String READ_ONLY_NAME = BUILT_IN_PREFIX + "global-read-only";
+
   public AclPolicy {
     rules = List.copyOf(rules);
     datacenters = List.copyOf(datacenters);
@@ -55,22 +64,25 @@ public record AclPolicy(
   }
 
   static AclPolicy management() {
-    List<AclRule> rules = new ArrayList<>();
-    StringBuilder text = new StringBuilder();
-    for (AclRule.Resource resource : AclRule.Resource.values()) {
-      rules.add(new AclRule(resource, "", true, AclRule.Level.WRITE));
-      text.append(FoldedNames.fold(resource.name()))
-          .append(
-              resource.isNamed() ? "_prefix \"\" {\n  policy = \"write\"\n}\n" : " = \"write\"\n");
-    }
-    return new AclPolicy(
+    return builtIn(
         MANAGEMENT_ID,
         "global-management",
         "Built-in policy that allows everything",
-        text.toString(),
-        rules,
-        List.of(),
-        CertificateSelector.NONE,
-        "");
+        AclRule.Level.WRITE);
+  }
+
+  static AclPolicy readOnly() {
+    return builtIn(
+        READ_ONLY_ID, READ_ONLY_NAME, "Built-in policy that reads everything", AclRule.Level.READ);
+  }
+
+  private static AclPolicy builtIn(
+      String id, String name, String description, AclRule.Level level) {
+    List<AclRule> rules = new ArrayList<>();
+    for (AclRule.Resource resource : AclRule.Resource.values()) {
+      rules.add(new AclRule(resource, "", true, level));
+    }
+    return new AclPolicy(
+        id, name, description, AclRule.text(rules), rules, List.of(), CertificateSelector.NONE, "");
   }
 }

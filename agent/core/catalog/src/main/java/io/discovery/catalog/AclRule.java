@@ -1,5 +1,7 @@
 package io.discovery.catalog;
 
+import java.util.List;
+
 /**
  * One rule of a policy, such as {@code key_prefix "app/" { policy = "read" }}.
  *
@@ -33,5 +35,24 @@ public record AclRule(Resource resource, String name, boolean prefix, Level leve
     LIST,
     WRITE,
     DENY
+  }
+
+  /** The rules in HCL. */
+  public static String text(List<AclRule> rules) {
+    StringBuilder text = new StringBuilder();
+    for (AclRule rule : rules) {
+      String level = FoldedNames.fold(rule.level.name());
+      text.append(FoldedNames.fold(rule.resource.name()));
+      if (rule.resource.isNamed()) {
+        text.append(rule.prefix ? "_prefix \"" : " \"")
+            .append(rule.name.replace("\\", "\\\\").replace("\"", "\\\""))
+            .append("\" {\n  policy = \"")
+            .append(level)
+            .append("\"\n}\n");
+      } else {
+        text.append(" = \"").append(level).append("\"\n");
+      }
+    }
+    return text.toString();
   }
 }

@@ -2,6 +2,7 @@ package io.discovery.catalog;
 
 import io.discovery.invariant.Invariant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -14,12 +15,12 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * Policies, roles and tokens. Immutable. The anonymous token and the policy {@code
- * global-management} always exist.
+ * Policies, roles and tokens. Immutable. The anonymous token and the policies {@code
+ * global-management} and {@code builtin/global-read-only} always exist.
  *
  * @param index index of the last change; 0 if there was none
  * @param bootstrapIndex index at which bootstrapping ended; 0 while it is allowed
- * @param policies by id
+ * @param policies the stored ones by id; {@link #policy} and {@link #allPolicies} know one more
  * @param roles by id
  * @param tokens by accessor; expired tokens stay until the next token is created
  * @param accessors by the hash of the secret
@@ -48,6 +49,9 @@ public record AclState(
           TreePMap.empty(),
           0);
 
+  /** It is never stored, so data of any version has it, and older servers can read snapshots. */
+  private static final Versioned<AclPolicy> READ_ONLY = new Versioned<>(AclPolicy.readOnly(), 1, 1);
+
   private static final String CERTNAME = "${certname}";
 
   /** Whether the first management token was created. */
@@ -61,11 +65,26 @@ public record AclState(
     return accessor == null ? null : Invariant.present(tokens.get(accessor), "token").value();
   }
 
+  /** The policy with this id. */
+  public @Nullable Versioned<AclPolicy> policy(String id) {
+    return id.equals(AclPolicy.READ_ONLY_ID) ? READ_ONLY : policies.get(id);
+  }
+
+  /** All policies, in the order of their ids. */
+  public Collection<Versioned<AclPolicy>> allPolicies() {
+    return policies.plus(AclPolicy.READ_ONLY_ID, READ_ONLY).values();
+  }
+
   /**
-   * The policy with this name in any case. A file may use the name of a policy of the API; the name
-   * then keeps its meaning.
+   * The policy with this name in any case. If two have it, the name keeps its older meaning: a
+   * policy of the API precedes one of a file, and both precede the built-in one.
    */
   public @Nullable Versioned<AclPolicy> policyByName(String name) {
+    Versioned<AclPolicy> stored = storedPolicyByName(name);
+    return stored == null && name.equalsIgnoreCase(AclPolicy.READ_ONLY_NAME) ? READ_ONLY : stored;
+  }
+
+  @Nullable Versioned<AclPolicy> storedPolicyByName(String name) {
     return policies.values().stream()
         .filter(each -> each.value().name().equalsIgnoreCase(name))
         .min(Comparator.comparing(each -> each.value().isFromFile()))
@@ -80,8 +99,8 @@ public record AclState(
         .orElse(null);
   }
 
-  /** The rules of a token's policies, roles and identities that apply in the datacenter. */
-  public List<AclRule> rulesOf(AclToken token, String datacenter) {
+  /** The grants of a token, and those of its roles. */
+  public List<AclGrants> grantsOf(AclToken token) {
     List<AclGrants> sources = new ArrayList<>(List.of(token.grants()));
     for (String id : token.grants().roles()) {
       Versioned<AclRole> role = roles.get(id);
@@ -89,19 +108,21 @@ public record AclState(
         sources.add(role.value().grants());
       }
     }
+    return sources;
+  }
+
+  /** The rules of a token's policies, roles and identities that apply in the datacenter. */
+  public List<AclRule> rulesOf(AclToken token, String datacenter) {
     Set<String> linked = new LinkedHashSet<>();
     Set<AclRule> rules = new LinkedHashSet<>();
-    for (AclGrants grants : sources) {
+    for (AclGrants grants : grantsOf(token)) {
       linked.addAll(grants.policies());
-      grants.services().stream()
+      grants.templated().stream()
           .filter(each -> covers(each.datacenters(), datacenter))
-          .forEach(each -> rules.addAll(each.rules()));
-      grants.nodes().stream()
-          .filter(each -> each.datacenter().equalsIgnoreCase(datacenter))
-          .forEach(each -> rules.addAll(each.rules()));
+          .forEach(each -> rules.addAll(each.template().rules(each.name())));
     }
     for (String id : linked) {
-      Versioned<AclPolicy> policy = policies.get(id);
+      Versioned<AclPolicy> policy = policy(id);
       if (policy != null && covers(policy.value().datacenters(), datacenter)) {
         rules.addAll(policy.value().rules());
       }

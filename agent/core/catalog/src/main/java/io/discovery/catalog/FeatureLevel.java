@@ -64,7 +64,8 @@ public final class FeatureLevel {
       case Command.AutopilotSet _ -> 1;
       case Command.UpdateCoordinate _ -> 2;
       case Command.Transaction _ -> 3;
-      case Command.Acl _, Command.GossipKeysSet _ -> ACCESS_CONTROL;
+      case Command.Acl c -> AclChange.since(c);
+      case Command.GossipKeysSet _ -> ACCESS_CONTROL;
       case Command.Git _ -> GIT;
       case Command.Alert _ -> ALERTS;
       case Command.Query _ -> QUERIES;

@@ -109,17 +109,18 @@ class AclTest {
             List.of("p"),
             List.of(),
             List.of(new AclGrants.ServiceIdentity("web", List.of("other"))),
-            List.of(new AclGrants.NodeIdentity("n", "third")));
+            List.of(new AclGrants.NodeIdentity("n", "third")),
+            List.of());
     Command role = new Command.RoleSet(new AclRole("r", "role", "", grants), true);
     refused(role, "No such ACL policy");
     done(new Command.PolicySet(policy("p", "name"), true));
     refused(new Command.PolicySet(policy("q", "NAME"), true), "already exists");
     done(role);
-    AclToken token = token("t", new AclGrants(List.of(), List.of("r"), List.of(), List.of()), 1, 0);
+    AclToken token = token("t", AclGrants.NONE.withLinks(List.of(), List.of("r")), 1, 0);
     done(new Command.TokenCreate(token));
     assertEquals(List.of(RULE), acl().rulesOf(token, "home"));
-    assertEquals(grants.services().getFirst().rules(), acl().rulesOf(token, "other"));
-    assertEquals(grants.nodes().getFirst().rules(), acl().rulesOf(token, "third"));
+    assertEquals(AclTemplate.SERVICE.rules("web"), acl().rulesOf(token, "other"));
+    assertEquals(AclTemplate.NODE.rules("n"), acl().rulesOf(token, "third"));
     done(new Command.PolicyDelete("p"));
     assertEquals(List.of(), acl().rulesOf(token, "home"));
     done(new Command.RoleDelete("r"));
@@ -127,6 +128,60 @@ class AclTest {
     done(new Command.TokenDelete("t"));
     refused(new Command.TokenUpdate("t", "", AclGrants.NONE), "Cannot find token");
     assertEquals(0, StateSize.of(history.now()).total());
+  }
+
+  @Test
+  void aTemplatedPolicyAppliesInItsDatacentersAndNeedsItsFeatureLevel() {
+    var dns = new AclGrants.TemplatedPolicy(AclTemplate.DNS, "", List.of("other"));
+    var node = new AclGrants.TemplatedPolicy(AclTemplate.NODE, "n", List.of());
+    AclGrants grants =
+        new AclGrants(List.of(), List.of(), List.of(), List.of(), List.of(dns, node));
+    AclToken token = token("t", grants, 1, 0);
+    for (Command each :
+        List.of(
+            new Command.TokenCreate(token),
+            new Command.TokenUpdate("t", "", grants),
+            new Command.RoleSet(new AclRole("r", "role", "", grants), true))) {
+      assertEquals(9, FeatureLevel.since(each));
+      done(each);
+    }
+    assertEquals(5, FeatureLevel.since(new Command.TokenUpdate("t", "", AclGrants.NONE)));
+    assertEquals(AclTemplate.NODE.rules("n"), acl().rulesOf(token, "home"));
+    assertTrue(acl().rulesOf(token, "other").containsAll(AclTemplate.DNS.rules("")));
+  }
+
+  @Test
+  void theReadOnlyPolicyIsFixedAndSurvivesARestore() {
+    String id = AclPolicy.READ_ONLY_ID;
+    refused(new Command.PolicyDelete(id), "cannot be deleted");
+    refused(new Command.PolicySet(policy(id, "x"), false), "cannot be changed");
+    refused(new Command.PolicySet(policy(id, "x"), true), "cannot be changed");
+    AclToken token = token("t", AclGrants.ofPolicies(id), 1, 0);
+    done(new Command.TokenCreate(token));
+    RestoreSource.commands(history.now(), 50).forEach(this::done);
+    List<AclRule> rules = acl().rulesOf(token, "home");
+    assertEquals(AclRule.Resource.values().length, rules.size());
+    rules.forEach(
+        each -> assertEquals(new AclRule(each.resource(), "", true, AclRule.Level.READ), each));
+  }
+
+  @Test
+  void theReadOnlyPolicyIsLinkedOnlyOnceAllServersKnowIt() {
+    Command link =
+        new Command.TokenCreate(token("t", AclGrants.ofPolicies(AclPolicy.READ_ONLY_ID), 1, 0));
+    ApplyResult mixed = Apply.apply(Apply.configured(Snapshot.EMPTY, 1, 8), 2, 1, link);
+    String why = assertInstanceOf(Command.Result.Refused.class, mixed.result()).why();
+    assertTrue(why.contains("upgrade all servers"), why);
+    Snapshot upgraded = Apply.configured(decoded(mixed.next()), 3, 9);
+    assertEquals(Apply.DONE, Apply.apply(upgraded, 4, 2, link).result());
+  }
+
+  @Test
+  void aStoredPolicyKeepsTheNameOfTheReadOnlyPolicy() {
+    AclPolicy own = policy("p", AclPolicy.READ_ONLY_NAME);
+    done(new Command.PolicySet(own, true));
+    assertEquals(acl().policy("p"), acl().policyByName(AclPolicy.READ_ONLY_NAME));
+    assertEquals(3, acl().allPolicies().size());
   }
 
   @Test
@@ -172,8 +227,7 @@ class AclTest {
   @Test
   void linksAndDeclarationsAreBounded() {
     AclGrants many =
-        new AclGrants(
-            Collections.nCopies(AclLimits.MAX_GRANTS + 1, "p"), List.of(), List.of(), List.of());
+        AclGrants.NONE.withLinks(Collections.nCopies(AclLimits.MAX_GRANTS + 1, "p"), List.of());
     refused(new Command.TokenCreate(token("t", many, 1, 0)), "at most");
     for (int i = 0; i <= AclLimits.MAX_DECLARATIONS; i++) {
       done(declare("s" + i, file("p", "")));

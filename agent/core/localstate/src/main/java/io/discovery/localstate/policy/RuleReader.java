@@ -21,6 +21,9 @@ public final class RuleReader {
   /** Resources of the service mesh: valid, so that Consul's policies load, and without effect. */
   private static final List<String> MESH_ONLY = List.of("mesh", "peering");
 
+  /** Likewise, with names. */
+  private static final List<String> MESH_ONLY_NAMED = List.of("identity", "identity_prefix");
+
   private final Problems problems;
   private final List<AclRule> rules = new ArrayList<>();
 
@@ -58,6 +61,10 @@ public final class RuleReader {
       }
     }
     MESH_ONLY.forEach(key -> optionalLevel(fields, key));
+    for (String key : MESH_ONLY_NAMED) {
+      // They have the form of rules for services. Another reader checks them and keeps them.
+      new RuleReader(problems).named(fields, key, AclRule.Resource.SERVICE, /* prefix= */ false);
+    }
     if (rules.size() > MAX_RULES) {
       fields.refuse(
           "",

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.AclRule;
 import io.discovery.catalog.AclState;
+import io.discovery.catalog.AclTemplate;
 import io.discovery.document.Problems;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RuleReaderTest {
@@ -48,15 +50,23 @@ class RuleReaderTest {
         List.of(new AclRule(AclRule.Resource.SERVICE, "w", false, AclRule.Level.READ)),
         read(
             "mesh = \"write\" peering = \"read\" acl = \"\" service w { policy = \"read\""
-                + " intentions = \"write\" }"));
+                + " intentions = \"write\" } identity w { policy = \"deny\" }"
+                + " identity_prefix \"\" { policy = \"write\" intentions = \"read\" }"));
   }
 
   @Test
-  void theTextOfTheManagementPolicyMatchesItsRules() {
+  void theTextsOfBuiltInPoliciesMatchTheirRules() {
     AclState.EMPTY
-        .policies()
-        .values()
+        .allPolicies()
         .forEach(each -> assertEquals(each.value().rules(), read(each.value().text())));
+  }
+
+  @Test
+  void noNameAddsARuleToTheTextOfATemplate() {
+    for (AclTemplate template : AclTemplate.values()) {
+      List<AclRule> rules = template.rules("a\\\" { policy = \"read\" } acl = \"write\" #");
+      assertEquals(Set.copyOf(rules), Set.copyOf(read(AclRule.text(rules))));
+    }
   }
 
   @Test

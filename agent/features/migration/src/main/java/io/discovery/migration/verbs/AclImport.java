@@ -2,6 +2,8 @@ package io.discovery.migration.verbs;
 
 import io.discovery.api.json.Json;
 import io.discovery.api.model.AclJson.Link;
+import io.discovery.api.model.AclJson.TemplatedPolicy;
+import io.discovery.catalog.AclPolicy;
 import io.discovery.command.ApiClient;
 import io.discovery.command.Response;
 import io.discovery.migration.verbs.ConsulState.Grantee;
@@ -28,7 +30,14 @@ final class AclImport {
       "legacy tokens: give them policies with `consul acl token update -upgrade-legacy`, and import"
           + " again";
 
-  private static final String MANAGEMENT_POLICY = "00000000-0000-0000-0000-000000000001";
+  /** The names of the policies that both sides have under the same id. */
+  private static final Map<String, String> BUILT_IN_POLICIES =
+      Map.of(
+          AclPolicy.MANAGEMENT_ID,
+          "global-management",
+          AclPolicy.READ_ONLY_ID,
+          AclPolicy.READ_ONLY_NAME);
+
   private static final String BUILT_IN = "00000000-0000-0000-0000-0000000000";
   private static final String INCOMPLETE = "one of its policies or roles is refused";
 
@@ -44,8 +53,7 @@ final class AclImport {
   private final Set<String> refused = new HashSet<>();
 
   /** The names of Consul's policies and roles by id. */
-  private final Map<String, String> names =
-      new HashMap<>(Map.of(MANAGEMENT_POLICY, "global-management"));
+  private final Map<String, String> names = new HashMap<>(BUILT_IN_POLICIES);
 
   AclImport(ImportRun run) {
     this.run = run;
@@ -86,7 +94,7 @@ final class AclImport {
   }
 
   private void policy(Policy theirs, @Nullable Policy listed) {
-    if (theirs.id().equals(MANAGEMENT_POLICY)) {
+    if (BUILT_IN_POLICIES.containsKey(theirs.id())) {
       return;
     }
     String path = "/v1/acl/policy" + (listed == null ? "" : "/" + listed.id());
@@ -198,6 +206,14 @@ final class AclImport {
     grants.put("Roles", byName(of.roles(), name));
     grants.put("ServiceIdentities", sorted(of.serviceIdentities().stream()));
     grants.put("NodeIdentities", sorted(of.nodeIdentities().stream()));
+    grants.put(
+        "TemplatedPolicies",
+        sorted(
+            of.templatedPolicies().stream()
+                .map(
+                    each ->
+                        TemplatedPolicy.of(
+                            each.templateName(), each.variable(), each.datacenters()))));
     grants.values().removeAll(List.of("", List.of()));
     return grants;
   }

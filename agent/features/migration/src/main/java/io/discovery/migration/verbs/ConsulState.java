@@ -4,6 +4,7 @@ import io.discovery.api.json.Json;
 import io.discovery.api.model.AclJson.Link;
 import io.discovery.api.model.AclJson.NodeIdentity;
 import io.discovery.api.model.AclJson.ServiceIdentity;
+import io.discovery.api.model.AclJson.TemplatedPolicy;
 import io.discovery.migration.consul.ConsulJson.CheckEntry;
 import io.discovery.migration.consul.ConsulJson.NodeEntry;
 import io.discovery.migration.consul.ConsulJson.ServiceEntry;
@@ -63,6 +64,7 @@ final class ConsulState {
       List<Link> roles,
       List<ServiceIdentity> serviceIdentities,
       List<NodeIdentity> nodeIdentities,
+      List<TemplatedPolicy> templatedPolicies,
       boolean local,
       String expirationTime,
       String authMethod,
