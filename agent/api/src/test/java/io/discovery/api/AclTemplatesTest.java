@@ -149,8 +149,10 @@ class AclTemplatesTest {
           builtin/node    | {'name': 'a\\' {} acl = \\'write'} | is invalid
           """)
   void anInvalidTemplatedPolicyIsRefused(String template, String variables, String reason) {
-    String body = "{'TemplatedPolicies': [{'TemplateName': '%s', 'TemplateVariables': %s}]}";
-    expect(400, reason, send(ADMIN, "PUT", "token", body.formatted(template, variables)));
+    String body =
+        "{'TemplatedPolicies': [{'TemplateName': '%s', 'TemplateVariables': %s}]}"
+            .formatted(template, variables);
+    expect(400, reason, send(ADMIN, "PUT", "token", body));
     expect(400, "", send(ADMIN, "POST", "templated-policy/preview/" + template, variables));
   }
 
