@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -66,18 +67,26 @@ final class Comparisons {
   /** Explains a word with characters that a name must not have; its beginning tells its purpose. */
   String whyNoName(String word) {
     List<String> names = List.of(word.split("\\.", -1));
-    for (int known = names.size() - 1; known > 0; known--) {
-      Field field = find(names.subList(0, known));
-      String parent = String.join(".", names.subList(0, known));
-      if (field instanceof Field.Keys) {
-        return "the key in %s is not a plain name: write %s[\"%s\"]"
-            .formatted(word, parent, names.get(known));
-      }
-      if (field != null) {
-        return "Selector \"%s\" is not valid: %s".formatted(word, example(parent, field));
-      }
+    int known = knownNames(names.subList(0, names.size() - 1));
+    Field field = find(names.subList(0, known));
+    String parent = String.join(".", names.subList(0, known));
+    if (field instanceof Field.Keys) {
+      return "the key in %s is not a plain name: write %s[\"%s\"]"
+          .formatted(word, parent, names.get(known));
+    }
+    if (field != null) {
+      return "Selector \"%s\" is not valid: %s".formatted(word, example(parent, field));
     }
     return "%1$s is not a plain name: write \"%1$s\"".formatted(word);
+  }
+
+  /** The length of the path's longest beginning that is a selector. */
+  private int knownNames(List<String> path) {
+    int known = 0;
+    while (known < path.size() && find(path.subList(0, known + 1)) != null) {
+      known++;
+    }
+    return known;
   }
 
   private @Nullable Field find(List<String> path) {
@@ -105,11 +114,8 @@ final class Comparisons {
   }
 
   private String remedy(List<String> path) {
-    Field field = elements;
-    int known = 0;
-    for (Field child; (child = field.child(path.get(known))) != null; known++) {
-      field = child;
-    }
+    int known = knownNames(path);
+    Field field = Objects.requireNonNullElse(find(path.subList(0, known)), elements);
     List<String> similar = new ArrayList<>();
     collectSimilar(elements, "", path, similar);
     if (!similar.isEmpty()) {

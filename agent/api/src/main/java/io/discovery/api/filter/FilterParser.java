@@ -39,7 +39,7 @@ final class FilterParser {
   }
 
   Condition read() throws FilterException {
-    if (QUOTED.matcher(text.strip()).matches() || text.strip().matches("'[^']*\\s[^']*'")) {
+    if (QUOTED.matcher(text.strip()).matches() || text.strip().matches("'[^'\\s]*\\s[^']*'")) {
       throw new FilterException(
           "the whole expression is between quotation marks: remove them, and quote only values");
     }
