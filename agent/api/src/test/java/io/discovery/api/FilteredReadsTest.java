@@ -112,6 +112,7 @@ class FilteredReadsTest {
           health/node/a           | Definition.TCP == "" and s3cr3t in Definition.Header.Authorization
           health/state/any        | ExposedPort == 0 and Interval == "" and Definition.TLSSkipVerify == false
           agent/services          | Kind == "" and Proxy.Mode == "" and Connect.Native == false
+          agent/members           | Status == 1 and Name != x
           agent/checks            | PeerName == "" and Definition.ScriptArgs is empty
           """)
   void selectorsThatAnswersOmitHaveTheirZeroValue(String path, String filter) {

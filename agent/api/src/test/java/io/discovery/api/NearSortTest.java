@@ -43,6 +43,7 @@ class NearSortTest {
     "a, a b c arouter",
     "b, b a c arouter",
     "c, c a b arouter",
+    "C, c a b arouter",
     // Its coordinate is unknown.
     "arouter, a arouter b c",
     "nobody, a arouter b c",

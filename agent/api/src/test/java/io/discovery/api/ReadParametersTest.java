@@ -49,13 +49,17 @@ class ReadParametersTest {
           catalog/nodes?node-meta=consul-network-segment:x&node-meta=consul-network-segment: | catalog/nodes
           catalog/nodes?datacenter=home&leader                    | catalog/nodes
           health/service/consul?merge-central-config              | health/service/consul
-          health/state/PASSING                                    | health/state/passing
           health/state/unknown                                    | health/state/critical
           """)
   void requestsHaveTheSameAnswer(String request, String plain) {
     HttpResponse<String> answer = api.get("/v1/" + request);
     assertEquals(200, answer.statusCode(), answer::body);
     assertEquals(api.get("/v1/" + plain).body(), answer.body());
+  }
+
+  @Test
+  void anIndentedAnswerEndsItsLastLine() {
+    assertEquals("{\n    \"consul\": []\n}\n", api.get("/v1/catalog/services?pretty").body());
   }
 
   @Test

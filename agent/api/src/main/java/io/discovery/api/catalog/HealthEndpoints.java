@@ -22,7 +22,6 @@ import io.discovery.catalog.Versioned;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +91,7 @@ public record HealthEndpoints(String datacenter) implements Endpoints {
 
   /** All checks with one status, or with any. */
   private CatalogRead state(HttpExchange exchange) {
-    String state = exchange.tail("Missing check state").toLowerCase(Locale.ROOT);
+    String state = exchange.tail("Missing check state");
     if (UNUSED_STATES.contains(state)) {
       return CatalogRead.ofRegistry(new Topic.Checks(), _ -> List.of());
     }

@@ -29,12 +29,17 @@ public final class NearSort {
   private final Map<String, Coordinate> coordinates;
 
   /**
-   * @param node node from which distances are measured; if its coordinate is unknown, the order
-   *     does not change
+   * @param node node from which distances are measured, in any letter case; if its coordinate is
+   *     unknown, the order does not change
    * @param coordinates coordinates by node name
    */
   public NearSort(String node, Map<String, Coordinate> coordinates) {
-    from = coordinates.get(node);
+    from =
+        coordinates.entrySet().stream()
+            .filter(each -> each.getKey().equalsIgnoreCase(node))
+            .map(Map.Entry::getValue)
+            .findFirst()
+            .orElse(null);
     this.coordinates = coordinates;
   }
 

@@ -5,6 +5,7 @@ import io.discovery.catalog.Command;
 import io.discovery.telemetry.metrics.Exposition;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +62,13 @@ public record ResponseContent(int status, Kind kind, byte[] bytes) {
    */
   public static ResponseContent json(
       int status, Kind kind, @Nullable Object value, boolean pretty) {
-    return new ResponseContent(status, kind, Json.write(value, pretty, new LimitedBytes()));
+    byte[] json = Json.write(value, pretty, new LimitedBytes());
+    if (pretty) {
+      // Indented answers are read in a terminal, so their last line ends.
+      json = Arrays.copyOf(json, json.length + 1);
+      json[json.length - 1] = '\n';
+    }
+    return new ResponseContent(status, kind, json);
   }
 
   /** Whether a conditional write has taken effect. */

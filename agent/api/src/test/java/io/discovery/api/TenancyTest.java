@@ -1,0 +1,77 @@
+package io.discovery.api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.net.http.HttpResponse;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A request for another namespace, partition or peer never touches the objects of this cluster. */
+class TenancyTest {
+  private static final String READ = "/v1/health/service/consul";
+
+  private static RunningApi api;
+
+  @BeforeAll
+  static void start() {
+    api = new RunningApi();
+  }
+
+  @AfterAll
+  static void stop() {
+    api.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          peer=paris          | "peer" - cluster peering is not supported; omit "paris"
+          peer=&peer=paris    | "peer" - cluster peering is not supported
+          partition=team      | "partition" - Partitions are a Consul Enterprise feature; omit "team"
+          ap=team             | Partitions are a Consul Enterprise feature
+          ns=team             | "ns" - Namespaces are a Consul Enterprise feature
+          namespace=team      | Namespaces are a Consul Enterprise feature
+          sameness-group=all  | Sameness groups are a Consul Enterprise feature
+          sg=all              | Sameness groups are a Consul Enterprise feature
+          """)
+  void otherNamesAreRefused(String query, String why) {
+    assertRefused(why, api.get(READ + "?" + query));
+    assertRefused(why, api.put("/v1/kv/refused?" + query, "1"));
+    assertRefused(why, api.put("/v1/agent/service/register?" + query, "{\"Name\": \"refused\"}"));
+    assertEquals(404, api.get("/v1/kv/refused").statusCode());
+    assertEquals(404, api.get("/v1/agent/service/refused").statusCode());
+  }
+
+  @Test
+  void nodesBelongToAPartitionButToNoNamespace() {
+    assertRefused("Partitions", api.get("/v1/catalog/nodes?partition=team"));
+    assertEquals(200, api.get("/v1/catalog/nodes?ns=team").statusCode());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"X-Consul-Namespace", "X-Consul-Partition"})
+  void headersCountAlsoIfTheAnswerIsCached(String header) {
+    assertEquals(200, api.get(READ).statusCode());
+    assertRefused("Invalid header: \"" + header, api.send("GET", READ, "", header, "team"));
+    assertEquals(200, api.send("GET", READ, "", header, "default").statusCode());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ns=&partition=&peer=&sameness-group=", "ns=default&partition=Default"})
+  void emptyAndDefaultNamesPass(String query) {
+    assertEquals(api.get(READ).body(), api.get(READ + "?" + query).body());
+    assertEquals("true", api.put("/v1/kv/accepted?" + query, "1").body());
+  }
+
+  private static void assertRefused(String why, HttpResponse<String> answer) {
+    assertEquals(400, answer.statusCode(), answer::body);
+    assertTrue(answer.body().contains(why), answer::body);
+  }
+}
