@@ -3,7 +3,7 @@
 # The module itself does not need it, because the agent applies changed definitions and watches
 # without a reload. It is for manifests that change another key that `discovery reload` applies,
 # such as `log_level` in a file of `conf.d`. A reload also registers services again that are
-# declared in files and were deregistered over the API.
+# declared in files and were deregistered over the API. The command fails while the agent refuses a file.
 #
 # @param command
 #   The path of the agent's command.

@@ -259,7 +259,8 @@ class WhyTest {
   void aServiceDeregisteredOverTheApiIsMissingUntilAReload() throws IOException {
     first.http().put("/v1/agent/service/deregister/gone", "").requireSuccess();
     explained("gone", "definition", "it was deregistered over the API", "discovery reload");
-    first.http().put("/v1/agent/reload", "").requireSuccess();
+    // Other files of this agent are refused.
+    assertEquals(500, first.http().put("/v1/agent/reload", "").status());
     Eventually.awaitTrue("the service is in DNS again", () -> dig("gone").equals(List.of("1")));
   }
 

@@ -108,6 +108,12 @@ class SameConfigurationTest {
       assertEquals("Configuration reload triggered\n", reload(Consul.command(), ourPort).output());
 
       for (Path directory : List.of(theirs, ours)) {
+        Files.writeString(directory.resolve("z.d/empty.json"), "");
+      }
+      reload(Consul.command(), theirPort).requireSuccess();
+      reload(Consul.command(), ourPort).requireSuccess();
+
+      for (Path directory : List.of(theirs, ours)) {
         Files.writeString(directory.resolve("z.d/bad.json"), "{\"service\": {\"prot\": 1}}");
       }
       for (Command.Finished failed :

@@ -8,6 +8,8 @@ import io.discovery.local.LocalLoop;
 import io.discovery.os.ServiceManager;
 import io.discovery.runtime.Scheduler;
 import io.discovery.serf.Gossip;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,15 +58,22 @@ final class AgentControl implements Lifecycle {
     return reloading
         .reload()
         .thenCombine(members.readKeys().thenApply(Reloaded::refusing), Reloaded::and)
-        .thenCombine(
-            definitions.rescan().thenApply(files -> Reloaded.refusing(describe(files))),
-            Reloaded::and);
+        .thenCombine(definitions.rescan().thenApply(AgentControl::describe), Reloaded::and);
   }
 
-  private static List<String> describe(Map<String, List<Problem>> quarantined) {
-    List<String> lines = new ArrayList<>();
-    quarantined.values().forEach(all -> all.forEach(problem -> lines.add(problem.toString())));
-    return lines;
+  /** An empty file is named but is no failure, as in Consul: tools create it and fill it later. */
+  private static Reloaded describe(Map<String, List<Problem>> quarantined) {
+    List<String> refused = new ArrayList<>();
+    List<String> empty = new ArrayList<>();
+    quarantined.forEach(
+        (path, problems) ->
+            problems.forEach(
+                each -> (isEmpty(Path.of(path)) ? empty : refused).add(each.toString())));
+    return new Reloaded(refused, empty);
+  }
+
+  private static boolean isEmpty(Path file) {
+    return Files.isRegularFile(file) && file.toFile().length() == 0;
   }
 
   @Override

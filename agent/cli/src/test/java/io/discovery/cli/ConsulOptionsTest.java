@@ -10,6 +10,7 @@ import io.discovery.config.AgentOptions;
 import io.discovery.config.ConfigReader;
 import io.discovery.config.keys.DnsKeys;
 import io.discovery.config.keys.ListenerKeys;
+import io.discovery.config.keys.NetworkKeys;
 import io.discovery.config.keys.NodeKeys;
 import io.discovery.config.schema.ConfigException;
 import java.util.List;
@@ -48,6 +49,15 @@ class ConsulOptionsTest {
             .toString();
     assertTrue(refusal.contains("-hcl:1:1: service: is read from files only"), refusal);
     assertTrue(refusal.contains("-hcl:1:7: the bracket is never closed"), refusal);
+  }
+
+  @Test
+  void optionsSetMembersOfKeys() throws ConfigException {
+    AgentConfig config =
+        read("-grpc-port=8502", "-serf-wan-port=9", "-allow-write-http-from=10.0.0.0/8");
+    assertEquals(9, config.get(NetworkKeys.WAN_PORT));
+    assertTrue(config.get(ListenerKeys.HTTP_CONFIG).writers().restricted());
+    assertEquals("ports.grpc", config.notices().getFirst().key());
   }
 
   @Test

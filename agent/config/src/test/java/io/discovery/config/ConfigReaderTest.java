@@ -12,6 +12,7 @@ import io.discovery.config.keys.ListenerKeys;
 import io.discovery.config.keys.MemberKeys;
 import io.discovery.config.keys.NodeKeys;
 import io.discovery.config.keys.ServerKeys;
+import io.discovery.config.keys.TlsKeys;
 import io.discovery.config.schema.ConfigException;
 import io.discovery.config.schema.ConfigSchema;
 import io.discovery.gossip.swim.Timing;
@@ -208,6 +209,18 @@ class ConfigReaderTest {
     assertEquals(1, config.get(ListenerKeys.PORT));
     assertEquals(3, config.get(DnsKeys.PORT));
     assertEquals("c", config.nodeName());
+  }
+
+  @Test
+  void aListWithOneEntryMayStandForAValueOrAnObject() throws IOException, ConfigException {
+    AgentConfig config = read(", \"ports\": [{\"http\": 1}], \"node_name\": [\"a\"]");
+    assertEquals(List.of(1, "a"), List.of(config.get(ListenerKeys.PORT), config.nodeName()));
+  }
+
+  @Test
+  void aLaterFileTurnsTheVerificationOfOnePortOff() throws IOException, ConfigException {
+    options.configFiles.add(write("1.json", "{\"verify_incoming_rpc\": true}"));
+    assertTrue(read(", \"verify_incoming_rpc\": false").get(TlsKeys.SERVERS).isEmpty());
   }
 
   @Test

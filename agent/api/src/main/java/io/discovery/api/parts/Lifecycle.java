@@ -11,7 +11,7 @@ public interface Lifecycle {
    * What is not in effect after a reload, one line for each problem.
    *
    * @param refused problems of files
-   * @param pending valid changes that need a restart
+   * @param pending valid changes that need a restart, and files that are still empty
    */
   record Reloaded(List<String> refused, List<String> pending) {
     public static Reloaded refusing(List<String> problems) {

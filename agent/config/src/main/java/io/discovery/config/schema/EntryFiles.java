@@ -47,7 +47,7 @@ final class EntryFiles<T> implements FileFollower<Entries<T>> {
       return List.of();
     }
     Problems problems = new Problems(path);
-    Fields fields = Fields.of(top, problems);
+    Fields fields = Fields.ofFile(top, problems);
     List<Entry<T>> entries = new ArrayList<>();
     for (Fields each : objects(fields)) {
       entries.add(new Entry<>(reader.apply(each), path, each.at(), each.path()));

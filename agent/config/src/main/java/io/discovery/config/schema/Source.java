@@ -20,7 +20,7 @@ final class Source {
 
   Source(ConfigSchema schema, Value.Obj object, Problems problems) {
     this.schema = schema;
-    top = Fields.of(object, problems).known(schema.names()).known(SourceKind.DEFINITION_KEYS);
+    top = Fields.ofFile(object, problems).known(schema.names()).known(SourceKind.DEFINITION_KEYS);
     objects.put("", Optional.of(top));
   }
 
