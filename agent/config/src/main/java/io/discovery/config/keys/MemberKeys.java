@@ -129,7 +129,9 @@ public final class MemberKeys {
   public static final ConfigKey<AllowedNetworks> ALLOWED_NETWORKS =
       SECTION
           .key("serf_lan_allowed_cidrs", AllowedNetworks.ALL, AllowedNetworks::read)
-          .doc("Networks in which the addresses of other members must be. Default: all.");
+          .doc(
+              "Networks in which the addresses of other members must be; not a limit of the server"
+                  + " port. Default: all.");
 
   private MemberKeys() {}
 
