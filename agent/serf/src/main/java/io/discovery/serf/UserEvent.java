@@ -21,7 +21,7 @@ import java.util.UUID;
  *
  * @param id UUID, by which clients recognize events that they have already received
  * @param node regular expression for the names of nodes; empty for all
- * @param service the same for the name of a service on the node
+ * @param service the same for the name or id of a service on the node; Consul matches only ids
  * @param tag the same for the tags of that service
  * @param time of the Lamport clock of events; 0 before it is sent
  */
@@ -66,7 +66,8 @@ public record UserEvent(
               || services.stream()
                   .anyMatch(
                       each ->
-                          ofService.matcher(each.name()).find()
+                          (ofService.matcher(each.name()).find()
+                                  || ofService.matcher(each.id()).find())
                               && (tag.isEmpty()
                                   || each.tags().stream()
                                       .anyMatch(one -> ofTag.matcher(one).find()))));

@@ -2,6 +2,7 @@ package io.discovery.serf;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.discovery.catalog.Service;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,5 +28,12 @@ class UserEventTest {
   void anEventMatchesAgentsInWhoseNameItsFilterIsFound(String filter, boolean matches) {
     UserEvent event = UserEvent.of("deploy", new byte[0], filter.replace("MAYBE", MAYBE), "", "");
     assertEquals(matches, event.appliesTo("web-17", List.of()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"^mail$, true", "^smtp1$, true", "web, false"})
+  void aServiceMatchesByItsNameOrItsId(String filter, boolean matches) {
+    UserEvent event = UserEvent.of("deploy", new byte[0], "", filter, "");
+    assertEquals(matches, event.appliesTo("n", List.of(Service.of("smtp1", "mail", 25))));
   }
 }

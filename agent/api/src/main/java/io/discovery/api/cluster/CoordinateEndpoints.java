@@ -56,7 +56,9 @@ public record CoordinateEndpoints(AgentParts agent) implements Endpoints {
   }
 
   private void node(HttpExchange exchange) {
-    read(exchange, exchange.tail("Missing node name"));
+    String name = exchange.tail("Missing node name");
+    exchange.require(Requirement.read(Resource.NODE, name));
+    read(exchange, name);
   }
 
   /** Reads the coordinate of one node, or of all if the name is empty. */
@@ -71,21 +73,28 @@ public record CoordinateEndpoints(AgentParts agent) implements Endpoints {
   }
 
   private static void answer(HttpExchange exchange, Map<String, Coordinate> all, String name) {
+    // All nodes are in the default segment, whose name is empty.
+    boolean inSegment = exchange.query().text("segment").isEmpty();
     List<NodeCoordinateJson> shown =
-        visible(exchange, all, node -> name.isEmpty() || node.equals(name));
+        visible(
+            exchange, all, node -> inSegment && (name.isEmpty() || node.equalsIgnoreCase(name)));
     if (shown.isEmpty() && !name.isEmpty()) {
       exchange.answer(ResponseContent.ABSENT);
     } else {
       exchange.response().putHeader(ResponseWriter.INDEX, INDEX);
-      exchange.json(shown);
+      // As in Consul, a single node has the name as the client wrote it.
+      exchange.json(
+          name.isEmpty()
+              ? shown
+              : List.of(new NodeCoordinateJson(name, "", shown.getFirst().coord())));
     }
   }
 
   private static List<NodeCoordinateJson> visible(
       HttpExchange exchange, Map<String, Coordinate> all, Predicate<String> wanted) {
     return all.entrySet().stream()
-        .filter(each -> exchange.shows(Requirement.read(Resource.NODE, each.getKey())))
         .filter(each -> wanted.test(each.getKey()))
+        .filter(each -> exchange.shows(Requirement.read(Resource.NODE, each.getKey())))
         .map(each -> new NodeCoordinateJson(each.getKey(), "", CoordinateJson.of(each.getValue())))
         .toList();
   }
