@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -55,6 +56,43 @@ class SingleAgentPageTest {
       assertEquals("", browser.text("main .buttons"));
     }
     browser.await("[role=alert]", "The agent does not answer", "This page shows the state of");
+  }
+
+  /** The server begins to record when the page asks first, or ten seconds after its start. */
+  @Test
+  void aFailureFromBeforeTheRecordingHasItsTrueDurationOrNone() throws IOException {
+    try (Agent agent = Agent.server("web-since")) {
+      agent.drop(
+          "ill.json",
+          "{\"service\": {\"name\": \"ill\", \"check\": {\"args\": [\"/bin/sh\", \"-c\", \"exit"
+              + " 2\"], \"interval\": \"1s\"}}}");
+      String external =
+          """
+          {"Node": "n", "Address": "192.0.2.1", "Service": {"Service": "outside"},
+           "Check": {"Name": "c", "ServiceID": "outside", "Status": "critical"}}
+          """;
+      agent.http().put("/v1/catalog/register", external).requireSuccess();
+      Eventually.await(
+          "the check has failed for three seconds",
+          () -> agent.http().get("/v1/agent/why/ill").body(),
+          Pattern.compile("is critical for ([3-9]|\\d\\d)s").asPredicate());
+      assertFalse(agent.http().get("/v1/overview").body().contains("\"SinceExact\":true"));
+      browser.open(agent.httpPort(), "");
+      // Ages must not depend on the browser's clock.
+      String _ =
+          browser.run(
+              "const real = Date.now; Date.now = () => real() - 3_600_000; location.hash ="
+                  + " '#/services/ill'");
+      Eventually.await(
+          "the duration that the agent has measured",
+          () -> browser.text(".title .since"),
+          Pattern.compile("since [\\d:]+ · ([3-9]|\\d\\d) s").asMatchPredicate());
+      String _ = browser.run("location.hash = '#/services/outside'");
+      Eventually.await(
+          "no duration",
+          () -> browser.text(".title .since"),
+          Pattern.compile("since before [\\d:]+").asMatchPredicate());
+    }
   }
 
   @Test

@@ -39,8 +39,12 @@ final class HealthSummary {
     }
   }
 
-  /** A check that contributes to a status. */
-  record Cause(String node, Check check) {}
+  /**
+   * A check that contributes to a status.
+   *
+   * @param instance id of the service that it affects; empty in the problem of a node
+   */
+  record Cause(String node, String instance, Check check) {}
 
   /**
    * A service or node that is not healthy.
@@ -87,7 +91,7 @@ final class HealthSummary {
     for (Versioned<Check> each : node.checks().values()) {
       Check check = each.value();
       if (HealthTimeline.isNotable(check) && check.serviceId().isEmpty()) {
-        own.add(new Cause(node.node().value().name(), check));
+        own.add(new Cause(node.node().value().name(), "", check));
       } else if (HealthTimeline.isNotable(check)) {
         affected.add(FoldedNames.fold(check.serviceName()));
       }
@@ -120,7 +124,9 @@ final class HealthSummary {
       for (Versioned<Check> each : instance.checks()) {
         if (HealthTimeline.isNotable(each.value())
             && planned == (statusOf(each.value()) == Status.MAINTENANCE)) {
-          causes.add(new Cause(instance.node().value().name(), each.value()));
+          causes.add(
+              new Cause(
+                  instance.node().value().name(), instance.service().value().id(), each.value()));
         }
       }
     }

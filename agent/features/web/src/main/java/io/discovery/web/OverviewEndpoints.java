@@ -25,12 +25,13 @@ import io.discovery.web.HealthSummary.Status;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -149,13 +150,18 @@ record OverviewEndpoints(String node, HistoryRecorder recorder, boolean onlyPass
   }
 
   private static ProblemJson json(Problem problem, HealthTimeline timeline) {
-    // A service is down since its last instance failed; anything else since its first cause.
+    // An instance fails since its first cause. A service is down since its last instance failed.
     Comparator<HealthTimeline.Since> order = Comparator.comparingLong(HealthTimeline.Since::millis);
+    Map<List<String>, HealthTimeline.Since> byInstance = new HashMap<>();
+    for (Cause each : problem.causes()) {
+      HealthTimeline.Since began = timeline.since(each.node(), each.check().id());
+      if (began != null) {
+        byInstance.merge(List.of(each.node(), each.instance()), began, BinaryOperator.minBy(order));
+      }
+    }
     HealthTimeline.Since since =
-        problem.causes().stream()
-            .map(each -> timeline.since(each.node(), each.check().id()))
-            .filter(Objects::nonNull)
-            .min(!problem.ofNode() && problem.answered() == 0 ? order.reversed() : order)
+        byInstance.values().stream()
+            .min(problem.answered() == 0 ? order.reversed() : order)
             .orElse(null);
     return new ProblemJson(
         problem.ofNode() ? "node" : "service",

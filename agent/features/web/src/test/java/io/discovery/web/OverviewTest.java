@@ -108,6 +108,16 @@ class OverviewTest {
   }
 
   @Test
+  void aSecondFailingCheckOfAnInstanceDoesNotShortenTheOutage() {
+    set("a", "web", "critical");
+    assertTrue(api.get("/v1/overview").body().contains("\"SinceExact\":false"));
+    register(
+        "{'Node': 'a', 'Address': '192.0.2.1', 'Check': {'Name': 'later', 'ServiceID': 'web',"
+            + " 'Status': 'critical'}}");
+    assertTrue(api.get("/v1/overview").body().contains("\"SinceExact\":false"));
+  }
+
+  @Test
   void aStatusHasTheTimeAtWhichItWasFirstSeen() {
     AtomicLong now = new AtomicLong(1000);
     HistoryRecorder recorder =

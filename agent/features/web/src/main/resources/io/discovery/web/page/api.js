@@ -21,6 +21,18 @@ export const token = {
   set: (secret) => sessionStorage.setItem(TOKEN, secret),
 };
 
+/** A smaller difference between the clocks, ms, is within the precision of the header Date. */
+const MIN_SKEW = 2000;
+let skew = 0;
+
+/** The time of the agent, ms. Ages would be wrong by the error of the browser's clock. */
+export const now = () => Date.now() + skew;
+
+function compareClocks(response) {
+  const difference = Date.parse(response.headers.get('Date') ?? '') - Date.now();
+  if (!Number.isNaN(difference)) skew = Math.abs(difference) < MIN_SKEW ? 0 : difference;
+}
+
 /** Tagged template that percent-encodes each value. */
 export function path(parts, ...values) {
   return parts.reduce((all, part, i) => all + encodeURIComponent(values[i - 1]) + part);
@@ -42,6 +54,7 @@ export async function request(target, { method = 'GET', body, signal, accept = [
     // A redirect means that the agent has cleaned the path, which then names another object.
     const options = { method, body, headers, signal: abort.signal, cache: 'no-store', redirect: 'error' };
     response = await fetch(new URL(target, BASE), options);
+    compareClocks(response);
     text = await response.text();
   } catch {
     throw new ApiError(0, 'The agent does not answer.');

@@ -77,11 +77,11 @@ export function Checks({ checks, hasAgent }) {
         <li key=${check.CheckID}>
           <div class="line">
             <${Badge} status=${checkStatus(check)}>${isPlanned(check) ? check.Type : check.Status}<//>
-            <b>${check.Name}</b>
+            <b>${check.Name || check.CheckID}</b>
             <span class="muted">${isPlanned(check) ? '' : [check.Type, check.CheckID].filter(Boolean).join(' · ')}</span>
           </div>
           ${check.Notes && html`<p>${check.Notes}</p>`}
-          ${check.Output && html`<${Output} label="Output of ${check.Name}">${check.Output.trimEnd()}<//>`}
+          ${check.Output && html`<${Output} label="Output of ${check.Name || check.CheckID}">${check.Output.trimEnd()}<//>`}
           ${hasAgent && !isPlanned(check) && check.CheckID !== 'serfHealth' && html`<${History} check=${check} />`}
         </li>`)}
     </ul>`;

@@ -14,15 +14,13 @@ export function time(when) {
 }
 
 export function duration(millis) {
-  const seconds = Math.max(0, Math.round(millis / 1000));
+  const seconds = Math.max(0, Math.floor(millis / 1000));
   const minutes = Math.floor(seconds / 60);
   const hours = Math.floor(minutes / 60);
   if (seconds < 60) return `${seconds} s`;
   if (minutes < 60) return `${minutes} min`;
   return hours < 48 ? `${hours} h ${minutes % 60} min` : `${Math.floor(hours / 24)} days`;
 }
-
-export const age = (when) => duration(Date.now() - new Date(when));
 
 export const hostPort = (host, port) => (port ? `${host.includes(':') ? `[${host}]` : host}:${port}` : host);
 

@@ -1,7 +1,8 @@
 // Components that several views use. All text is a child or an attribute, never markup.
 
-import { html, useLayoutEffect, useRef, useState } from './preact.js';
-import { age, count, number, time } from './format.js';
+import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
+import { now } from './api.js';
+import { count, duration, number, time } from './format.js';
 import { link, setQuery } from './router.js';
 
 /** Worst first. Each status has its own shape and word, so that none depends on colour. */
@@ -26,7 +27,22 @@ export const Badge = ({ status, children }) => html`
 
 export const Time = ({ at }) => html`<time datetime=${new Date(at).toISOString()}>${time(at)}</time>`;
 
-export const Ago = ({ at }) => html`<${Time} at=${at} /> (${age(at)} ago)`;
+export const MINUTE = 60_000;
+
+/** The time since then, ms. The component is drawn again whenever its `duration` changes. */
+export function useAge(at) {
+  const [, redraw] = useState(0);
+  const age = now() - new Date(at).getTime();
+  useEffect(() => {
+    if (!at) return undefined;
+    const step = age < MINUTE ? 1000 : MINUTE;
+    const timer = setTimeout(() => redraw((n) => n + 1), step - (Math.max(0, age) % step));
+    return () => clearTimeout(timer);
+  });
+  return age;
+}
+
+export const Ago = ({ at }) => html`<${Time} at=${at} /> (${duration(useAge(at))} ago)`;
 
 export const ServiceLink = ({ name }) => html`<a href=${link('services', name)}>${name}</a>`;
 export const MachineLink = ({ name }) => html`<a href=${link('machines', name)}>${name}</a>`;

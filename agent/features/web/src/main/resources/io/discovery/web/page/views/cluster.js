@@ -1,7 +1,7 @@
 // Servers, members, and the activity of the last hours.
 
 import { html, useLayoutEffect, useRef } from '../preact.js';
-import { count, duration, number } from '../format.js';
+import { count, number } from '../format.js';
 import { useApi, useLive } from '../live.js';
 import { Badge, Facts, MachineLink, Pending, Table, Time, Title, usePages } from '../widgets.js';
 import { versionOf } from './machine.js';
@@ -39,7 +39,8 @@ function Servers({ members }) {
       Role: (each) => (each.Leader ? html`<b>leader</b>` : each.Voter ? 'follower' : 'no vote yet'),
       'Replication lag': (each) => (each.Leader ? '–' : `${number(lag(each))} ${lag(each) === 1 ? 'entry' : 'entries'}`),
       'Last contact': (each) => (each.Leader ? '–' : each.LastContact.replace(/\.\d+/, '')),
-      'Stable for': (each) => duration(Date.now() - Date.parse(each.StableSince)),
+      // A new leader begins to observe anew, so this is not how long a server has been stable.
+      'Status observed since': (each) => html`<${Time} at=${each.StableSince} />`,
       Address: (each) => each.Address,
       Version: version,
     }} />`;

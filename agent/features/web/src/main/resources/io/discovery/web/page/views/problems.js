@@ -4,10 +4,10 @@ import { html } from '../preact.js';
 import { Incident, incidentOf } from '../actions.js';
 import { path } from '../api.js';
 import { Cause, causeOf, isPlanned } from '../checks.js';
-import { age, count, number } from '../format.js';
+import { count, duration, number } from '../format.js';
 import { useApi, useLive, useSlowTick } from '../live.js';
 import { link } from '../router.js';
-import { Badge, Icon, MachineLink, Notice, ServiceLink, Time, Title, usePages } from '../widgets.js';
+import { Badge, Icon, MINUTE, MachineLink, Notice, ServiceLink, Time, Title, useAge, usePages } from '../widgets.js';
 
 /** Problems for which `why` is asked; each request may involve other agents. The rest shows its checks. */
 const MAX_EXPLAINED = 8;
@@ -48,25 +48,48 @@ function statement({ Kind, Status, Instances, Answered, Checks }) {
   return `${what ?? planned[Checks[0].Type] ?? 'is in maintenance'}: ${answered}`;
 }
 
-/** The server may have started after the failure; then an incident can know better. */
-export function Since({ problem, incident }) {
-  const exact = problem.SinceExact || Boolean(incident);
-  const at = !problem.SinceExact && incident ? incident.Since : problem.Since;
-  return at && html`<span class="since muted">since ${!exact && 'before '}<${Time} at=${at} /> · ${!exact && 'over '}${age(at)}</span>`;
+/** The steps of an instance that are failures of its checks or its machine. */
+const failures = (explained) =>
+  explained.Steps.filter((step) => step.Finding === 'stops' && ['check', 'node'].includes(step.Link));
+
+/** When a service began to fail, by the agents that run its checks; nothing unless all of them know. */
+function measuredStart({ Status: status }, why) {
+  if (!why || !['critical', 'degraded'].includes(status)) return undefined;
+  const starts = why.Instances
+    .filter((each) => failures(each).length > 0 && !['intervention', 'announcement'].includes(causeOf(each).Link))
+    .map((each) => Math.min(...failures(each).map((step) => Date.parse(step.Since))));
+  const start = status === 'critical' ? Math.max(...starts) : Math.min(...starts);
+  return Number.isFinite(start) ? start : undefined;
+}
+
+/** A server does not know when a failure began that it found at its start. Others may know better. */
+function startOf(problem, why, incident) {
+  if (problem.SinceExact) return { at: problem.Since, exact: true };
+  const measured = measuredStart(problem, why);
+  if (measured) return { at: measured, exact: true };
+  // An incident begins when the leader sees the first of its instances fail, possibly much later than they did.
+  const same = incident && problem.Status === 'critical' && (problem.Kind === 'node' || problem.Instances === 1);
+  return { at: same && Date.parse(incident.Since) < Date.parse(problem.Since) ? incident.Since : problem.Since, exact: false };
+}
+
+export function Since({ problem, why, incident }) {
+  const { at, exact } = startOf(problem, why, incident);
+  const age = useAge(at);
+  // "over 2 s" would suggest a new failure.
+  const length = exact ? ` · ${duration(age)}` : age >= MINUTE && ` · over ${duration(age)}`;
+  return at && html`<span class="since muted">since ${!exact && 'before '}<${Time} at=${at} />${length}</span>`;
 }
 
 function checkText(check) {
   if (isPlanned(check)) return [check.Output, check.Notes].filter(Boolean).join(': ');
-  return `check "${check.Name}" is ${check.Status}${check.Output ? `: ${check.Output}` : ''}`;
+  return `check "${check.Name || check.CheckID}" is ${check.Status}${check.Output ? `: ${check.Output}` : ''}`;
 }
 
-function Causes({ problem, explains }) {
-  const asks = explains && problem.Kind === 'service' && ['critical', 'degraded'].includes(problem.Status);
-  const version = `${problem.Index} ${useSlowTick()}`;
-  const why = useApi(asks && path`agent/why/${problem.Name}`, { version }).data;
+function Causes({ problem, why }) {
   const stopped = why?.Instances.filter(causeOf) ?? [];
-  // Failures before maintenance.
-  stopped.sort((a, b) => (causeOf(a).Link === 'intervention') - (causeOf(b).Link === 'intervention'));
+  // Failures before maintenance, and before healthy instances that DNS cannot answer.
+  const order = (each) => Number(causeOf(each).Link === 'intervention' || failures(each).length === 0);
+  stopped.sort((a, b) => order(a) - order(b));
   const causes = stopped.length
     ? stopped.map((each) => ({ node: each.Node, step: causeOf(each) }))
     : problem.Checks.map((each) => ({ node: each.Node, step: { Text: checkText(each) } }));
@@ -83,14 +106,17 @@ function Causes({ problem, explains }) {
 function Problem({ problem, explains, incidents }) {
   const incident = problem.Status !== 'maintenance' && incidentOf(incidents, problem.Kind, problem.Name);
   const Link = problem.Kind === 'node' ? MachineLink : ServiceLink;
+  const asks = explains && problem.Kind === 'service' && ['critical', 'degraded'].includes(problem.Status);
+  const version = `${problem.Index} ${useSlowTick()}`;
+  const why = useApi(asks && path`agent/why/${problem.Name}`, { version }).data;
   return html`
     <li class="card problem ${problem.Status}">
       <div class="line">
         <${Badge} status=${problem.Status} />
         <h2>${problem.Kind === 'node' && 'Machine '}<${Link} name=${problem.Name} /> ${statement(problem)}</h2>
-        <${Since} problem=${problem} incident=${incident} />
+        <${Since} problem=${problem} why=${why} incident=${incident} />
       </div>
-      <${Causes} problem=${problem} explains=${explains} />
+      <${Causes} problem=${problem} why=${why} />
       ${incident && html`<${Incident} incident=${incident} name=${problem.Name} />`}
     </li>`;
 }

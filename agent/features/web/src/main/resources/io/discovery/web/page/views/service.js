@@ -90,7 +90,7 @@ export function Service({ name }) {
     <p class="kind muted">Service</p>
     <div class="line title">
       <${Title}>${name}<//>
-      ${problem && html`<${Badge} status=${problem.Status} /><${Since} problem=${problem} incident=${incident} />`}
+      ${problem && html`<${Badge} status=${problem.Status} /><${Since} problem=${problem} why=${why.data} incident=${incident} />`}
     </div>
     ${!health.data && html`<${Pending} of=${health} />`}
     ${instances.length > 0 && html`<p class="lead">
