@@ -109,11 +109,28 @@ class QueriesTest {
             .formatted(node, address, service, tag));
   }
 
+  private static Json why(Agent agent, String query) throws IOException {
+    return agent
+        .http()
+        .get("/v1/agent/why/" + query + ".query.discovery" + AS_ADMIN)
+        .requireSuccess()
+        .json();
+  }
+
   private void bothAnswer(String query, String... addresses) {
     for (Agent agent : List.of(server, client)) {
       Eventually.await(
           query + " is " + List.of(addresses),
           () -> agent.dig().brief(query + ".query.discovery", "A").stream().sorted().toList(),
+          List.of(addresses)::equals);
+      Eventually.await(
+          "why agrees with DNS about " + query,
+          () ->
+              why(agent, query).get("Instances").elements().stream()
+                  .filter(each -> each.get("Answered").text().equals("true"))
+                  .map(each -> each.get("Address").text())
+                  .sorted()
+                  .toList(),
           List.of(addresses)::equals);
     }
   }
@@ -159,6 +176,10 @@ class QueriesTest {
     bothAnswer("open-db", "10.0.0.3");
     bothAnswer("open-web");
     bothAnswer("hidden");
+    for (Agent agent : List.of(server, client)) {
+      String explained = why(agent, "hidden").text();
+      assertTrue(explained.contains("the token of DNS may not read the service \"db\""), explained);
+    }
     assertTrue(client.dig().brief("db.service.discovery", "A").isEmpty());
     register("d", "10.0.0.4", "db", "new");
     bothAnswer("open-db", "10.0.0.3", "10.0.0.4");

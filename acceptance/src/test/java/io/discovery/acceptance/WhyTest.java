@@ -305,6 +305,29 @@ class WhyTest {
     awaitOutput(client, "critical  out of paper", "history", "service:ill", "-node=server1");
   }
 
+  /** The agent of the instance adds its details by the rules of the query. */
+  @Test
+  @Order(2)
+  void aPreparedQueryIsExplainedOnEveryAgent() throws IOException {
+    for (String query :
+        List.of(
+            "{'Name': 'strict', 'Service': {'Service': 'warm', 'OnlyPassing': true}}",
+            "{'Name': 'lax', 'Service': {'Service': 'sick', 'IgnoreCheckIDs':"
+                + " ['service:sick']}}")) {
+      first.http().send("POST", "/v1/query", query.replace('\'', '"')).requireSuccess();
+    }
+    explained("strict.query.consul", "check", "is warning for", "only_passing of the query");
+    explained("lax.query.consul", "check", "the query ignores it", "");
+    awaitOutput(client, "warm.json:1 declares it", "why", "strict.query.consul");
+    awaitOutput(
+        client,
+        "query lax is answered: 1 of 1 instances.\n"
+            + "  query    the query \"lax\" selects the service \"sick\"",
+        "why",
+        "lax.query.consul");
+    awaitOutput(client, "no prepared query has the name or ID \"lux\"", "why", "lux.query.consul");
+  }
+
   @Test
   @Order(3)
   void aSuspendedAgentIsReportedAfterATimeout() {

@@ -258,6 +258,7 @@ public final class RunningApi implements AutoCloseable {
         new ServiceExplainer(
             new ExplanationInput.LocalNode(NODE, "127.0.0.1", "home", false),
             List.of("consul."),
+            /* recursors= */ false,
             catalog,
             local,
             TreeMap::new,

@@ -1,7 +1,10 @@
 package io.discovery.api.agent;
 
+import io.discovery.acl.Permissions;
+import io.discovery.acl.Requirement;
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.http.Permission;
 import io.discovery.api.http.Query;
@@ -12,7 +15,12 @@ import io.discovery.api.json.Json;
 import io.discovery.api.model.ExplanationJson;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
+import io.discovery.backend.access.IdentitySource;
 import io.discovery.backend.access.LocalUsers;
+import io.discovery.catalog.AclRule.Resource;
+import io.discovery.catalog.PreparedQuery;
+import io.discovery.catalog.QuerySelection;
+import io.discovery.local.why.QueryExplainer;
 import io.discovery.localstate.explanation.Explanation;
 import io.discovery.localstate.explanation.ExplanationRequest;
 import io.discovery.localstate.explanation.ExplanationStep;
@@ -25,14 +33,18 @@ import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code /v1/agent/why/SERVICE}: explains why a service is answered or not, with the data of this
- * agent and of the agents on the service's nodes.
+ * {@code /v1/agent/why/SERVICE}: explains why a service or prepared query is answered or not, with
+ * the data of this agent and of the agents on the service's nodes.
  */
 public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) implements Endpoints {
   private static final String PATH = "/v1/agent/why/";
+  private static final String PASSING = "passing";
+  private static final String IGNORE = "ignore";
 
   @Override
   public void addTo(Routes routes) {
@@ -53,28 +65,88 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
     if (query.has("relay") && agent.remoteAgents().answers(exchange)) {
       return;
     }
-    ExplanationRequest question =
-        agent
-            .explainer()
-            .question(exchange.tail("Missing service name"), query.text("node"))
-            .with(query.text("tag"), query.text("dc"));
+    ExplanationRequest question = question(exchange);
+    IdentitySource identities = exchange.access().identities();
+    if (!question.query().isEmpty()) {
+      explainQuery(exchange, question);
+      return;
+    }
     CompletableFuture<Explanation> remote =
-        agent.explainer().explainRemote(question, agent.datacenters());
+        agent.explainer().explainRemote(question, agent.datacenters(), identities);
     if (remote != null) {
       exchange.after(remote, found -> exchange.json(ExplanationJson.of(found)));
       return;
     }
-    // Reads are answered without knowing the local user, but here root gets more than others.
-    exchange.authenticated(/* forWrite= */ true, () -> explainHere(exchange, question));
+    answer(exchange, ownsFiles -> agent.explainer().explain(question, identities, ownsFiles));
   }
 
-  private void explainHere(HttpExchange exchange, ExplanationRequest question) {
-    Request request = exchange.request();
-    boolean ownsFiles = request.connection() != null && LocalUsers.isRootOrAgent(request.caller());
-    CompletableFuture<Explanation> known = agent.explainer().explain(question, ownsFiles);
+  /** An agent that explains a prepared query sends the query's rules for health. */
+  private ExplanationRequest question(HttpExchange exchange) {
+    Query query = exchange.query();
+    String name = exchange.tail("Missing service name");
+    if (exchange.request().isFromRemoteAgent() && query.has(PASSING)) {
+      return new ExplanationRequest(name, "", query.text("node"), "")
+          .selecting(QuerySelection.ofHealth(name, query.flag(PASSING), query.all(IGNORE)), "");
+    }
+    return agent
+        .explainer()
+        .question(name, query.text("node"))
+        .with(query.text("tag"), query.text("dc"));
+  }
+
+  private void explainQuery(HttpExchange exchange, ExplanationRequest question) {
+    if (!question.tag().isEmpty()) {
+      throw HttpProblem.bad(
+          "the name of a prepared query takes no tag: leave it out; the query has its own tags");
+    }
+    IdentitySource identities = exchange.access().identities();
+    QueryExplainer explainer =
+        new QueryExplainer(agent.explainer(), agent.datacenters(), identities, question);
+    if (!explainer.knowsDatacenter()) {
+      answer(exchange, ownsFiles -> agent.explainer().explain(question, identities, ownsFiles));
+      return;
+    }
     exchange.after(
-        exchange.request().isFromRemoteAgent() ? known : known.thenCompose(this::withRemoteReports),
-        found -> exchange.json(ExplanationJson.of(withNotes(exchange, found))));
+        explainer.resolve(),
+        resolved ->
+            answer(
+                exchange,
+                ownsFiles -> {
+                  Permissions granted = exchange.grant().effective();
+                  Predicate<PreparedQuery> readable =
+                      each -> granted.allows(Permission.TO_MANAGE) || granted.allows(toRead(each));
+                  PreparedQuery found = resolved.query();
+                  // Whoever knows the ID of a query without a name may read it.
+                  if (found != null
+                      && found.isNamed()
+                      && !exchange.grant().permitted().allows(Permission.TO_MANAGE)) {
+                    exchange.require(toRead(found));
+                  }
+                  return explainer.explain(resolved, readable, ownsFiles);
+                }));
+  }
+
+  private static Requirement toRead(PreparedQuery query) {
+    return Requirement.read(Resource.QUERY, query.name());
+  }
+
+  /**
+   * @param explain gets whether the client may read the definition files
+   */
+  private void answer(
+      HttpExchange exchange, Function<Boolean, CompletableFuture<Explanation>> explain) {
+    // Reads are answered without knowing the local user, but here root gets more than others.
+    exchange.authenticated(
+        /* forWrite= */ true,
+        () -> {
+          Request request = exchange.request();
+          CompletableFuture<Explanation> known =
+              explain.apply(
+                  request.connection() != null && LocalUsers.isRootOrAgent(request.caller()));
+          exchange.after(
+              request.isFromRemoteAgent() ? known : known.thenCompose(this::withRemoteReports),
+              found -> exchange.json(ExplanationJson.of(withNotes(exchange, found))));
+        });
   }
 
   private Explanation withNotes(HttpExchange exchange, Explanation found) {
@@ -112,12 +184,17 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
   }
 
   private static String target(ExplanationRequest question, String node) {
-    return "%s%s?node=%s&tag=%s"
-        .formatted(
-            PATH,
-            PercentEncoding.encode(question.service()),
-            PercentEncoding.encode(node),
-            PercentEncoding.encode(question.tag()));
+    StringBuilder target = new StringBuilder(PATH + PercentEncoding.encode(question.service()));
+    target.append("?node=").append(PercentEncoding.encode(node));
+    target.append("&tag=").append(PercentEncoding.encode(question.tag()));
+    QuerySelection selection = question.selection();
+    if (selection != null) {
+      target.append("&" + PASSING + "=").append(selection.onlyPassing());
+      selection
+          .ignoredChecks()
+          .forEach(id -> target.append("&" + IGNORE + "=").append(PercentEncoding.encode(id)));
+    }
+    return target.toString();
   }
 
   private static Report remoteReport(byte @Nullable [] answer, @Nullable Throwable failure) {

@@ -44,7 +44,13 @@ public record QueryJson(
 
   /** The other datacenters that it asks. */
   public record Failover(
-      int nearestN, @Nullable List<String> datacenters, @Json.OmitEmpty boolean merge) {}
+      int nearestN,
+      @Nullable List<String> datacenters,
+      @Json.OmitEmpty List<Target> targets,
+      @Json.OmitEmpty boolean merge) {}
+
+  /** A datacenter in the form of newer versions of Consul; the peer is always empty. */
+  public record Target(String peer, String datacenter) {}
 
   /** Its answers in DNS. */
   public record Dns(String ttl) {}
@@ -69,9 +75,15 @@ public record QueryJson(
   }
 
   private static Selection selection(QuerySelection of) {
+    boolean asTargets = of.given().contains(QuerySelection.TARGETS);
+    List<String> plain = asTargets ? List.of() : of.datacenters();
+    List<Target> targets =
+        asTargets
+            ? of.datacenters().stream().map(each -> new Target("", each)).toList()
+            : List.of();
     return new Selection(
         of.service(),
-        new Failover(of.nearest(), given(of, "Datacenters", of.datacenters()), of.merge()),
+        new Failover(of.nearest(), given(of, "Datacenters", plain), targets, of.merge()),
         of.onlyPassing(),
         given(of, "IgnoreCheckIDs", of.ignoredChecks()),
         of.near(),

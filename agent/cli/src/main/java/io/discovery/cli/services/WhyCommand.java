@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "why",
     description = {
-      "Explains why DNS returns a service or not, and how to fix it.",
+      "Explains why DNS returns a service or prepared query or not, and how to fix it.",
       "Exits with 0 if DNS returns the service, else with 1."
     })
 public final class WhyCommand extends ApiVerb {
@@ -42,7 +42,7 @@ public final class WhyCommand extends ApiVerb {
   @Parameters(
       arity = "1",
       paramLabel = "SERVICE",
-      description = "Name of the service, or the full DNS name of a query.")
+      description = "Name of the service, or a full DNS name such as db.query.consul.")
   private String service;
 
   /** Operators often add options after the only argument. */
@@ -59,13 +59,15 @@ public final class WhyCommand extends ApiVerb {
     boolean excluded = cause(explanation.steps()) != null;
     long answered = excluded ? 0 : instances.stream().filter(Instance::answered).count();
     println(
-        explanation.service()
+        (explanation.query().isEmpty() ? explanation.service() : "query " + explanation.query())
             + (answered == 0
                 ? " is NOT answered."
                 : " is answered: " + answered + " of " + instances.size() + " instances."));
     // These steps concern all instances.
     explanation.steps().forEach(this::printCause);
-    incidents(explanation.service(), explanation.datacenter());
+    if (!explanation.service().isEmpty()) {
+      incidents(explanation.service(), explanation.datacenter());
+    }
     instances.forEach(each -> print(each, all || instances.size() == 1));
     failIf(answered == 0);
   }
@@ -89,7 +91,9 @@ public final class WhyCommand extends ApiVerb {
   }
 
   private void printCause(Step step) {
-    show("  cause    " + step.text());
+    boolean describes =
+        !step.finding().equals(STOPS) && List.of("query", "failover").contains(step.link());
+    show("  %-8s %s".formatted(describes ? step.link() : "cause", step.text()));
     if (!step.mend().isEmpty()) {
       show("  remedy   " + step.mend());
     }
@@ -102,6 +106,7 @@ public final class WhyCommand extends ApiVerb {
         "\n"
             + (instance.id().isEmpty() ? "" : instance.id() + " on ")
             + instance.node()
+            + (instance.datacenter().isEmpty() ? "" : " in " + instance.datacenter())
             + (instance.address().isEmpty() ? "" : " (" + instance.address() + ")")
             + (cause == null ? ": answered" : ": NOT answered"));
     if (cause != null) {

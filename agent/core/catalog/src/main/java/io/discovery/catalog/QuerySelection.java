@@ -2,10 +2,10 @@ package io.discovery.catalog;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -14,8 +14,8 @@ import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 
 /**
- * Which instances a {@link PreparedQuery} selects, and in which datacenters. HTTP and DNS both use
- * {@link #instances} and {@link #otherDatacenters}.
+ * Which instances a {@link PreparedQuery} selects, and in which datacenters. HTTP, DNS and {@code
+ * why} all use this class.
  *
  * @param nearest number of the nearest other datacenters to try
  * @param datacenters further datacenters to try, in this order
@@ -51,6 +51,9 @@ public record QuerySelection(
   /** Consul's name of {@link #tags}. */
   public static final String TAGS = "Tags";
 
+  /** Consul's name of {@link #datacenters} if the client wrote them as a list of objects. */
+  public static final String TARGETS = "Targets";
+
   public QuerySelection {
     datacenters = List.copyOf(datacenters);
     ignoredChecks = List.copyOf(ignoredChecks);
@@ -58,6 +61,24 @@ public record QuerySelection(
     nodeMeta = SortedMaps.copy(nodeMeta);
     serviceMeta = SortedMaps.copy(serviceMeta);
     given = Collections.unmodifiableSortedSet(new TreeSet<>(given));
+  }
+
+  /** Selects all instances of a service that are healthy by these rules. */
+  public static QuerySelection ofHealth(
+      String service, boolean onlyPassing, List<String> ignoredChecks) {
+    return new QuerySelection(
+        service,
+        0,
+        List.of(),
+        false,
+        onlyPassing,
+        ignoredChecks,
+        "",
+        List.of(),
+        new TreeMap<>(),
+        new TreeMap<>(),
+        false,
+        new TreeSet<>());
   }
 
   /** The selected instances of one datacenter, in the order of its registry. */
@@ -74,26 +95,49 @@ public record QuerySelection(
     return selected;
   }
 
-  private Instance judged(Instance instance) {
+  /** The instance with only the checks that count. */
+  public Instance judged(Instance instance) {
     List<Versioned<Check>> counted =
-        instance.checks().stream()
-            .filter(each -> !ignoredChecks.contains(each.value().id()))
-            .toList();
+        instance.checks().stream().filter(each -> !ignores(each.value())).toList();
     return new Instance(instance.node(), instance.service(), counted);
   }
 
-  private boolean matches(Instance instance) {
+  /** Whether the status of the check does not count. */
+  public boolean ignores(Check check) {
+    return ignoredChecks.contains(check.id());
+  }
+
+  /** Whether the instance has the required tags and metadata, whatever its health. */
+  public boolean matches(Instance instance) {
     Service offered = instance.service().value();
-    Set<String> has = new HashSet<>();
-    offered.tags().forEach(tag -> has.add(FoldedNames.fold(tag)));
     for (String tag : tags) {
-      boolean forbidden = tag.startsWith("!");
-      if (has.contains(FoldedNames.fold(forbidden ? tag.substring(1) : tag)) == forbidden) {
+      if (!meetsTag(offered, tag)) {
         return false;
       }
     }
-    return instance.node().value().meta().entrySet().containsAll(nodeMeta.entrySet())
-        && offered.meta().entrySet().containsAll(serviceMeta.entrySet());
+    return unmet(nodeMeta, instance.node().value().meta()).isEmpty()
+        && unmet(serviceMeta, offered.meta()).isEmpty();
+  }
+
+  /** Whether the service has an element of {@link #tags}, or lacks it if it is forbidden. */
+  public static boolean meetsTag(Service service, String tag) {
+    boolean forbidden = tag.startsWith("!");
+    String wanted = FoldedNames.fold(forbidden ? tag.substring(1) : tag);
+    for (String has : service.tags()) {
+      if (FoldedNames.fold(has).equals(wanted)) {
+        return !forbidden;
+      }
+    }
+    return forbidden;
+  }
+
+  /** The keys of the required metadata that are missing or have another value. */
+  public static List<String> unmet(Map<String, String> required, Map<String, String> meta) {
+    return required.isEmpty()
+        ? List.of()
+        : required.keySet().stream()
+            .filter(key -> !Objects.equals(required.get(key), meta.get(key)))
+            .toList();
   }
 
   /** Whether the result can depend on other datacenters. */
@@ -114,6 +158,24 @@ public record QuerySelection(
     Set<String> chosen = new LinkedHashSet<>(known.subList(0, Math.min(nearest, known.size())));
     datacenters.stream().map(FoldedNames::fold).filter(known::contains).forEach(chosen::add);
     return List.copyOf(chosen);
+  }
+
+  /**
+   * Like {@link #otherDatacenters}, for a query that may be of another datacenter. The distances
+   * from there are unknown, so the agent's own datacenter is first, then those nearest to it.
+   *
+   * @param home the datacenter of the query
+   * @param own the datacenter of the agent
+   * @param known all but {@code own}, nearest first
+   */
+  public List<KnownDatacenter> failover(String home, String own, List<KnownDatacenter> known) {
+    List<KnownDatacenter> others = new ArrayList<>(known);
+    if (!home.equals(own)) {
+      others.removeIf(each -> each.name().equals(home));
+      others.addFirst(new KnownDatacenter(own, true));
+    }
+    List<String> names = others.stream().map(KnownDatacenter::name).toList();
+    return otherDatacenters(names).stream().map(name -> others.get(names.indexOf(name))).toList();
   }
 
   /**

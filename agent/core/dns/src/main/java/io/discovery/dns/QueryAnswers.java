@@ -75,20 +75,14 @@ final class QueryAnswers {
   }
 
   private void addOthers(List<Found> found, String home, QuerySelection selection, Lookup lookup) {
-    List<KnownDatacenter> others = new ArrayList<>(lookup.datacenters());
-    if (!isOwn(home)) {
-      // The distances from another datacenter are unknown, so those from this one are used.
-      others.removeIf(each -> each.name().equals(home));
-      others.addFirst(new KnownDatacenter(settings.datacenter(), true));
-    }
     Topic.OfService service = new Topic.OfService(selection.service());
-    for (String each :
-        selection.otherDatacenters(others.stream().map(KnownDatacenter::name).toList())) {
-      if (others.contains(new KnownDatacenter(each, true))) {
-        Registry registry = lookup.ofDispensable(in(each, service));
+    for (KnownDatacenter each :
+        selection.failover(home, settings.datacenter(), lookup.datacenters())) {
+      if (each.reachable()) {
+        Registry registry = lookup.ofDispensable(in(each.name(), service));
         List<Instance> instances = selection.instances(registry);
         if (!instances.isEmpty()) {
-          found.add(new Found(each, instances));
+          found.add(new Found(each.name(), instances));
           if (!selection.merge()) {
             return;
           }

@@ -29,6 +29,9 @@ final class CheckState {
 
   long changedAt = Long.MIN_VALUE;
 
+  /** Whether the status is from an earlier process, so that it began before {@link #changedAt}. */
+  boolean inherited;
+
   /**
    * Whether this process measured the status: it is neither the initial status nor one from the
    * catalog.
@@ -67,6 +70,7 @@ final class CheckState {
       return false;
     }
     status = known.status();
+    inherited = true;
     confirmation.continueFrom(status, definition.handling());
     flapping.continueFrom(status);
     output = known.output();
@@ -94,6 +98,7 @@ final class CheckState {
     lastReport = before.lastReport;
     resultAt = before.resultAt;
     changedAt = before.changedAt;
+    inherited = before.inherited;
   }
 
   /** Whether the other definition checks the same in the same way. */

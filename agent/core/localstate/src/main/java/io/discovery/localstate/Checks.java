@@ -267,6 +267,7 @@ final class Checks {
     String id = state.definition.id();
     if (statusChanged) {
       step.notice(transition(state, status, output));
+      state.inherited = false;
     }
     if (statusChanged || !state.measured) {
       state.changedAt = step.now;

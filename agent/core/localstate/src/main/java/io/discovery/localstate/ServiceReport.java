@@ -23,7 +23,7 @@ public record ServiceReport(List<Declared> declared, List<Gone> gone) {
   }
 
   /**
-   * * A declared instance.
+   * A declared instance.
    *
    * @param service with its current weights
    * @param syncStatus its progress towards the catalog
@@ -51,11 +51,13 @@ public record ServiceReport(List<Declared> declared, List<Gone> gone) {
   }
 
   /**
-   * * A check with its age.
+   * A check with its age.
    *
    * @param kind null for checks that the agent created itself
    * @param file that declares it; empty if none does
    * @param unchanged how long the check has had this status
+   * @param inherited whether it had the status before the agent started, so for longer than {@code
+   *     unchanged}
    * @param sinceResult how long ago the last result arrived
    * @param flapping whether its status changes frequently
    */
@@ -64,8 +66,14 @@ public record ServiceReport(List<Declared> declared, List<Gone> gone) {
       @Nullable CheckKind kind,
       String file,
       long unchanged,
+      boolean inherited,
       long sinceResult,
-      boolean flapping) {}
+      boolean flapping) {
+    /** A check of which only the status is known. */
+    public static Measured unknown(Check check, String file) {
+      return new Measured(check, null, file, UNKNOWN, false, UNKNOWN, false);
+    }
+  }
 
   /**
    * An instance that is no longer declared.

@@ -102,13 +102,13 @@ final class ServiceReporter {
     Owned<CheckDefinition> owned = ownership.check(check.id());
     String file = owned != null && owned.owner() instanceof Owner.File owner ? owner.path() : "";
     return state == null
-        ? new ServiceReport.Measured(
-            check, null, file, ServiceReport.UNKNOWN, ServiceReport.UNKNOWN, false)
+        ? ServiceReport.Measured.unknown(check, file)
         : new ServiceReport.Measured(
             check,
             state.definition.kind(),
             file,
             age(state.changedAt, now),
+            state.inherited,
             age(state.resultAt, now),
             state.flapping.now());
   }

@@ -31,6 +31,9 @@ final class Findings {
   private static final long TIMEOUT_SECONDS = 3;
   private static final int RESOURCES_NAMED = 5;
 
+  /** These steps keep an instance out of DNS, but are not why a check fails. */
+  private static final List<String> NOT_OF_HEALTH = List.of("access", "name", "address");
+
   private final RequestForwarder api;
   private final String self;
 
@@ -83,6 +86,7 @@ final class Findings {
     explanation.instances().stream()
         .filter(each -> each.id().equals(item.id()))
         .flatMap(each -> each.steps().stream())
+        .filter(step -> !NOT_OF_HEALTH.contains(step.link()))
         .filter(step -> stops(step) || (step.link().equals("check") && !step.mend().isEmpty()))
         .min(Comparator.comparing(step -> !stops(step)))
         .ifPresent(

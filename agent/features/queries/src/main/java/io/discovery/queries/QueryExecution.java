@@ -42,6 +42,7 @@ record QueryExecution(AgentParts agent) implements Endpoints {
   private record Run(
       HttpExchange exchange,
       ReadOptions options,
+      long limit,
       PublishedState published,
       Versioned<PreparedQuery> stored) {
     PreparedQuery query() {
@@ -77,7 +78,6 @@ record QueryExecution(AgentParts agent) implements Endpoints {
   }
 
   private void explain(HttpExchange exchange) {
-    var _ = limit(exchange);
     resolve(
         exchange,
         run -> {
@@ -98,8 +98,9 @@ record QueryExecution(AgentParts agent) implements Endpoints {
   }
 
   private void execute(HttpExchange exchange) {
-    int limit = limit(exchange);
-    boolean connect = exchange.query().flag("connect");
+    // As in Consul, this switch is off without a value.
+    boolean connect =
+        !exchange.query().text("connect").isEmpty() && exchange.query().flag("connect");
     resolve(
         exchange,
         run -> {
@@ -117,17 +118,17 @@ record QueryExecution(AgentParts agent) implements Endpoints {
                         run.query().selection(),
                         new QueryFailover.Found(agent.datacenter(), local),
                         select);
-                result.collect(() -> answer(run, result, limit));
+                result.collect(() -> answer(run, result));
               });
         });
   }
 
   /** A limit below 1 is none. */
-  private static int limit(HttpExchange exchange) {
+  private static long limit(HttpExchange exchange) {
     String text = exchange.query().text("limit");
     try {
-      int limit = text.isEmpty() ? 0 : Integer.parseInt(text);
-      return limit > 0 ? limit : Integer.MAX_VALUE;
+      long limit = text.isEmpty() ? 0 : Long.parseLong(text);
+      return limit > 0 ? limit : Long.MAX_VALUE;
     } catch (NumberFormatException e) {
       throw HttpProblem.asConsul("Bad limit: \"" + text + "\" is not a whole number");
     }
@@ -135,13 +136,15 @@ record QueryExecution(AgentParts agent) implements Endpoints {
 
   private void resolve(HttpExchange exchange, Consumer<Run> then) {
     ReadOptions options = ReadOptions.of(exchange.query());
+    long limit = limit(exchange);
     options.whenCurrent(
         exchange,
         agent.catalog(),
         () -> {
           PublishedState published = agent.catalog().published();
           QueryState queries = published.snapshot().queries();
-          then.accept(new Run(exchange, options, published, resolve(queries, exchange.tail())));
+          then.accept(
+              new Run(exchange, options, limit, published, resolve(queries, exchange.tail())));
         });
   }
 
@@ -219,11 +222,18 @@ record QueryExecution(AgentParts agent) implements Endpoints {
         Versioned<Node> found = run.published().snapshot().registry().nodeAt(address);
         yield found == null ? "" : found.value().name();
       }
-      default -> near;
+      // Coordinates are kept under the name as it is registered.
+      default ->
+          run.published()
+              .snapshot()
+              .registry()
+              .node(near)
+              .map(each -> each.node().value().name())
+              .orElse(near);
     };
   }
 
-  private void answer(Run run, QueryFailover result, int limit) {
+  private void answer(Run run, QueryFailover result) {
     List<HealthJson> nodes =
         result.found().stream()
             .flatMap(
@@ -231,7 +241,7 @@ record QueryExecution(AgentParts agent) implements Endpoints {
                     in.instances().stream()
                         .map(
                             each -> HealthJson.of(in.datacenter(), each, /* isProtected= */ false)))
-            .limit(limit)
+            .limit(run.limit())
             .toList();
     Record json =
         new Executed(

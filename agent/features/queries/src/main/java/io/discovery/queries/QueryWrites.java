@@ -59,12 +59,12 @@ record QueryWrites(CatalogAccess catalog) implements Endpoints {
 
   /** With {@code ?create}, a query that does not exist is created under the id in the path. */
   private void update(HttpExchange exchange) {
-    String id = FoldedNames.fold(QueryReads.id(exchange, LOOKUP));
     boolean create = exchange.query().flag("create");
     exchange.body(
         HttpLimits.BODY,
         body -> {
           QueryReader.Result read = read(BodyProblems.orEmpty(body));
+          String id = FoldedNames.fold(QueryReads.id(exchange, LOOKUP));
           withStored(
               exchange,
               id,

@@ -165,6 +165,78 @@ class QueryEndpointsTest {
         send(ADMIN, "POST", "query", "{'Name': 'r', 'Service': {'Service': 'db', 'Tag': 'a'}}"));
   }
 
+  /** What Go's client writes for a definition with only a name and a service. */
+  @Test
+  void everyFieldOfTheGoClientIsAcceptedAtItsZeroValue() {
+    String body =
+        """
+        {'ID': '', 'Name': 'q', 'Session': '', 'Token': '',
+         'Service': {'Service': 'db', 'SamenessGroup': '', 'Namespace': '', 'Partition': '', 'Near': '',
+          'Failover': {'NearestN': 0, 'Datacenters': null, 'Targets': null}, 'IgnoreCheckIDs': null,
+          'OnlyPassing': false, 'Tags': null, 'Peer': '', 'NodeMeta': null, 'ServiceMeta': null, 'Connect': false},
+         'DNS': {'TTL': ''}, 'Template': {'Type': '', 'Regexp': '', 'RemoveEmptyTags': false}}
+        """;
+    expect(200, send(ADMIN, "POST", "query", body));
+    assertTrue(finds(READER, "q"));
+  }
+
+  /** Terraform compares what it reads with what it wrote. */
+  @Test
+  void targetsThatAreDatacentersAreReadAsTheyWereWritten() {
+    String failover =
+        "{'NearestN':%d,'Datacenters':[],'Targets':[{'Peer':'','Datacenter':'paris'}]}";
+    String body = "{'Name': 'q', 'Service': {'Service': 'db', 'Failover': " + failover + "}}";
+    expect(500, send(ADMIN, "POST", "query", body.formatted(1)));
+    expect(200, send(ADMIN, "PUT", ONE + "?create", body.formatted(0)));
+    assertTrue(expect(200, get(ADMIN, ONE)).contains(failover.formatted(0).replace('\'', '"')));
+    assertEquals(
+        List.of("paris"),
+        api.catalog
+            .published()
+            .snapshot()
+            .queries()
+            .byId()
+            .values()
+            .iterator()
+            .next()
+            .value()
+            .selection()
+            .datacenters());
+  }
+
+  @Test
+  void whyShowsAQueryOnlyToItsReaders() {
+    String all = "55555555-5555-4555-8555-555555555555";
+    token(
+        all,
+        "all",
+        "service_prefix \\'\\' { policy = \\'read\\' } node_prefix \\'\\' { policy = \\'read\\' }"
+            + " agent_prefix \\'\\' { policy = \\'read\\' } query \\'team-db\\' { policy ="
+            + " \\'read\\' }");
+    expect(200, send(ADMIN, "POST", "query", query("team-db", "")));
+    expect(200, send(ADMIN, "POST", "query", query("team-dc", "")));
+    expect(200, get(all, "agent/why/team-db.query.consul"));
+    expect(403, get(all, "agent/why/team-dc.query.consul"));
+    assertTrue(
+        expect(200, get(all, "agent/why/team-da.query.consul")).contains("did you mean team-db?"));
+  }
+
+  @Test
+  void whyNamesTheTokenThatHidesAnInstanceFromDns() {
+    expect(200, send(ADMIN, "POST", "query", query("plain", "")));
+    expect(200, send(ADMIN, "POST", "query", query("open", READER)));
+    expect(200, send(ADMIN, "POST", "query", query("closed", TEAM)));
+    for (String name : List.of("db", "plain.query.consul")) {
+      assertTrue(
+          expect(200, get(ADMIN, "agent/why/" + name))
+              .contains("the token of DNS may not read the service"));
+    }
+    assertFalse(expect(200, get(ADMIN, "agent/why/open.query.consul")).contains("stops"));
+    assertTrue(
+        expect(200, get(ADMIN, "agent/why/closed.query.consul"))
+            .contains("the token of the query may not read the node"));
+  }
+
   @Test
   void mergeAtTheWrongPlaceIsNotIgnored() {
     String body = "{'Name': 'q', 'Merge': true, 'Service': {'Service': 'db'}}";

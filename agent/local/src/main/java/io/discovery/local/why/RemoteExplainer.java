@@ -7,6 +7,7 @@ import io.discovery.catalog.Topic;
 import io.discovery.document.Durations;
 import io.discovery.federation.Reachability;
 import io.discovery.localstate.ServiceReport;
+import io.discovery.localstate.explanation.DnsRules;
 import io.discovery.localstate.explanation.Explainer;
 import io.discovery.localstate.explanation.Explanation;
 import io.discovery.localstate.explanation.ExplanationInput;
@@ -19,30 +20,28 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** Explains a service of another datacenter from this agent's copy, and tells how old that is. */
 final class RemoteExplainer {
-  private static final long TIMEOUT_SECONDS = 3;
-
   private RemoteExplainer() {}
 
   static CompletableFuture<Explanation> explain(
-      ExplanationRequest request, Reachability reach, CatalogAccess catalog, boolean onlyPassing) {
-    List<Topic> topics = List.of(new Topic.OfService(request.service()));
-    return catalog
-        .fetch(topics)
-        .toCompletableFuture()
-        .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-        .handle(
-            (_, failure) -> {
-              PublishedState known = catalog.published(topics);
+      ExplanationRequest request,
+      Reachability reach,
+      CatalogAccess catalog,
+      boolean onlyPassing,
+      DnsRules dns) {
+    return TopicRead.of(catalog, new Topic.OfService(request.service()))
+        .thenApply(
+            read -> {
+              PublishedState known = read.published();
               if (known == null) {
-                String why =
-                    failure == null ? "its data is too old" : ServiceExplainer.reason(failure);
                 return new Explanation(
                     request,
-                    List.of(step(ExplanationStep.Finding.STOPS, "DNS answers SERVFAIL: " + why)),
+                    List.of(
+                        step(
+                            ExplanationStep.Finding.STOPS,
+                            "DNS answers SERVFAIL: " + read.whyMissing())),
                     List.of());
               }
               return explain(
@@ -50,7 +49,8 @@ final class RemoteExplainer {
                   reach,
                   known.snapshot().registry().instances(request.service()),
                   catalog.lastContactMillis(),
-                  onlyPassing);
+                  onlyPassing,
+                  dns);
             });
   }
 
@@ -59,7 +59,8 @@ final class RemoteExplainer {
       Reachability reach,
       List<Instance> instances,
       long ageMillis,
-      boolean onlyPassing) {
+      boolean onlyPassing,
+      DnsRules dns) {
     List<ExplanationStep> steps = new ArrayList<>();
     if (reach.leader().isEmpty()) {
       steps.add(
@@ -80,6 +81,7 @@ final class RemoteExplainer {
             new ExplanationInput.Catalog("", true, instances, new TreeSet<>(), new TreeMap<>()),
             new ServiceReport(List.of(), List.of()),
             List.of(),
+            dns,
             System.currentTimeMillis(),
             /* showsSecrets= */ false);
     List<InstanceExplanation> chains = Explainer.explain(request, input).chains();

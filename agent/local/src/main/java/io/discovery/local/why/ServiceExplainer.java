@@ -3,6 +3,7 @@ package io.discovery.local.why;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.Datacenters;
 import io.discovery.backend.PublishedState;
+import io.discovery.backend.access.IdentitySource;
 import io.discovery.catalog.Check;
 import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.FoldedNames;
@@ -17,6 +18,7 @@ import io.discovery.document.Problem;
 import io.discovery.federation.Reachability;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.definition.CheckKind;
+import io.discovery.localstate.explanation.DnsRules;
 import io.discovery.localstate.explanation.Explainer;
 import io.discovery.localstate.explanation.Explanation;
 import io.discovery.localstate.explanation.ExplanationInput;
@@ -30,9 +32,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,11 +40,9 @@ import org.jspecify.annotations.Nullable;
  * its own node are followed from the definition file on, all others from the catalog. Any thread.
  */
 public final class ServiceExplainer {
-  /** Longest wait for servers, s. They may be the cause of the problem that is being explained. */
-  private static final long TIMEOUT_SECONDS = 3;
-
   private final ExplanationInput.LocalNode here;
   private final List<String> domains;
+  private final boolean recursors;
   private final CatalogAccess catalog;
   private final LocalAgent local;
   private final Supplier<SortedMap<String, List<Problem>>> refused;
@@ -55,18 +52,21 @@ public final class ServiceExplainer {
    * Reads nothing yet.
    *
    * @param domains DNS domains in which names may end
+   * @param recursors whether DNS resolves other names
    * @param refused definition files that are refused, in part or as a whole, with their problems
    * @param serverService name of the servers' service
    */
   public ServiceExplainer(
       ExplanationInput.LocalNode here,
       List<String> domains,
+      boolean recursors,
       CatalogAccess catalog,
       LocalAgent local,
       Supplier<SortedMap<String, List<Problem>>> refused,
       String serverService) {
     this.here = here;
     this.domains = List.copyOf(domains);
+    this.recursors = recursors;
     this.catalog = catalog;
     this.local = local;
     this.refused = refused;
@@ -91,10 +91,16 @@ public final class ServiceExplainer {
             : List.of(config.get(DnsKeys.DOMAIN), config.get(DnsKeys.ALT_DOMAIN));
 
     return new ServiceExplainer(
-        here, domains, catalog, local, refused, config.get(ServerKeys.SERVICE));
+        here,
+        domains,
+        !config.get(DnsKeys.RECURSORS).isEmpty(),
+        catalog,
+        local,
+        refused,
+        config.get(ServerKeys.SERVICE));
   }
 
-  /** Parses a request for a service, by its name or by a complete DNS name. */
+  /** Parses the name of a service, or a complete DNS name. */
   public ExplanationRequest question(String name, String node) {
     return ExplanationRequest.of(name, node, domains);
   }
@@ -104,15 +110,24 @@ public final class ServiceExplainer {
    *
    * @param showsSecrets whether the reader may read the definition files
    */
-  public CompletableFuture<Explanation> explain(ExplanationRequest request, boolean showsSecrets) {
-    CompletableFuture<ExplanationInput.Catalog> known = readCatalog(request);
+  public CompletableFuture<Explanation> explain(
+      ExplanationRequest request, IdentitySource identities, boolean showsSecrets) {
+    AgentDns dns = dns(identities);
+    return explain(request, new Topic.OfService(request.service()), dns, dns.rules(), showsSecrets);
+  }
+
+  /** Explains the instances that a topic contains. */
+  CompletableFuture<Explanation> explain(
+      ExplanationRequest request, Topic topic, AgentDns dns, DnsRules rules, boolean showsSecrets) {
+    CompletableFuture<ExplanationInput.Catalog> known = readCatalog(request, topic);
     return local
         .serviceReport(request.service())
         .thenApplyAsync(
             report -> {
               List<ExplanationInput.File> files =
                   DefinitionFiles.relevantTo(request.service(), report, refused.get());
-              return withResolverProblem(
+              return withDnsProblems(
+                  dns,
                   Explainer.explain(
                       request,
                       new ExplanationInput(
@@ -120,6 +135,7 @@ public final class ServiceExplainer {
                           known.join(),
                           report,
                           files,
+                          rules,
                           System.currentTimeMillis(),
                           showsSecrets)));
             },
@@ -129,13 +145,26 @@ public final class ServiceExplainer {
 
   /** Explains a service of another datacenter; null if the request names none that is known. */
   public @Nullable CompletableFuture<Explanation> explainRemote(
-      ExplanationRequest request, Datacenters others) {
+      ExplanationRequest request, Datacenters others, IdentitySource identities) {
     String name = FoldedNames.fold(request.datacenter());
     Reachability reach = others.reach(name);
     CatalogAccess copy = others.catalog(name);
     return reach == null || copy == null
         ? null
-        : RemoteExplainer.explain(request, reach, copy, here.onlyPassing());
+        : RemoteExplainer.explain(
+            request, reach, copy, here.onlyPassing(), dns(identities).rules());
+  }
+
+  AgentDns dns(IdentitySource identities) {
+    return new AgentDns(domains, recursors, identities, catalog.ageMillis().isPresent());
+  }
+
+  CatalogAccess catalog() {
+    return catalog;
+  }
+
+  String datacenter() {
+    return here.datacenter();
   }
 
   /** Whether this is the name of the service that consists of the servers. */
@@ -143,9 +172,17 @@ public final class ServiceExplainer {
     return name.equalsIgnoreCase(serverService);
   }
 
-  /** A service that the agent answers is still unknown to programs if the resolver fails. */
-  private Explanation withResolverProblem(Explanation found) {
+  /** Adds what makes the names of all services fail. */
+  private Explanation withDnsProblems(AgentDns dns, Explanation found) {
     List<ExplanationStep> steps = new ArrayList<>(found.steps());
+    if (dns.awaitsPermissions()) {
+      steps.add(
+          new ExplanationStep(
+              ExplanationStep.Link.ACCESS,
+              ExplanationStep.Finding.STOPS,
+              "DNS answers SERVFAIL, because no server has told this agent yet what DNS may read",
+              "check which servers are running: discovery members"));
+    }
     for (Check check : local.views().now().checks().values()) {
       // A check without output has not run yet.
       if (check.type().equals(CheckKind.Resolver.TYPE)
@@ -162,9 +199,10 @@ public final class ServiceExplainer {
     return new Explanation(found.question(), steps, found.chains());
   }
 
-  private CompletableFuture<ExplanationInput.Catalog> readCatalog(ExplanationRequest request) {
+  private CompletableFuture<ExplanationInput.Catalog> readCatalog(
+      ExplanationRequest request, Topic topic) {
     CatalogReading reading = new CatalogReading();
-    return read(new Topic.OfService(request.service()), reading)
+    return read(topic, reading)
         .thenCompose(
             _ -> {
               if (reading.published == null) {
@@ -211,38 +249,20 @@ public final class ServiceExplainer {
 
   /** Reads a topic, from servers if it is not available here. A failure is recorded. */
   private CompletableFuture<CatalogReading> read(Topic topic, CatalogReading into) {
-    List<Topic> topics = List.of(topic);
-    CompletableFuture<?> there =
-        catalog.published(topics) == null
-            ? catalog
-                .fetch(topics)
-                .toCompletableFuture()
-                .copy()
-                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-            : CompletableFuture.completedFuture(null);
-    return there.handle(
-        (_, failure) -> {
-          if (failure != null) {
-            into.problem = reason(failure);
-          }
-          PublishedState published = catalog.published(topics);
-          if (published != null) {
-            into.published = published;
-            if (catalog.ageMillis().isPresent() && !published.knownLeader()) {
-              into.problem = "no server is reachable that knows a leader";
-            }
-          }
-          return into;
-        });
-  }
-
-  static String reason(Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    return cause instanceof TimeoutException
-        ? "no answer for " + TIMEOUT_SECONDS + "s"
-        : String.valueOf(cause.getMessage());
+    return TopicRead.of(catalog, topic)
+        .thenApply(
+            read -> {
+              if (!read.failure().isEmpty()) {
+                into.problem = read.failure();
+              }
+              PublishedState published = read.published();
+              if (published != null) {
+                into.published = published;
+                if (catalog.ageMillis().isPresent() && !published.knownLeader()) {
+                  into.problem = "no server is reachable that knows a leader";
+                }
+              }
+              return into;
+            });
   }
 }

@@ -2,12 +2,15 @@ package io.discovery.localstate.explanation;
 
 import io.discovery.catalog.Check;
 import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.QuerySelection;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.ShellWords;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.ServiceReport.Measured;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.localstate.explanation.ExplanationStep.Link;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Explains how the checks of an instance affect it, and how to repair them. */
 final class CheckSteps {
@@ -19,23 +22,42 @@ final class CheckSteps {
   private final String node;
   private final Service service;
   private final ExplanationInput evidence;
+  private final @Nullable QuerySelection query;
   private final boolean onlyPassing;
   private final boolean protectedNow;
 
   /**
+   * @param query what a prepared query selects; null for the name of a service
    * @param protectedNow whether the protect threshold keeps the instance in answers although it is
    *     unhealthy
    */
-  CheckSteps(String node, Service service, ExplanationInput evidence, boolean protectedNow) {
+  CheckSteps(
+      String node,
+      Service service,
+      ExplanationInput evidence,
+      @Nullable QuerySelection query,
+      boolean protectedNow) {
     this.node = node;
     this.service = service;
     this.evidence = evidence;
-    this.onlyPassing = evidence.here().onlyPassing();
+    this.query = query;
+    this.onlyPassing = query == null ? evidence.here().onlyPassing() : query.onlyPassing();
     this.protectedNow = protectedNow;
   }
 
   ExplanationStep of(Measured measured) {
     Check check = measured.check();
+    if (query != null && query.ignores(check)) {
+      String text =
+          "check \""
+              + check.id()
+              + "\" is "
+              + check.status().wireName()
+              + ", and the query ignores it (ignore_check_ids)";
+      return check.status() == CheckStatus.PASSING
+          ? Link.CHECK.fine(text)
+          : Link.CHECK.note(text, "");
+    }
     if (check.id().equals(Check.SERF_HEALTH) && check.status() != CheckStatus.WARNING) {
       return nodeHealth(check);
     }
@@ -50,8 +72,14 @@ final class CheckSteps {
               "it is new and " + check.output(),
               "wait: the agent announces it after the run; to announce it now, set \"announce\":"
                   + " \"at_once\" in its definition");
-      default -> measured(measured);
+      default -> measured(measured).since(since(measured));
     };
+  }
+
+  private long since(Measured measured) {
+    return measured.unchanged() == ServiceReport.UNKNOWN || measured.inherited()
+        ? 0
+        : evidence.now() - TimeUnit.NANOSECONDS.toMillis(measured.unchanged());
   }
 
   private ExplanationStep nodeHealth(Check check) {
@@ -103,7 +131,11 @@ final class CheckSteps {
           onlyPassing && !protectedNow
               ? Link.CHECK.stops(
                   text,
-                  remedy(measured) + "; dns_config.only_passing excludes instances with warnings")
+                  remedy(measured)
+                      + (query == null
+                          ? "; dns_config.only_passing"
+                          : "; only_passing of the query")
+                      + " excludes instances with warnings")
               : Link.CHECK.note(text, remedy(measured));
       case CRITICAL ->
           protectedNow
@@ -119,8 +151,7 @@ final class CheckSteps {
       return "has no result yet, and counts as " + check.status().wireName();
     }
     String since =
-        (hasResult ? " for " + AgeText.text(measured.unchanged()) : "")
-            + (measured.flapping() ? ", and flapping" : "");
+        (hasResult ? duration(measured) : "") + (measured.flapping() ? ", and flapping" : "");
     String last =
         hasResult ? " (last result " + AgeText.text(measured.sinceResult()) + " ago)" : "";
     String output = line(check.output());
@@ -129,6 +160,17 @@ final class CheckSteps {
         + since
         + (output.isEmpty() ? "" : ": " + output)
         + last;
+  }
+
+  /** Just after a restart, the time since then says nothing about an older status. */
+  private static String duration(Measured measured) {
+    String age = AgeText.text(measured.unchanged());
+    if (!measured.inherited()) {
+      return " for " + age;
+    }
+    return measured.unchanged() < TimeUnit.MINUTES.toNanos(1)
+        ? " since before its agent started"
+        : " for over " + age;
   }
 
   private static String line(String output) {

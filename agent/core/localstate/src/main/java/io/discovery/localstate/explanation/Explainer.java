@@ -2,7 +2,6 @@ package io.discovery.localstate.explanation;
 
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Instance;
-import io.discovery.catalog.InstanceSelection;
 import io.discovery.catalog.ShellWords;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.explanation.ExplanationStep.Link;
@@ -18,7 +17,6 @@ import java.util.TreeSet;
 public final class Explainer {
   private final ExplanationRequest question;
   private final ExplanationInput evidence;
-  private final InstanceSelection selection;
   private final InstanceSteps instances;
   private final List<ExplanationStep> steps = new ArrayList<>();
   private final List<InstanceExplanation> chains = new ArrayList<>();
@@ -26,9 +24,7 @@ public final class Explainer {
   private Explainer(ExplanationRequest question, ExplanationInput evidence) {
     this.question = question;
     this.evidence = evidence;
-    this.selection =
-        InstanceSelection.of(evidence.catalog().instances(), evidence.here().onlyPassing());
-    this.instances = new InstanceSteps(question, evidence, selection);
+    this.instances = new InstanceSteps(question, evidence);
   }
 
   /** Explains why the service is answered or not. */
@@ -52,13 +48,14 @@ public final class Explainer {
       return new Explanation(question, steps, chains);
     }
     cluster();
+    AnswerSteps.ofService(question, evidence).ifPresent(steps::add);
     registered();
     declaredOnly();
     refused();
     if (chains.isEmpty()) {
       gone();
     }
-    if (chains.isEmpty()) {
+    if (chains.isEmpty() && steps.stream().noneMatch(ExplanationStep::stops)) {
       notFound();
     }
     return new Explanation(question, steps, chains);

@@ -8,12 +8,14 @@ import java.util.List;
  *
  * @param question the request
  * @param steps steps that concern all instances, or explain why there is none
- * @param chains one explanation for each instance, sorted by node and id
+ * @param chains one explanation for each instance, sorted by datacenter, node and id
  */
 public record Explanation(
     ExplanationRequest question, List<ExplanationStep> steps, List<InstanceExplanation> chains) {
   private static final Comparator<InstanceExplanation> ORDER =
-      Comparator.comparing(InstanceExplanation::node).thenComparing(InstanceExplanation::id);
+      Comparator.comparing(InstanceExplanation::datacenter)
+          .thenComparing(InstanceExplanation::node)
+          .thenComparing(InstanceExplanation::id);
 
   public Explanation {
     steps = List.copyOf(steps);
@@ -22,7 +24,7 @@ public record Explanation(
 
   /** Whether DNS returns any instance. */
   public boolean answered() {
-    return steps.stream().noneMatch(step -> step.finding() == ExplanationStep.Finding.STOPS)
+    return steps.stream().noneMatch(ExplanationStep::stops)
         && chains.stream().anyMatch(InstanceExplanation::answered);
   }
 }

@@ -18,6 +18,7 @@ import java.util.SortedSet;
  * @param local the agent's report about its own services
  * @param files the definition files on its node that are in effect, in part or as a whole, and
  *     those that are refused
+ * @param dns how its DNS answers
  * @param now ms since the epoch
  * @param showsSecrets whether the reader may read the definition files
  */
@@ -26,6 +27,7 @@ public record ExplanationInput(
     Catalog catalog,
     ServiceReport local,
     List<File> files,
+    DnsRules dns,
     long now,
     boolean showsSecrets) {
   public ExplanationInput {
@@ -33,7 +35,7 @@ public record ExplanationInput(
   }
 
   /**
-   * * The agent that explains.
+   * The agent that explains.
    *
    * @param address the address of its node
    * @param onlyPassing whether its DNS excludes instances with warnings

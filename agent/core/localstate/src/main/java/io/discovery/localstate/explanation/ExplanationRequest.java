@@ -1,7 +1,9 @@
 package io.discovery.localstate.explanation;
 
 import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.QuerySelection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request to explain why a service is answered or not.
@@ -10,23 +12,46 @@ import java.util.List;
  * @param tag tag that instances must have; empty for any
  * @param node limits the explanation to instances on this node; empty for all nodes
  * @param datacenter datacenter; empty for that of the agent
+ * @param query the labels before {@code .query} if the name is that of a prepared query; else empty
+ * @param selection what that query selects, once it is resolved; it also sets {@code service}
  */
-public record ExplanationRequest(String service, String tag, String node, String datacenter) {
-  private static final String WORD = ".service.";
+public record ExplanationRequest(
+    String service,
+    String tag,
+    String node,
+    String datacenter,
+    String query,
+    @Nullable QuerySelection selection) {
+  private static final String SERVICE = ".service.";
+  private static final String QUERY = ".query.";
+
+  /** A request for a service. */
+  public ExplanationRequest(String service, String tag, String node, String datacenter) {
+    this(service, tag, node, datacenter, "", null);
+  }
 
   /**
-   * Reads a service's name or a full DNS name, such as {@code blue.web.service.home.consul},
-   * because users often have only the name of their DNS query.
+   * Reads a service's name or a full DNS name, such as {@code blue.web.service.home.consul} or
+   * {@code db.query.consul}, because users often have only the name that they have looked up. As in
+   * DNS, the rightmost keyword before the domain decides.
    *
    * @param domains the DNS domains of the agent, such as {@code consul.}
    */
   public static ExplanationRequest of(String text, String node, List<String> domains) {
     String name = withoutDot(text);
-    int word = FoldedNames.fold(name).indexOf(WORD);
-    if (word <= 0) {
+    String relative = withoutDomain(name, domains);
+    int ofService = FoldedNames.fold(relative).lastIndexOf(SERVICE);
+    int ofQuery = FoldedNames.fold(relative).lastIndexOf(QUERY);
+    if (ofQuery > Math.max(0, ofService)) {
+      String datacenter = withoutDot(relative.substring(ofQuery + QUERY.length()));
+      String labels = FoldedNames.fold(relative.substring(0, ofQuery));
+      return new ExplanationRequest("", "", node, datacenter, labels, null);
+    }
+    if (ofService <= 0) {
       return new ExplanationRequest(name, "", node, "");
     }
-    String before = name.substring(0, word);
+    String datacenter = withoutDot(relative.substring(ofService + SERVICE.length()));
+    String before = relative.substring(0, ofService);
     int last = before.lastIndexOf('.');
     String service = before.substring(last + 1);
     String tag = last < 0 ? "" : before.substring(0, last);
@@ -34,27 +59,21 @@ public record ExplanationRequest(String service, String tag, String node, String
       // RFC 2782: _web._tcp; any other protocol is a tag
       boolean protocol = service.equals("_tcp") || service.equals("_udp");
       return new ExplanationRequest(
-          tag.substring(1),
-          protocol ? "" : service.substring(1),
-          node,
-          datacenter(name.substring(word + WORD.length()), domains));
+          tag.substring(1), protocol ? "" : service.substring(1), node, datacenter);
     }
-    return new ExplanationRequest(
-        service, tag, node, datacenter(name.substring(word + WORD.length()), domains));
+    return new ExplanationRequest(service, tag, node, datacenter);
   }
 
-  /** The part between {@code .service.} and the domain. */
-  private static String datacenter(String after, List<String> domains) {
+  /** The name up to the dot before its longest domain; all of it if it is in none. */
+  private static String withoutDomain(String name, List<String> domains) {
+    int end = name.length();
     for (String domain : domains) {
-      String end = withoutDot(domain);
-      if (after.equalsIgnoreCase(end)) {
-        return "";
-      }
-      if (FoldedNames.fold(after).endsWith("." + FoldedNames.fold(end))) {
-        return after.substring(0, after.length() - end.length() - 1);
+      String suffix = withoutDot(domain);
+      if (FoldedNames.fold(name).endsWith("." + FoldedNames.fold(suffix))) {
+        end = Math.min(end, name.length() - suffix.length());
       }
     }
-    return after;
+    return name.substring(0, end);
   }
 
   private static String withoutDot(String name) {
@@ -67,6 +86,13 @@ public record ExplanationRequest(String service, String tag, String node, String
         service,
         otherTag.isEmpty() ? tag : otherTag,
         node,
-        otherDatacenter.isEmpty() ? datacenter : otherDatacenter);
+        otherDatacenter.isEmpty() ? datacenter : otherDatacenter,
+        query,
+        selection);
+  }
+
+  /** The request for the instances of one datacenter that a prepared query selects. */
+  public ExplanationRequest selecting(QuerySelection resolved, String in) {
+    return new ExplanationRequest(resolved.service(), tag, node, in, query, resolved);
   }
 }

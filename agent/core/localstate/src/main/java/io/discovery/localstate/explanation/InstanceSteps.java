@@ -1,17 +1,17 @@
 package io.discovery.localstate.explanation;
 
+import io.discovery.catalog.Addresses;
 import io.discovery.catalog.Check;
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Instance;
 import io.discovery.catalog.InstanceSelection;
 import io.discovery.catalog.Mirrored;
+import io.discovery.catalog.QuerySelection;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.Versioned;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.ServiceReport.Measured;
 import io.discovery.localstate.explanation.ExplanationStep.Link;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,13 +19,31 @@ import java.util.Optional;
 final class InstanceSteps {
   private final ExplanationRequest question;
   private final ExplanationInput evidence;
+  private final QuerySelection rules;
   private final InstanceSelection selection;
+  private final AnswerSteps answer;
 
-  InstanceSteps(
-      ExplanationRequest question, ExplanationInput evidence, InstanceSelection selection) {
+  InstanceSteps(ExplanationRequest question, ExplanationInput evidence) {
     this.question = question;
     this.evidence = evidence;
-    this.selection = selection;
+    QuerySelection ofQuery = question.selection();
+    rules =
+        ofQuery != null
+            ? ofQuery
+            : QuerySelection.ofHealth(question.service(), evidence.here().onlyPassing(), List.of());
+    // What DNS may not read does not count for the threshold either.
+    List<Instance> visible =
+        evidence.catalog().instances().stream().filter(evidence.dns()::mayRead).toList();
+    selection =
+        InstanceSelection.of(visible.stream().map(rules::judged).toList(), rules.onlyPassing());
+    boolean anyLiteral =
+        visible.stream()
+            .anyMatch(
+                each ->
+                    selection.selects(rules.judged(each))
+                        && rules.matches(each)
+                        && evidence.dns().target(each).literal());
+    answer = new AnswerSteps(question, evidence.dns(), anyLiteral);
   }
 
   /**
@@ -46,14 +64,14 @@ final class InstanceSteps {
             "it is in the catalog, last changed at index " + instance.service().modifyIndex()));
     MirrorSteps.of(instance, evidence.now()).ifPresent(steps::add);
     CheckSteps checks =
-        new CheckSteps(node, service, evidence, selection.selectsForProtection(instance));
+        checks(node, service, selection.selectsForProtection(rules.judged(instance)));
     for (Versioned<Check> check : instance.checks()) {
       if (!Mirrored.isMarker(check.value()) || hasFinding(check.value())) {
         steps.add(checks.of(measured(check.value(), own)));
       }
     }
     threshold().ifPresent(steps::add);
-    tag(service).ifPresent(steps::add);
+    steps.addAll(answer.of(instance));
     return chain(
         node,
         instance.node().value().address(),
@@ -75,7 +93,11 @@ final class InstanceSteps {
         return each;
       }
     }
-    return new Measured(check, null, "", ServiceReport.UNKNOWN, ServiceReport.UNKNOWN, false);
+    return Measured.unknown(check, "");
+  }
+
+  private CheckSteps checks(String node, Service service, boolean protectedNow) {
+    return new CheckSteps(node, service, evidence, question.selection(), protectedNow);
   }
 
   /** Explains an instance that is declared on this node, but not in the catalog. */
@@ -84,9 +106,9 @@ final class InstanceSteps {
     List<ExplanationStep> steps = new ArrayList<>();
     steps.add(DefinitionLocations.definition(declared, evidence.files()));
     steps.add(registration(declared));
-    CheckSteps checks = new CheckSteps(here.node(), declared.service(), evidence, false);
+    CheckSteps checks = checks(here.node(), declared.service(), false);
     declared.checks().forEach(each -> steps.add(checks.of(each)));
-    tag(declared.service()).ifPresent(steps::add);
+    steps.addAll(answer.ofDefinition(declared.service()));
     String own = declared.service().address();
     return chain(
         here.node(),
@@ -144,21 +166,6 @@ final class InstanceSteps {
             : Link.THRESHOLD.fine(share));
   }
 
-  private Optional<ExplanationStep> tag(Service service) {
-    String wanted = FoldedNames.fold(question.tag());
-    if (wanted.isEmpty()) {
-      return Optional.empty();
-    }
-    if (service.tags().stream().anyMatch(tag -> FoldedNames.fold(tag).equals(wanted))) {
-      return Optional.of(Link.TAG.fine("it has the tag \"" + question.tag() + '"'));
-    }
-    String tags = service.tags().isEmpty() ? "none" : String.join(", ", service.tags());
-    return Optional.of(
-        Link.TAG.stops(
-            "it does not have the tag \"" + question.tag() + "\"; its tags: " + tags,
-            "ask without the tag, or add it to the definition"));
-  }
-
   private static InstanceExplanation chain(
       String node,
       String nodeAddress,
@@ -166,10 +173,9 @@ final class InstanceSteps {
       String host,
       boolean whole,
       List<ExplanationStep> steps) {
-    String plain = host.indexOf(':') >= 0 ? "[" + host + "]" : host;
+    String plain =
+        host.indexOf(':') >= 0 && Addresses.literal(host) != null ? "[" + host + "]" : host;
     String address = service.port() == 0 ? host : plain + ":" + service.port();
-    List<ExplanationStep> sorted = new ArrayList<>(steps);
-    sorted.sort(Comparator.comparing(ExplanationStep::link));
-    return new InstanceExplanation(node, nodeAddress, service.id(), address, whole, sorted);
+    return new InstanceExplanation(node, nodeAddress, service.id(), address, whole, steps);
   }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,11 +58,12 @@ public final class RemoteAgentReports {
 
   /**
    * Whether the node's own agent should explain the instance: not if the node has failed, nor if
-   * the instance is answered.
+   * nothing on that node stops the instance.
    */
   private static boolean needsOwnAgent(InstanceExplanation chain) {
     return !chain.whole()
-        && !chain.answered()
+        && chain.datacenter().isEmpty()
+        && chain.steps().stream().anyMatch(step -> step.stops() && !step.link().isOfAnswer())
         && !MirrorSteps.isIn(chain)
         && chain.steps().stream()
             .noneMatch(
@@ -80,17 +82,39 @@ public final class RemoteAgentReports {
     accounts.forEach(
         (node, account) -> {
           if (account instanceof Report.Explained it && !it.chains().isEmpty()) {
-            chains.addAll(it.chains());
+            it.chains().forEach(each -> chains.add(merged(known, each)));
             explained.add(node);
           }
         });
     for (InstanceExplanation chain : known.chains()) {
-      if (!explained.contains(chain.node())) {
+      if (!chain.datacenter().isEmpty() || !explained.contains(chain.node())) {
         chains.add(
             needsOwnAgent(chain) ? withNote(known, chain, accounts.get(chain.node())) : chain);
       }
     }
     return new Explanation(known.question(), known.steps(), chains);
+  }
+
+  /**
+   * The other agent has its own token and settings for DNS, and may have another version. So it
+   * adds details, but does not decide what this agent answers.
+   */
+  private static InstanceExplanation merged(Explanation known, InstanceExplanation reported) {
+    for (InstanceExplanation own : known.chains()) {
+      if (own.datacenter().isEmpty()
+          && own.node().equals(reported.node())
+          && !own.id().isEmpty()
+          && own.id().equals(reported.id())) {
+        InstanceExplanation both =
+            reported.with(
+                Stream.concat(
+                        reported.steps().stream().filter(step -> !step.link().isOfAnswer()),
+                        own.steps().stream().filter(step -> step.link().isOfAnswer()))
+                    .toList());
+        return both.answered() == own.answered() ? both : own;
+      }
+    }
+    return reported;
   }
 
   /** Adds a note why the node's own agent did not explain the instance. */
@@ -106,7 +130,6 @@ public final class RemoteAgentReports {
                 + ShellWords.of("discovery", "why", service, "-node", chain.node());
     List<ExplanationStep> steps = new ArrayList<>(chain.steps());
     steps.addFirst(Link.DEFINITION.note(why, ""));
-    return new InstanceExplanation(
-        chain.node(), chain.nodeAddress(), chain.id(), chain.address(), chain.whole(), steps);
+    return chain.with(steps);
   }
 }

@@ -17,7 +17,11 @@
  * instance is the cause.
  *
  * <p><b>Invariant.</b> DNS answers an instance if and only if none of its steps stops it, because
- * the explanation and DNS use the same {@link io.discovery.catalog.InstanceSelection}.
+ * the explanation and DNS use the same {@link io.discovery.catalog.InstanceSelection} and {@link
+ * io.discovery.catalog.QuerySelection}. An address that no client can use stops an instance, too.
+ *
+ * <p><b>Prepared queries.</b> {@link io.discovery.localstate.explanation.QueryExplanation} joins
+ * the explanations of the query's service in each datacenter that it tries.
  *
  * <p><b>Other nodes.</b> Only a node's own agent has its definition files and the times of its
  * check results. For other nodes the explanation is based on the catalog and marked as incomplete.

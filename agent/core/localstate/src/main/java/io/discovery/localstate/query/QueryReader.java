@@ -141,13 +141,13 @@ public final class QueryReader {
           "Bad NearestN '" + nearest + "', must be >= 0",
           "write the number of datacenters to try");
     }
-    refuseNewer(fields, failover);
+    refuseNewer(fields, "namespace", "partition", "peer", "sameness_group");
     SortedMap<String, String> nodeMeta = map(fields, "node_meta", "NodeMeta");
     checkMeta(fields, nodeMeta);
     return new QuerySelection(
         service,
         (int) nearest,
-        list(failover, "datacenters", "Datacenters"),
+        datacenters(failover, nearest),
         failover.bool("merge", false),
         fields.bool("only_passing", false),
         list(fields, "ignore_check_ids", "IgnoreCheckIDs"),
@@ -160,16 +160,35 @@ public final class QueryReader {
   }
 
   /** Clients of newer versions of Consul send these keys even if they are not used. */
-  private static void refuseNewer(Fields service, Fields failover) {
-    for (String key : List.of("namespace", "partition", "peer", "sameness_group")) {
-      String value = service.text(key, "");
+  private static void refuseNewer(Fields fields, String... keys) {
+    for (String key : keys) {
+      String value = fields.text(key, "");
       if (!value.isEmpty() && !value.equals("default")) {
-        service.refuse(key, "is not supported", "leave it out");
+        fields.refuse(key, "is not supported", "leave it out");
       }
     }
-    if (!failover.children("targets").isEmpty()) {
-      failover.refuse("targets", "is not supported", "list the datacenters in datacenters");
+  }
+
+  /** Newer versions of Consul have a second form of the list, which can also name peers. */
+  private List<String> datacenters(Fields failover, long nearest) {
+    List<String> datacenters = list(failover, "datacenters", "Datacenters");
+    List<String> targets = new ArrayList<>();
+    for (Fields target : failover.children("targets")) {
+      refuseNewer(target, "namespace", "partition", "peer");
+      targets.add(target.text("datacenter", ""));
     }
+    if (targets.isEmpty()) {
+      return datacenters;
+    }
+    if (nearest != 0 || !datacenters.isEmpty()) {
+      refuse(
+          failover,
+          "targets",
+          "Targets cannot be populated with NearestN or Datacenters",
+          "write only one of them");
+    }
+    given.add(QuerySelection.TARGETS);
+    return targets;
   }
 
   private List<String> list(Fields fields, String key, String consulName) {
@@ -213,9 +232,10 @@ public final class QueryReader {
   /** A bare number means seconds in files, as everywhere. Consul's API refuses it. */
   private int ttlSeconds(Fields fields, String ttl, String file) {
     boolean negative = ttl.startsWith("-");
-    Optional<Duration> parsed = Durations.parse(negative ? ttl.substring(1) : ttl);
+    String unsigned = negative || ttl.startsWith("+") ? ttl.substring(1) : ttl;
+    Optional<Duration> parsed = Durations.parse(unsigned);
     String remedy = "write a duration such as 10s";
-    if (ttl.isEmpty() || ttl.equals("0")) {
+    if (ttl.isEmpty() || unsigned.equals("0")) {
       return 0;
     } else if (parsed.isEmpty()) {
       String why = "Bad DNS TTL '%1$s': time: invalid duration \"%1$s\"".formatted(ttl);
@@ -223,7 +243,7 @@ public final class QueryReader {
     } else if (file.isEmpty() && !Character.isLetter(ttl.charAt(ttl.length() - 1))) {
       String why = "Bad DNS TTL '%1$s': time: missing unit in duration \"%1$s\"".formatted(ttl);
       refuse(fields, "ttl", why, remedy);
-    } else if (negative) {
+    } else if (negative && !parsed.get().isZero()) {
       refuse(fields, "ttl", "DNS TTL '-" + parsed.get().toNanos() + "', must be >=0", remedy);
     }
     return (int) parsed.orElse(Duration.ZERO).toSeconds();

@@ -240,6 +240,24 @@ class ExplainerTest {
     assertTrue(second.cause().orElseThrow().text().contains("is already used by"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "-1, is critical for 5m:, -300000",
+    "0, is critical since before its agent started:, 0",
+    "180, is critical for over 3m:, 0"
+  })
+  void theAgeOfAStatusIsExactOnlyIfTheAgentSawItBegin(long restarted, String text, long since) {
+    Check failing = ExplanationFixture.check("tcp", CheckStatus.CRITICAL, "refused");
+    ExplanationFixture fixture =
+        fixture()
+            .restarted(restarted)
+            .registered("here", WEB, failing)
+            .declared(WEB, SyncStatus.REGISTERED, "", failing);
+    ExplanationStep cause = fixture.explain(ASKED).chains().getFirst().cause().orElseThrow();
+    assertTrue(cause.text().contains(text), cause::text);
+    assertEquals(since, cause.since());
+  }
+
   @Test
   void forAMissingTagTheExistingTagsAreListed() {
     ExplanationRequest green = new ExplanationRequest("web", "green", "", "");
@@ -300,6 +318,18 @@ class ExplainerTest {
 
   @ParameterizedTest
   @CsvSource({
+    "DB.query.consul., db, ''",
+    "a.service.b.query.work.discovery, a.service.b, work",
+    "_db._tcp.query.consul, _db._tcp, ''"
+  })
+  void theNameOfAPreparedQueryIsRecognized(String text, String query, String datacenter) {
+    assertEquals(
+        new ExplanationRequest("", "", "", datacenter, query, null),
+        ExplanationRequest.of(text, "", List.of("discovery.", "consul.")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "web, web, '', ''",
     "web.service.consul, web, '', ''",
     "web.service.consul., web, '', ''",
@@ -308,6 +338,9 @@ class ExplainerTest {
     "_web._tcp.service.work.discovery, web, '', work",
     "_web._blue.service.consul, web, blue, ''",
     "web.service.example.org, web, '', example.org",
+    "query.service.consul, query, '', ''",
+    "a.service.web.service.consul, web, a.service, ''",
+    "a.query.web.service.consul, web, a.query, ''",
     "web.prod, web.prod, '', ''"
   })
   void aFullDnsNameIsAccepted(String text, String service, String tag, String datacenter) {

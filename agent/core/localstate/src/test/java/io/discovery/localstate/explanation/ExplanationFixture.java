@@ -40,6 +40,7 @@ final class ExplanationFixture {
   private boolean showsSecrets = true;
   private boolean onlyPassing;
   private boolean flapping;
+  private long inheritedFor = -1;
 
   static Check check(String type, CheckStatus status, String output) {
     return new Check(type + "1", type, status, "", output, "web", "web", List.of(), type, 0);
@@ -68,7 +69,14 @@ final class ExplanationFixture {
     List<ServiceReport.Measured> measured = new ArrayList<>();
     for (Check check : checks) {
       measured.add(
-          new ServiceReport.Measured(check, kind(check), FILE, 300 * SECOND, 3 * SECOND, flapping));
+          new ServiceReport.Measured(
+              check,
+              kind(check),
+              FILE,
+              inheritedFor < 0 ? 300 * SECOND : inheritedFor,
+              inheritedFor >= 0,
+              3 * SECOND,
+              flapping));
     }
     declared.add(
         new ServiceReport.Declared(service, new Owner.File(FILE), syncStatus, why, measured));
@@ -78,6 +86,12 @@ final class ExplanationFixture {
   /** Makes the checks of all instances that are declared afterwards flap. */
   ExplanationFixture flapping() {
     flapping = true;
+    return this;
+  }
+
+  /** Gives the checks that are declared afterwards a status from before the agent's start. */
+  ExplanationFixture restarted(long seconds) {
+    inheritedFor = seconds * SECOND;
     return this;
   }
 
@@ -165,6 +179,7 @@ final class ExplanationFixture {
             new ExplanationInput.Catalog(syncProblem, leader, instances, services, nodes),
             new ServiceReport(declared, gone),
             files,
+            new DnsRules(false, (_, _) -> true, false, _ -> new DnsRules.Target(true, null, false)),
             0,
             showsSecrets));
   }

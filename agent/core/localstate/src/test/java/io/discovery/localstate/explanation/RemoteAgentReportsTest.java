@@ -53,9 +53,9 @@ class RemoteAgentReportsTest {
             .registered("here", WEB, UNHEALTHY)
             .declared(WEB, ServiceReport.SyncStatus.REGISTERED, "", UNHEALTHY)
             .explain(ASKED);
-    ExplanationStep declared = there.chains().getFirst().steps().getFirst();
     InstanceExplanation own =
-        new InstanceExplanation("ill", "10.0.0.3", "web", "10.0.0.3:80", true, List.of(declared));
+        new InstanceExplanation(
+            "ill", "10.0.0.3", "web", "10.0.0.3:80", true, there.chains().getFirst().steps());
     Explanation merged =
         RemoteAgentReports.with(known(), Map.of("ill", new Report.Explained(List.of(own))));
     assertEquals(own, on(merged, "ill"));
@@ -64,6 +64,23 @@ class RemoteAgentReportsTest {
         merged.chains().stream().map(InstanceExplanation::node).toList());
     assertEquals(on(known(), "dead"), on(merged, "dead"));
     assertEquals(on(known(), "well"), on(merged, "well"));
+  }
+
+  /** An older agent knows neither the rules of a query nor the step for the address. */
+  @Test
+  void anotherAgentDoesNotDecideWhatThisOneAnswers() {
+    ExplanationStep fine = ExplanationStep.Link.CHECK.fine("it passes");
+    InstanceExplanation other =
+        new InstanceExplanation("ill", "10.0.0.3", "web", "10.0.0.3:80", true, List.of(fine));
+    Explanation merged =
+        RemoteAgentReports.with(known(), Map.of("ill", new Report.Explained(List.of(other))));
+    assertEquals(on(known(), "ill"), on(merged, "ill"));
+
+    ExplanationStep fails = ExplanationStep.Link.CHECK.stops("it fails", "");
+    InstanceExplanation hidden =
+        other.with(List.of(fails, ExplanationStep.Link.ACCESS.stops("its own token", "")));
+    merged = RemoteAgentReports.with(known(), Map.of("ill", new Report.Explained(List.of(hidden))));
+    assertEquals(List.of(fails), on(merged, "ill").steps());
   }
 
   @Test

@@ -1,0 +1,98 @@
+package io.discovery.api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.api.json.Json;
+import io.discovery.api.model.ExplanationJson;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code why} for healthy instances whose address or name is of no use in DNS. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class WhyOfAddressesTest {
+  private final RunningApi api = new RunningApi();
+
+  @AfterAll
+  void close() {
+    api.close();
+  }
+
+  private ExplanationJson why(String node, String service, String address, String more) {
+    String body =
+        "{'Node': '%s', 'Address': '192.0.2.1', 'Service': {'Service': '%s', 'Address': '%s'%s}}"
+            .formatted(node, service, address, more);
+    HttpResponse<String> stored = api.put("/v1/catalog/register", body.replace('\'', '"'));
+    assertEquals(200, stored.statusCode(), stored::body);
+    byte[] answer = api.get("/v1/agent/why/" + service).body().getBytes(StandardCharsets.UTF_8);
+    return Json.read(answer, ExplanationJson.class);
+  }
+
+  private static String findings(ExplanationJson of) {
+    return of.instances().stream()
+        .flatMap(each -> each.steps().stream())
+        .filter(step -> !step.finding().equals("fine"))
+        .map(step -> step.link() + " " + step.finding() + ": " + step.text())
+        .collect(Collectors.joining("\n"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "https://host",
+        "host:8080",
+        "10.0.0.1:80",
+        "[::1]:80",
+        "fe80::1%eth0",
+        "two words",
+        " ",
+        "10.0.0.1 ",
+        "10.0.0.256",
+        "10.0.0",
+        "10.0.0.0/8",
+        "a..b",
+        ".",
+        "/run/web.sock",
+        "*.example.test",
+        "-a.example.test",
+        "bücher.example.test"
+      })
+  void anAddressThatNoClientCanUseStopsTheInstance(String address) {
+    ExplanationJson found = why("n", "web", address, "");
+    assertFalse(found.answered());
+    assertTrue(
+        findings(found)
+            .startsWith(
+                "address stops: its address, \""
+                    + address
+                    + "\", is neither an IP address nor a host name"),
+        findings(found));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "10.0.0.1", "fd00::1", "db.service.consul", "my_host.node.CONSUL."})
+  void anIpAddressOrANameInTheDomainNeedsNoRemark(String address) {
+    assertEquals("", findings(why("n", "web", address, "")));
+  }
+
+  @Test
+  void theLimitsOfAnAliasAreNoted() {
+    ExplanationJson alone = why("n", "db", "1db.example.test", "");
+    assertTrue(alone.answered());
+    assertTrue(findings(alone).contains("DNS returns only an alias (CNAME)"), findings(alone));
+    assertTrue(findings(why("m", "db", "", "")).contains("only SRV answers contain it"));
+  }
+
+  @Test
+  void aServiceWhoseNameIsNoLabelIsNotAnswered() {
+    assertTrue(findings(why("n", "web.prod", "", "")).startsWith("name stops"));
+    assertTrue(findings(why("n", "w".repeat(64), "", "")).startsWith("name stops"));
+  }
+}

@@ -1,0 +1,210 @@
+package io.discovery.localstate.explanation;
+
+import io.discovery.catalog.AclRule.Resource;
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.Instance;
+import io.discovery.catalog.QuerySelection;
+import io.discovery.catalog.Service;
+import io.discovery.catalog.ShellWords;
+import io.discovery.localstate.explanation.ExplanationStep.Link;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Explains what keeps even a healthy instance out of an answer: filters, ACLs, name and address.
+ */
+final class AnswerSteps {
+  /** RFC 1035 §2.3.4, in bytes. */
+  private static final int MAX_LABEL = 63;
+
+  /**
+   * The names that resolvers accept: those of RFC 1123 §2.1, and underscores. A last label of
+   * digits alone is a mistyped IP address.
+   */
+  private static final Pattern HOST_NAME =
+      Pattern.compile("(\\w[\\w-]*\\.)*(?!\\d+\\.?$)\\w[\\w-]*\\.?");
+
+  private final ExplanationRequest question;
+  private final DnsRules dns;
+  private final boolean anyLiteral;
+
+  /**
+   * @param anyLiteral whether an answered instance has an IP address
+   */
+  AnswerSteps(ExplanationRequest question, DnsRules dns, boolean anyLiteral) {
+    this.question = question;
+    this.dns = dns;
+    this.anyLiteral = anyLiteral;
+  }
+
+  /** Explains that ACLs may be why this agent knows no instance. */
+  static Optional<ExplanationStep> ofService(ExplanationRequest question, ExplanationInput input) {
+    DnsRules dns = input.dns();
+    if (!dns.partial() || !input.catalog().instances().isEmpty()) {
+      return Optional.empty();
+    }
+    if (!dns.readable().test(Resource.SERVICE, question.service())) {
+      return Optional.of(denied(dns, "service", question.service()));
+    }
+    return Optional.of(
+        Link.ACCESS.note(
+            token(dns) + " may hide instances from this agent",
+            "a server knows all of them; run there: "
+                + ShellWords.of("discovery", "why", question.service())));
+  }
+
+  /** The steps of an instance in the catalog. */
+  List<ExplanationStep> of(Instance instance) {
+    Service service = instance.service().value();
+    List<ExplanationStep> steps = ofDefinition(service);
+    QuerySelection query = question.selection();
+    if (query != null) {
+      meta("its node", query.nodeMeta(), instance.node().value().meta(), steps);
+    }
+    String node = instance.node().value().name();
+    if (!dns.readable().test(Resource.SERVICE, service.name())) {
+      steps.add(denied(dns, "service", service.name()));
+    }
+    if (!dns.readable().test(Resource.NODE, node)) {
+      steps.add(denied(dns, "node", node));
+    }
+    address(instance).ifPresent(steps::add);
+    return steps;
+  }
+
+  /** The steps for which the service need not be registered. */
+  List<ExplanationStep> ofDefinition(Service service) {
+    List<ExplanationStep> steps = new ArrayList<>();
+    QuerySelection query = question.selection();
+    if (query != null) {
+      query.tags().forEach(tag -> steps.add(tagOfQuery(service, tag)));
+      meta("it", query.serviceMeta(), service.meta(), steps);
+      return steps;
+    }
+    String wanted = FoldedNames.fold(question.tag());
+    if (!wanted.isEmpty()) {
+      boolean has = service.tags().stream().anyMatch(tag -> FoldedNames.fold(tag).equals(wanted));
+      steps.add(
+          required(
+              service, question.tag(), has, "ask without the tag, or add it to the definition"));
+    }
+    String name = service.name();
+    if (name.contains(".") || name.getBytes(StandardCharsets.UTF_8).length > MAX_LABEL) {
+      steps.add(
+          Link.NAME.stops(
+              "DNS cannot be asked for \""
+                  + name
+                  + "\": the name of a service must be one label of at most "
+                  + MAX_LABEL
+                  + " bytes, without a dot",
+              "rename the service, or select it with a prepared query; the HTTP API returns it as"
+                  + " it is"));
+    }
+    return steps;
+  }
+
+  private static ExplanationStep tagOfQuery(Service service, String tag) {
+    boolean met = QuerySelection.meetsTag(service, tag);
+    if (!tag.startsWith("!")) {
+      return required(
+          service,
+          tag,
+          met,
+          tag.isEmpty()
+              ? "remove the empty tag from the query; in a template, set remove_empty_tags"
+              : "add it to the definition, or remove it from the tags of the query");
+    }
+    String excluded = "the tag \"" + tag.substring(1) + "\", which the query excludes";
+    return met
+        ? Link.TAG.fine("it does not have " + excluded)
+        : Link.TAG.stops(
+            "it has " + excluded, "remove it from the definition, or from the tags of the query");
+  }
+
+  private static ExplanationStep required(Service service, String tag, boolean has, String remedy) {
+    String tags = service.tags().isEmpty() ? "none" : String.join(", ", service.tags());
+    return has
+        ? Link.TAG.fine("it has the tag \"" + tag + '"')
+        : Link.TAG.stops("it does not have the tag \"" + tag + "\"; its tags: " + tags, remedy);
+  }
+
+  private static void meta(
+      String subject,
+      Map<String, String> required,
+      Map<String, String> meta,
+      List<ExplanationStep> steps) {
+    List<String> unmet = QuerySelection.unmet(required, meta);
+    required.forEach(
+        (key, value) -> {
+          String has =
+              subject
+                  + (meta.containsKey(key)
+                      ? " has the metadata " + key + "=\"" + meta.get(key) + '"'
+                      : " has no metadata " + key);
+          steps.add(
+              unmet.contains(key)
+                  ? Link.META.stops(
+                      has + ", but the query requires \"" + value + '"',
+                      "change the metadata, or the query")
+                  : Link.META.fine(has));
+        });
+  }
+
+  private static String token(DnsRules dns) {
+    return dns.ofQuery() ? "the token of the query" : "the token of DNS";
+  }
+
+  private static ExplanationStep denied(DnsRules dns, String resource, String name) {
+    return Link.ACCESS.stops(
+        token(dns) + " may not read the " + resource + " \"" + name + '"',
+        "grant it "
+            + resource
+            + ":read"
+            + (dns.ofQuery()
+                ? "; if it was deleted or has expired, give the query another one"
+                : "; it is acl.tokens.dns of this agent, else acl.tokens.default, else the"
+                      + " anonymous token"));
+  }
+
+  private Optional<ExplanationStep> address(Instance instance) {
+    DnsRules.Target target = dns.target(instance);
+    String alias = target.alias();
+    if (target.literal()) {
+      return Optional.empty();
+    }
+    String whose =
+        instance.service().value().address().isEmpty() ? "the address of its node" : "its address";
+    String address = whose + ", \"" + instance.effectiveAddress() + "\", ";
+    if (alias == null || !HOST_NAME.matcher(alias).matches()) {
+      return Optional.of(
+          Link.ADDRESS.stops(
+              address
+                  + "is neither an IP address nor a host name, so "
+                  + (alias == null
+                      ? "DNS has no record for it"
+                      : "no client can resolve what DNS returns"),
+              "write only the IP address or host name, without scheme, port, path or blanks; the"
+                  + " port has a key of its own"));
+    }
+    if (anyLiteral) {
+      return Optional.of(
+          Link.ADDRESS.note(
+              address
+                  + "is a name, and other instances have IP addresses, so only SRV answers contain"
+                  + " it",
+              "register its IP address, or ask for SRV records"));
+    }
+    return target.followed()
+        ? Optional.empty()
+        : Optional.of(
+            Link.ADDRESS.note(
+                address
+                    + "is outside the domain, so DNS returns only an alias (CNAME), which the"
+                    + " client's resolver must follow",
+                "if programs cannot resolve the name, set recursors or register the IP address"));
+  }
+}

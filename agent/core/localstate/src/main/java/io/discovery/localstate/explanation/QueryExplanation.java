@@ -1,0 +1,150 @@
+package io.discovery.localstate.explanation;
+
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.PreparedQuery;
+import io.discovery.catalog.QuerySelection;
+import io.discovery.localstate.explanation.ExplanationStep.Link;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Joins the explanations of a prepared query's service in the datacenters that DNS tries. No side
+ * effects. Used once.
+ */
+public final class QueryExplanation {
+  private final ExplanationRequest question;
+  private final QuerySelection selection;
+  private final List<ExplanationStep> steps = new ArrayList<>();
+  private final List<InstanceExplanation> chains = new ArrayList<>();
+  private final List<String> tried = new ArrayList<>();
+  private final List<String> answering = new ArrayList<>();
+  private final boolean selectsNothing;
+
+  /**
+   * Begins with the query itself.
+   *
+   * @param query with the variables of a template replaced
+   */
+  public QueryExplanation(ExplanationRequest question, PreparedQuery query) {
+    selection = query.selection();
+    this.question = question.selecting(selection, question.datacenter());
+    String subject =
+        (query.template().enabled() ? "the template" : "the query")
+            + (query.isNamed() ? " \"" + query.name() + '"' : "")
+            + (query.isFromFile() ? " of " + query.file() : "");
+    selectsNothing = selection.connect() || selection.service().isEmpty();
+    if (selection.connect()) {
+      steps.add(
+          Link.QUERY.stops(
+              subject + " selects proxies of a service mesh, and there is none",
+              "remove connect from the query"));
+    } else if (selection.service().isEmpty()) {
+      steps.add(
+          Link.QUERY.stops(
+              subject + " yields no name of a service for \"" + question.query() + '"',
+              "check the name against the regexp and the variables of the template"));
+    } else {
+      steps.add(Link.QUERY.fine(subject + " selects the service \"" + selection.service() + '"'));
+    }
+  }
+
+  /**
+   * Explains that the name resolves to no query.
+   *
+   * @param names those of the queries that the reader may see, as far as they are known
+   */
+  public static Explanation missing(ExplanationRequest question, Collection<String> names) {
+    List<String> near = NearNames.of(question.query(), names);
+    String list =
+        "GET /v1/query lists the queries; a template is asked by a name, not by its ID, and a"
+            + " server's log says if it has refused a file";
+    return stopped(
+        question,
+        Link.QUERY.stops(
+            "no prepared query has the name or ID \""
+                + question.query()
+                + "\", and no template matches it",
+            near.isEmpty() ? list : "did you mean " + String.join(" or ", near) + "? " + list));
+  }
+
+  /** Explains that the queries of the requested datacenter cannot be read. */
+  public static Explanation unavailable(ExplanationRequest question, String why) {
+    return stopped(
+        question,
+        Link.CLUSTER.stops(
+            "DNS answers SERVFAIL, because this agent cannot read the query: " + why,
+            question.datacenter().isEmpty()
+                ? "check which servers are running: discovery members"
+                : "check that datacenter and its servers: discovery operator datacenters"));
+  }
+
+  private static Explanation stopped(ExplanationRequest question, ExplanationStep step) {
+    return new Explanation(question, List.of(step), List.of());
+  }
+
+  /** Whether DNS tries a further datacenter, if there is one. */
+  public boolean continues() {
+    return !selectsNothing && (answering.isEmpty() || selection.merge());
+  }
+
+  /**
+   * Adds the next datacenter.
+   *
+   * @param own whether it is that of the agent
+   * @param selects whether the query selects an instance there
+   */
+  public void add(String datacenter, boolean own, Explanation there, boolean selects) {
+    tried.add(datacenter);
+    if (selects) {
+      answering.add(datacenter);
+    }
+    steps.addAll(there.steps());
+    there.chains().forEach(chain -> chains.add(own ? chain : chain.in(datacenter)));
+  }
+
+  /** Adds a datacenter from which this agent gets no data. */
+  public void skip(String datacenter) {
+    steps.add(
+        Link.FAILOVER.note(
+            "the datacenter " + datacenter + " is skipped, because it cannot be reached",
+            "discovery operator datacenters shows why"));
+  }
+
+  /**
+   * Returns the explanation.
+   *
+   * @param known the names of all datacenters
+   */
+  public Explanation result(Collection<String> known) {
+    for (String each : selection.datacenters()) {
+      if (!known.contains(FoldedNames.fold(each))) {
+        steps.add(
+            Link.FAILOVER.note(
+                "the datacenter \"" + each + "\" is skipped, because it is unknown",
+                "correct the query; discovery catalog datacenters lists all of them"));
+      }
+    }
+    if (tried.size() > 1) {
+      steps.add(
+          Link.FAILOVER.fine(
+              "it tries "
+                  + String.join(", ", tried)
+                  + ", and selects "
+                  + (answering.isEmpty()
+                      ? "no instance"
+                      : "instances in " + String.join(", ", answering))));
+    }
+    // What stops the query in one datacenter does not stop it in another.
+    boolean answered = chains.stream().anyMatch(InstanceExplanation::answered);
+    return new Explanation(
+        question,
+        steps.stream()
+            .distinct()
+            .map(
+                step ->
+                    answered && step.stops() ? step.link().note(step.text(), step.remedy()) : step)
+            .toList(),
+        chains);
+  }
+}

@@ -1,0 +1,44 @@
+package io.discovery.localstate;
+
+import static io.discovery.catalog.CheckStatus.CRITICAL;
+import static io.discovery.catalog.CheckStatus.PASSING;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.catalog.CheckStatus;
+import io.discovery.localstate.definition.Declaration;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** Whether an agent knows since when a check has its status. */
+class StatusAgeTest {
+  private final SimulatedMachine machine = SimulatedMachine.ready();
+
+  private ServiceReport.Measured after(CheckStatus found) {
+    while (machine.run("port").isEmpty()) {
+      machine.pass(SimulatedMachine.SECOND);
+    }
+    machine.finds("port", found, "");
+    machine.commit();
+    return machine.state.serviceReport(machine.now, "web").declared().getFirst().checks().stream()
+        .filter(each -> each.check().id().equals("port"))
+        .findAny()
+        .orElseThrow();
+  }
+
+  @Test
+  void aStatusFromBeforeARestartIsOlderThanItsFirstResult() {
+    machine.file(
+        "web.json",
+        SimulatedMachine.declares(
+            SimulatedMachine.service("web", SimulatedMachine.tcp("port", "web"))));
+    machine.commit();
+    assertFalse(after(CRITICAL).inherited());
+    machine.restart(new Settings(SimulatedMachine.NODE, Declaration.NONE, Duration.ZERO, 7));
+    assertTrue(after(CRITICAL).inherited());
+    ServiceReport.Measured changed = after(PASSING);
+    assertFalse(changed.inherited());
+    assertEquals(0, changed.unchanged());
+  }
+}

@@ -1,0 +1,54 @@
+package io.discovery.local.why;
+
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.PublishedState;
+import io.discovery.catalog.Topic;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of reading a topic.
+ *
+ * @param published contains the topic; null if this agent does not have it
+ * @param failure why it could not be fetched; else empty
+ */
+record TopicRead(@Nullable PublishedState published, String failure) {
+  /** Longest wait for servers, s. They may be the cause of the problem that is being explained. */
+  private static final long TIMEOUT_SECONDS = 3;
+
+  /** Reads a topic, from servers if it is not available here. Never fails. */
+  static CompletableFuture<TopicRead> of(CatalogAccess catalog, Topic topic) {
+    List<Topic> topics = List.of(topic);
+    PublishedState known = catalog.published(topics);
+    if (known != null) {
+      return CompletableFuture.completedFuture(new TopicRead(known, ""));
+    }
+    return catalog
+        .fetch(topics)
+        .toCompletableFuture()
+        .copy()
+        .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        .handle(
+            (_, failure) ->
+                new TopicRead(catalog.published(topics), failure == null ? "" : reason(failure)));
+  }
+
+  /** Why there is no published state. */
+  String whyMissing() {
+    return failure.isEmpty() ? "its data is too old" : failure;
+  }
+
+  private static String reason(Throwable failure) {
+    Throwable cause =
+        failure instanceof CompletionException && failure.getCause() != null
+            ? failure.getCause()
+            : failure;
+    return cause instanceof TimeoutException
+        ? "no answer for " + TIMEOUT_SECONDS + "s"
+        : String.valueOf(cause.getMessage());
+  }
+}
