@@ -183,6 +183,11 @@ final class ReadCases implements Cases {
     String method =
         current.chance(4) ? current.oneOf("HEAD", "OPTIONS", "POST", "PUT", "DELETE") : "GET";
     String target = path(route, current) + query(current);
+    if (route.path().equals("health/ingress/")) {
+      // Consul caches the gateways and the instances of a service under one key, so this request
+      // would change its answers in other cases.
+      target = target.replace("cached", "leader");
+    }
     current.request(method + " /v1/" + route.path());
     current.generatedMembers("ContentHash");
     Case.Replies replies = current.send(peers, method, target, "");

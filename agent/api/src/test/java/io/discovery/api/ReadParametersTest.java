@@ -47,7 +47,7 @@ class ReadParametersTest {
           catalog/nodes?wait=-1s                                  | catalog/nodes
           catalog/nodes?node-meta=consul-network-segment          | catalog/nodes
           catalog/nodes?node-meta=consul-network-segment:x&node-meta=consul-network-segment: | catalog/nodes
-          catalog/nodes?datacenter=home&leader                    | catalog/nodes
+          catalog/nodes?datacenter=mars&dc=home&leader             | catalog/nodes
           health/service/consul?merge-central-config              | health/service/consul
           health/state/unknown                                    | health/state/critical
           """)

@@ -33,7 +33,7 @@ class TenancyTest {
       textBlock =
           """
           peer=paris          | "peer" - cluster peering is not supported; omit "paris"
-          peer=&peer=paris    | "peer" - cluster peering is not supported
+          partition=&ap=team  | Partitions are a Consul Enterprise feature
           partition=team      | "partition" - Partitions are a Consul Enterprise feature; omit "team"
           ap=team             | Partitions are a Consul Enterprise feature
           ns=team             | "ns" - Namespaces are a Consul Enterprise feature

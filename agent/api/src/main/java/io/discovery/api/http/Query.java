@@ -42,19 +42,7 @@ public final class Query {
     int equals = pair.indexOf('=');
     String name = equals < 0 ? pair : pair.substring(0, equals);
     String value = equals < 0 ? "" : pair.substring(equals + 1);
-    return new Parameter(
-        canonical(PercentEncoding.decodeQuery(name)), PercentEncoding.decodeQuery(value));
-  }
-
-  /** Later versions of Consul have a second name for some parameters. */
-  private static String canonical(String name) {
-    return switch (name) {
-      case "datacenter" -> "dc";
-      case "namespace" -> "ns";
-      case "ap" -> "partition";
-      case "sg" -> "sameness-group";
-      default -> name;
-    };
+    return new Parameter(PercentEncoding.decodeQuery(name), PercentEncoding.decodeQuery(value));
   }
 
   /** Whether the parameter is present, with or without a value. */
@@ -72,10 +60,20 @@ public final class Query {
     return null;
   }
 
-  /** The first value of the parameter; empty when it is absent. */
+  /** The first value of the parameter, or else of its alias; empty when both are absent. */
   public String text(String name) {
     String value = first(name);
-    return value == null ? "" : value;
+    if (value != null && !value.isEmpty()) {
+      return value;
+    }
+    // Later versions of Consul have a second name for these.
+    return switch (name) {
+      case "dc" -> text("datacenter");
+      case "ns" -> text("namespace");
+      case "partition" -> text("ap");
+      case "sameness-group" -> text("sg");
+      default -> "";
+    };
   }
 
   /** All values of the parameter, in the order given. */

@@ -45,10 +45,9 @@ public final class Tenancy {
     if (!isDefault(inHeader)) {
       throw refusal("header", header, inHeader, feature + ENTERPRISE, "write default");
     }
-    for (String value : exchange.query().all(parameter)) {
-      if (!isDefault(value)) {
-        throw refusal("query parameter", parameter, value, feature + ENTERPRISE, "write default");
-      }
+    String value = exchange.query().text(parameter);
+    if (!isDefault(value)) {
+      throw refusal("query parameter", parameter, value, feature + ENTERPRISE, "write default");
     }
   }
 
@@ -57,10 +56,9 @@ public final class Tenancy {
   }
 
   private static void requireEmpty(HttpExchange exchange, String parameter, String why) {
-    for (String value : exchange.query().all(parameter)) {
-      if (!value.isEmpty()) {
-        throw refusal("query parameter", parameter, value, why, "name a datacenter with ?dc=");
-      }
+    String value = exchange.query().text(parameter);
+    if (!value.isEmpty()) {
+      throw refusal("query parameter", parameter, value, why, "name a datacenter with ?dc=");
     }
   }
 
