@@ -212,7 +212,7 @@ public final class Fields {
     };
   }
 
-  /** A list of strings; empty if absent. */
+  /** A list of strings; empty if absent. As in Go, a {@code null} in it is an empty string. */
   public List<String> textList(String key) {
     List<String> texts = new ArrayList<>();
     List<Value> items = items(key);
@@ -220,6 +220,8 @@ public final class Fields {
     for (int i = 0; i < items.size(); i++) {
       if (items.get(i) instanceof Value.Text text) {
         texts.add(text.text());
+      } else if (items.get(i) instanceof Value.Null) {
+        texts.add("");
       } else {
         members.mistyped(key, "[" + i + "]", items.get(i), "a string", QUOTE_REMEDY);
       }

@@ -20,6 +20,8 @@ import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.DeclaredId;
 import io.discovery.localstate.definition.DefinitionPermissions;
 import io.discovery.localstate.definition.ServiceDefinition;
+import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -215,21 +217,18 @@ final class ServiceReader {
       Fields fields, ServiceAddress own) {
     SortedMap<String, ServiceAddress> addresses = new TreeMap<>();
     // As in Consul, an IP address is the default of the two roles of its family.
-    if (Addresses.literal(own.address()) != null) {
-      String family = own.address().contains(":") ? "ipv6" : "ipv4";
+    InetAddress literal = Addresses.literal(own.address());
+    if (literal != null && !own.address().startsWith("[")) {
+      String family = literal instanceof Inet4Address ? "ipv4" : "ipv6";
       addresses.put("lan_" + family, own);
       addresses.put("wan_" + family, own);
     }
     fields
         .childrenByName(ServiceKeys.TAGGED_ADDRESSES.name())
         .forEach(
-            (role, one) -> {
-              ServiceAddress given =
-                  new ServiceAddress(address(one), ServiceKeys.PORT.whole(one, 0));
-              if (!given.address().isEmpty() || !addresses.containsKey(role)) {
-                addresses.put(role, given);
-              }
-            });
+            (role, one) ->
+                addresses.put(
+                    role, new ServiceAddress(address(one), ServiceKeys.PORT.whole(one, 0))));
     return addresses;
   }
 

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -130,11 +131,11 @@ class ConsulInputsTest {
   @Test
   void aRegistrationKeepsItsTagsAndAddressesAlsoInTheStore() {
     String body =
-        "{'Name': 'web', 'Kind': 'typical', 'Tags': ['a', '', 'a'], 'Address': 'http://web',"
+        "{'Name': 'web', 'Kind': 'typical', 'Tags': ['a', '', 'a', null], 'Address': 'http://web',"
             + " 'TaggedAddresses': {'wan': {'Address': '', 'Port': 1}}}";
     ServiceDefinition registered = request(body);
 
-    assertEquals(List.of("a", "", "a"), registered.service().tags());
+    assertEquals(List.of("a", "", "a", ""), registered.service().tags());
     assertEquals("http://web", registered.service().address());
     assertEquals(Map.of("wan", new ServiceAddress("", 1)), registered.service().taggedAddresses());
     byte[] line = bytes("{'service': " + body + "}");
@@ -143,6 +144,12 @@ class ConsulInputsTest {
         value(DefinitionParser.stored("f", line, DefinitionPermissions.FULL))
             .declaration()
             .services());
+  }
+
+  @Test
+  void anIpv4AddressInTheNotationOfIpv6HasTheRolesOfIpv4() {
+    ServiceDefinition mapped = request("{'Name': 'web', 'Address': '::ffff:192.0.2.7'}");
+    assertEquals(Set.of("lan_ipv4", "wan_ipv4"), mapped.service().taggedAddresses().keySet());
   }
 
   @Test
