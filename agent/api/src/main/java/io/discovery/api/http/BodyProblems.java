@@ -40,7 +40,7 @@ public final class BodyProblems {
       Function<Fields, T> reader) {
     Problems problems = new Problems(SOURCE);
     try {
-      Fields fields = Fields.of(JsonDocument.readObject(SOURCE, body), problems);
+      Fields fields = Fields.of(JsonDocument.readRequestObject(SOURCE, body), problems);
       T value = reader.apply(fields);
       fields.finishLeniently();
       if (!problems.none()) {

@@ -5,8 +5,10 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import io.discovery.document.SyntaxProblems.Remedies;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,8 +28,10 @@ public final class JsonDocument {
   private final String source;
   private final char[] text;
   private final JsonParser parser;
+  private final Remedies remedies;
 
-  private JsonDocument(String source, char[] text, JsonParser parser) {
+  private JsonDocument(String source, char[] text, JsonParser parser, Remedies remedies) {
+    this.remedies = remedies;
     this.source = source;
     this.text = text;
     this.parser = parser;
@@ -46,9 +50,34 @@ public final class JsonDocument {
 
   /** Like {@link #read(String, byte[])} with another size limit, for responses of the API. */
   public static Value read(String source, byte[] bytes, int maxBytes) throws DocumentException {
-    char[] text = Utf8.decode(source, bytes, maxBytes);
+    return parse(source, Utf8.decode(source, bytes, maxBytes), Remedies.OF_FILE);
+  }
+
+  /**
+   * Reads the body of a request, whose size the caller has limited. As in Go, bytes that are not
+   * UTF-8 become U+FFFD: scripts send the output of programs in any encoding.
+   */
+  public static Value readRequest(String source, byte[] body) throws DocumentException {
+    String text = new String(Utf8.withoutMark(body), StandardCharsets.UTF_8);
+    if (text.indexOf('\0') >= 0) {
+      throw refuse(
+          source, Position.START, "", "contains a NUL byte", "send uncompressed JSON in UTF-8");
+    }
+    return parse(source, text.toCharArray(), Remedies.OF_REQUEST);
+  }
+
+  /** Like {@link #readRequest}, for an object. As in Go, {@code null} is one without members. */
+  public static Value.Obj readRequestObject(String source, byte[] body) throws DocumentException {
+    Value value = readRequest(source, body);
+    return value instanceof Value.Null
+        ? new Value.Obj(value.at(), new LinkedHashMap<>())
+        : object(source, value);
+  }
+
+  private static Value parse(String source, char[] text, Remedies remedies)
+      throws DocumentException {
     try (JsonParser parser = FACTORY.createParser(text)) {
-      return new JsonDocument(source, text, parser).document();
+      return new JsonDocument(source, text, parser, remedies).document();
     } catch (IOException e) {
       throw new UncheckedIOException("reading from memory failed", e);
     }
@@ -161,11 +190,11 @@ public final class JsonDocument {
     try {
       JsonToken token = parser.nextToken();
       if (token == null) {
-        throw SyntaxProblems.nothing(source);
+        throw SyntaxProblems.nothing(source, remedies);
       }
       return token;
     } catch (JsonProcessingException e) {
-      throw SyntaxProblems.explain(source, text, parser, e);
+      throw SyntaxProblems.explain(source, text, parser, e, remedies);
     }
   }
 
@@ -173,7 +202,7 @@ public final class JsonDocument {
     try {
       return Utf8.asStored(parser.getText());
     } catch (JsonProcessingException e) {
-      throw SyntaxProblems.explain(source, text, parser, e);
+      throw SyntaxProblems.explain(source, text, parser, e, remedies);
     }
   }
 

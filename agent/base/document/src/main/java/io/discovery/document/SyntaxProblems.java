@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
+import java.util.Objects;
 
 /**
  * Explains syntax errors in JSON to users, based on the character at which the parser stopped. The
@@ -15,30 +16,54 @@ import com.fasterxml.jackson.core.io.JsonEOFException;
 final class SyntaxProblems {
   private SyntaxProblems() {}
 
+  /** The remedies that depend on where the text comes from. */
+  record Remedies(String empty, String cutOff, String comment, String otherFormat) {
+    static final Remedies OF_FILE =
+        new Remedies(
+            "write an object, or remove it",
+            "complete it; a tool should write a temporary file and then rename it",
+            "remove it; write remarks under `notes`",
+            "begin with {; name a YAML file *.yaml, and an HCL file *.hcl");
+
+    static final Remedies OF_REQUEST =
+        new Remedies(
+            "send JSON as the body",
+            "send the whole body; check its quoting in the shell, and Content-Length",
+            "remove it",
+            "send JSON, not YAML, HCL or a form");
+  }
+
   static DocumentException nothing(String source) {
-    return JsonDocument.refuse(
-        source, Position.START, "", "it is empty", "write an object, or remove it");
+    return nothing(source, Remedies.OF_FILE);
+  }
+
+  static DocumentException nothing(String source, Remedies remedies) {
+    return JsonDocument.refuse(source, Position.START, "", "it is empty", remedies.empty());
   }
 
   static DocumentException explain(
-      String source, char[] text, JsonParser parser, JsonProcessingException failure) {
+      String source,
+      char[] text,
+      JsonParser parser,
+      JsonProcessingException failure,
+      Remedies remedies) {
     JsonLocation stopped = failure.getLocation();
     Position at = JsonDocument.position(stopped == null ? parser.currentLocation() : stopped);
     JsonStreamContext context = parser.getParsingContext();
     if (failure instanceof StreamConstraintsException) {
       return JsonDocument.refuse(source, at, "", "a number or key is too long", "shorten it");
     }
-    if (failure instanceof JsonEOFException) {
+    String message = Objects.requireNonNullElse(failure.getOriginalMessage(), "");
+    // After a comma, Jackson reports the end of the text with its general exception.
+    if (failure instanceof JsonEOFException || message.startsWith("Unexpected end-of-input")) {
       return JsonDocument.refuse(
           source,
           at,
           "",
           "the text ends before " + unfinished(context, parser) + " does",
-          "complete it; a tool should write a temporary file and then rename it");
+          remedies.cutOff());
     }
-    int offset = offset(text, at);
-    String message = failure.getOriginalMessage();
-    return atCharacter(source, text, offset, at, context, message == null ? "" : message);
+    return atCharacter(source, text, at, context, message, remedies);
   }
 
   private static String unfinished(JsonStreamContext context, JsonParser parser) {
@@ -52,10 +77,10 @@ final class SyntaxProblems {
   private static DocumentException atCharacter(
       String source,
       char[] text,
-      int offset,
       Position at,
       JsonStreamContext context,
-      String message) {
+      String message,
+      Remedies remedies) {
     if (message.startsWith("Illegal unquoted character")) {
       return JsonDocument.refuse(
           source,
@@ -78,25 +103,30 @@ final class SyntaxProblems {
           "not a JSON number",
           "write digits without leading zeros or +, such as 8140 or 0.5");
     }
+    int offset = offset(text, at);
     char found = offset < text.length ? text[offset] : ' ';
     // A letter or digit may begin a password without quotes; the position shows it well enough.
     String shown =
         Character.isLetterOrDigit(found) || Character.isWhitespace(found)
             ? ""
             : "'" + DisplayText.printable(String.valueOf(found)) + "'";
-    MessageParts parts = messageParts(text, offset, found, context, message);
+    MessageParts parts = messageParts(text, offset, found, context, message, remedies);
     return JsonDocument.refuse(
         source, at, parts.namesCharacter() ? shown : "", parts.reason(), parts.remedy());
   }
 
   private static MessageParts messageParts(
-      char[] text, int offset, char found, JsonStreamContext context, String message) {
+      char[] text,
+      int offset,
+      char found,
+      JsonStreamContext context,
+      String message,
+      Remedies remedies) {
     if (message.startsWith("Non-standard token")) {
       return noValue();
     }
     if (found == '/' || found == '#') {
-      return new MessageParts(
-          "JSON has no comments", "remove it; write remarks under `notes`", true);
+      return new MessageParts("JSON has no comments", remedies.comment(), true);
     }
     if (found == '\'') {
       return new MessageParts("a string in single quotes", "use double quotes", true);
@@ -120,10 +150,7 @@ final class SyntaxProblems {
       return new MessageParts("a key must be in double quotes", "write \"key\": value", false);
     }
     if (context.inRoot()) {
-      return new MessageParts(
-          "this is not JSON",
-          "begin with {; name a YAML file *.yaml, and an HCL file *.hcl",
-          false);
+      return new MessageParts("this is not JSON", remedies.otherFormat(), false);
     }
     return noValue();
   }

@@ -129,7 +129,7 @@ public final class DefinitionParser {
       String source, byte[] body, BiFunction<Fields, DeclaredIds, T> reader) {
     try {
       Problems problems = new Problems(source);
-      Value.Obj top = RequestValues.translate(JsonDocument.readObject(source, body));
+      Value.Obj top = RequestValues.translate(JsonDocument.readRequestObject(source, body));
       Fields fields = Fields.of(top, problems);
       T value = reader.apply(fields, new DeclaredIds(problems));
       fields.finishLeniently();
