@@ -102,6 +102,6 @@ class HostileTransactionsTest {
 
   @Test
   void theNumberOfOperationsInATransactionIsLimited() {
-    assertRefused("at most 64", transaction(PUT, MANY));
+    assertRefused("at most 128", transaction(PUT, MANY));
   }
 }

@@ -185,8 +185,13 @@ public sealed interface Command {
 
   /** Applies several operations as a whole: either all of them take effect, or none. */
   record Transaction(List<Operation> operations) implements Command {
-    /** Most operations in one transaction, as in Consul. Each operation may scan all keys. */
-    public static final int MAX_OPERATIONS = 64;
+    /**
+     * Most operations in one transaction, as in today's Consul. Each operation may scan all keys.
+     */
+    public static final int MAX_OPERATIONS = 128;
+
+    /** Most operations that every feature level takes, for writers that form batches. */
+    public static final int BATCH_OPERATIONS = 64;
 
     public Transaction {
       operations = List.copyOf(operations);

@@ -1,5 +1,7 @@
 package io.discovery.catalog;
 
+import java.util.List;
+
 /**
  * The feature level determines which commands exist and which effect they have. It is agreed on by
  * the cluster and does not depend on the version of a single server. Every new command, and every
@@ -18,7 +20,9 @@ public final class FeatureLevel {
    * the restored sessions ({@link Command.RestoreEnd#endSessions}); 5: access control ({@link
    * Command.Acl}); 6: Git sources ({@link Command.Git}); 7: notifications ({@link Command.Alert});
    * 8: checks keep their {@link Check#externalDefinition}, prepared queries ({@link
-   * Command.Query}); 9: see {@link #TEMPLATED_POLICIES}.
+   * Command.Query}); 9: templated policies of tokens and roles; transactions with {@link
+   * Operation.Expected.PresenceOrEmpty}, or with more than {@link
+   * Command.Transaction#BATCH_OPERATIONS} operations.
    */
   public static final int SUPPORTED = 9;
 
@@ -63,13 +67,22 @@ public final class FeatureLevel {
       case Command.RestoreEnd c -> c.endSessions() ? 4 : 0;
       case Command.AutopilotSet _ -> 1;
       case Command.UpdateCoordinate _ -> 2;
-      case Command.Transaction _ -> 3;
+      case Command.Transaction c -> since(c.operations());
       case Command.Acl c -> AclChange.since(c);
       case Command.GossipKeysSet _ -> ACCESS_CONTROL;
       case Command.Git _ -> GIT;
       case Command.Alert _ -> ALERTS;
       case Command.Query _ -> QUERIES;
     };
+  }
+
+  private static int since(List<Operation> transaction) {
+    for (Operation each : transaction) {
+      if (each.expected() instanceof Operation.Expected.PresenceOrEmpty) {
+        return 9;
+      }
+    }
+    return transaction.size() > Command.Transaction.BATCH_OPERATIONS ? 9 : 3;
   }
 
   /**

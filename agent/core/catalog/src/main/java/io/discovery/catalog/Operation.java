@@ -56,6 +56,9 @@ public record Operation(Subject subject, Expected expected, @Nullable Command ch
     /** The entry exists. */
     record Presence() implements Expected {}
 
+    /** No condition; a key that does not exist is read as one without value and indexes. */
+    record PresenceOrEmpty() implements Expected {}
+
     /** The entry does not exist. */
     record Absence() implements Expected {}
 

@@ -60,9 +60,7 @@ final class TransactionApplier {
     }
     Command change = operation.change();
     if (change == null) {
-      boolean read = operation.expected() instanceof Expected.Presence;
-      boolean whole = read || operation.subject() instanceof Subject.Tree;
-      return answer(whole ? before : withoutValues(before));
+      return answer(read(operation, before));
     }
     if (change instanceof Command.Register register
         && register.keepNode()
@@ -82,6 +80,17 @@ final class TransactionApplier {
         changed.addAll(applied.changed());
         yield answer(withoutValues(find(operation.subject())));
       }
+    };
+  }
+
+  /** The results of an operation without a change. A mere condition returns no value. */
+  private static List<Found> read(Operation operation, List<Found> found) {
+    return switch (operation.expected()) {
+      case Expected.PresenceOrEmpty _
+          when found.isEmpty() && operation.subject() instanceof Subject.Key(String key) ->
+          List.of(new Found.Key(new Versioned<>(new KvEntry(key, NO_VALUE, 0, 0, ""), 0, 0)));
+      case Expected.Presence _, Expected.PresenceOrEmpty _ -> found;
+      default -> operation.subject() instanceof Subject.Tree ? found : withoutValues(found);
     };
   }
 
@@ -106,7 +115,7 @@ final class TransactionApplier {
     Subject about = operation.subject();
     boolean there = !found.isEmpty();
     return switch (operation.expected()) {
-      case Expected.Anything _ -> null;
+      case Expected.Anything _, Expected.PresenceOrEmpty _ -> null;
       case Expected.Presence _ -> there ? null : about + " doesn't exist";
       case Expected.Absence _ -> there ? about + " exists" : null;
       case Expected.Version version -> {

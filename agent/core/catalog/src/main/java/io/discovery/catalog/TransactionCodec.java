@@ -91,6 +91,7 @@ public final class TransactionCodec {
     switch (operation.expected()) {
       case Expected.Anything _ -> {}
       case Expected.Presence _ -> m.setPresence(true);
+      case Expected.PresenceOrEmpty _ -> m.setPresenceOrEmpty(true);
       case Expected.Absence _ -> m.setPresence(false);
       case Expected.Version e -> m.setVersion(e.modifyIndex());
       case Expected.Holder e -> m.setHolder(e.session());
@@ -120,6 +121,7 @@ public final class TransactionCodec {
     Expected expected =
         switch (m.getExpectedCase()) {
           case PRESENCE -> m.getPresence() ? new Expected.Presence() : new Expected.Absence();
+          case PRESENCE_OR_EMPTY -> new Expected.PresenceOrEmpty();
           case VERSION -> new Expected.Version(m.getVersion());
           case HOLDER -> new Expected.Holder(m.getHolder());
           case EXPECTED_NOT_SET -> new Expected.Anything();

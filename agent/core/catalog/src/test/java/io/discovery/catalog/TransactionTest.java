@@ -9,6 +9,7 @@ import io.discovery.catalog.Operation.Expected;
 import io.discovery.catalog.Operation.Fault;
 import io.discovery.catalog.Operation.Found;
 import io.discovery.catalog.Operation.Subject;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -119,5 +120,31 @@ class TransactionTest {
     Snapshot before = Apply.configured(Snapshot.EMPTY, 1, 2);
     Command transaction = new Command.Transaction(List.of(put("a", 1)));
     assertThrows(IllegalStateException.class, () -> Apply.apply(before, 2, 0, transaction));
+  }
+
+  @Test
+  void anAbsentKeyCanBeReadAsAnEmptyOne() throws Exception {
+    Command sent =
+        new Command.Transaction(List.of(put("a", 1), getOrEmpty("a"), getOrEmpty("none")));
+    ApplyResult applied =
+        history.apply(CommandCodec.decode(CommandCodec.encode(0, sent)).command());
+    assertEquals(
+        List.of(
+            new Found.Key(new Versioned<>(new KvEntry("a", new byte[] {1}, 0, 0, ""), 1, 1)),
+            new Found.Key(new Versioned<>(new KvEntry("none", new byte[0], 0, 0, ""), 0, 0))),
+        found(applied).subList(1, 3));
+    assertEquals(
+        applied.result(), TransactionCodec.done(TransactionCodec.details(applied.result())));
+  }
+
+  private static Operation getOrEmpty(String key) {
+    return operation(new Subject.Key(key), new Expected.PresenceOrEmpty(), null);
+  }
+
+  @Test
+  void whatReleasedServersCannotApplyNeedsFeatureLevel9() {
+    assertEquals(3, FeatureLevel.since(new Command.Transaction(Collections.nCopies(64, get("a")))));
+    assertEquals(9, FeatureLevel.since(new Command.Transaction(Collections.nCopies(65, get("a")))));
+    assertEquals(9, FeatureLevel.since(new Command.Transaction(List.of(getOrEmpty("a")))));
   }
 }

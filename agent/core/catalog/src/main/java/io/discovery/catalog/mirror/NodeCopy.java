@@ -305,6 +305,6 @@ final class NodeCopy {
     List<Operation> all = new ArrayList<>(first);
     all.addAll(removals);
     return new Command.Transaction(
-        all.subList(0, Math.min(all.size(), Command.Transaction.MAX_OPERATIONS)));
+        all.subList(0, Math.min(all.size(), Command.Transaction.BATCH_OPERATIONS)));
   }
 }

@@ -84,7 +84,7 @@ final class KeyImport {
       run.count(KIND, set.key(), write.outcome(), run.put(path, value));
       return;
     }
-    if (batch.size() == Command.Transaction.MAX_OPERATIONS
+    if (batch.size() == Command.Transaction.BATCH_OPERATIONS
         || batchBytes + bytes > MAX_BATCH_BYTES) {
       flush();
     }
