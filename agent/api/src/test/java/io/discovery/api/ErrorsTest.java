@@ -132,7 +132,6 @@ class ErrorsTest {
           catalog/register           | {"Node":"a","Address":"1","ID":"bad"} | is not a UUID
           catalog/register           | {"Node":"a","Address":"1","Service":{}} | needs a name
           catalog/register           | {"Node":"a","Address":"1","Service":{"ID":"x"}} | needs a name
-          catalog/register           | {"Node":"a","Address":"1","Check":{}} | needs an id
           catalog/register           | {"Node":"a","Address":"1","Check":{"Name":"c","Status":"x"}} | is not a status
           catalog/register           | {"Node":"a","Address":"1","Check":{"Name":"c","ServiceID":"x"}} | not registered
           catalog/register           | {"Node":"a","Address":"1","Datacenter":"mars"} | No path to datacenter

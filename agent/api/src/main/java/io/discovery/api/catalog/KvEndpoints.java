@@ -41,7 +41,8 @@ public record KvEndpoints(CatalogAccess catalog) implements Endpoints {
     Query query = exchange.query();
     if (query.has("keys")) {
       String prefix = exchange.tail();
-      String separator = query.text("separator");
+      // Consul still takes its first, misspelled name.
+      String separator = query.text(query.has("separator") ? "separator" : "seperator");
       return CatalogRead.ofKeys(
           new Topic.KeyPrefix(prefix), snapshot -> keys(snapshot, prefix, separator));
     }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reads the bodies of {@code /v1/catalog/register} and {@code deregister}. */
 record RegistrationBody(String datacenter) {
@@ -53,15 +54,35 @@ record RegistrationBody(String datacenter) {
     if (service != null) {
       services.add(service(service));
     }
-    List<Check> checks = new ArrayList<>();
+    return new Command.Register(node, keepNode, services, checks(fields));
+  }
+
+  private static List<Check> checks(Fields fields) {
+    List<Fields> given = new ArrayList<>(fields.children("Checks"));
     Fields single = fields.child("Check");
     if (single != null) {
-      checks.add(check(single));
+      given.add(single);
     }
-    for (Fields check : fields.children("Checks")) {
-      checks.add(check(check));
+    given.removeIf(RegistrationBody::isEmptyCheck);
+    List<Check> checks = new ArrayList<>();
+    for (Fields check : given) {
+      String id = id(check, "CheckID", "Name");
+      if (id.isEmpty()) {
+        // The ids that an agent gives to the checks of a service.
+        String service = check.text("ServiceID", "");
+        id = service.isEmpty() ? "node" : "service:" + service;
+        id += given.size() > 1 ? ":" + (checks.size() + 1) : "";
+      }
+      checks.add(check(check, id, type(check)));
     }
-    return new Command.Register(node, keepNode, services, checks);
+    return checks;
+  }
+
+  /** Whether a client has sent its default value. Stored, that would be critical for ever. */
+  private static boolean isEmptyCheck(Fields check) {
+    return Stream.of("CheckID", "Name", "Status", "Notes", "Output", "ServiceID", "Type")
+            .allMatch(key -> check.text(key, "").isEmpty())
+        && ExternalDefinition.read(check).isEmpty();
   }
 
   /**
@@ -92,12 +113,12 @@ record RegistrationBody(String datacenter) {
 
   static Service service(Fields fields) {
     String name = name(fields, "Service", "a service needs a name");
-    String given = fields.text("ID", "");
-    BodyProblems.checkName(fields, "ID", given);
+    String id = id(fields, "ID", "Service");
+    BodyProblems.checkName(fields, "ID", id);
     String address = fields.text("Address", "");
     BodyProblems.checkName(fields, "Address", address);
     return new Service(
-        given.isEmpty() ? name : given,
+        id,
         name,
         fields.textList("Tags"),
         address,
@@ -119,34 +140,39 @@ record RegistrationBody(String datacenter) {
     return addresses;
   }
 
+  /** Go's clients send weights of 0 if the program has set none. */
   private static Weights weights(Fields fields) {
-    Fields weights = fields.child("Weights");
-    if (weights == null) {
-      return Weights.DEFAULT;
-    }
-    return new Weights(
-        (int) weights.integer("Passing", 1, 0, MAX_WEIGHT),
-        (int) weights.integer("Warning", 1, 0, MAX_WEIGHT));
+    Fields weights = fields.childOrEmpty("Weights");
+    int passing = (int) weights.integer("Passing", 0, 0, MAX_WEIGHT);
+    int warning = (int) weights.integer("Warning", 0, 0, MAX_WEIGHT);
+    return passing == 0 ? Weights.DEFAULT : new Weights(passing, warning);
   }
 
-  static Check check(Fields fields) {
-    String given = fields.text("Name", "");
-    String id = fields.text("CheckID", given);
-    if (id.isEmpty()) {
-      fields.refuse("CheckID", "a check needs an id or a name", "write \"CheckID\": \"disk\"");
-    }
-    BodyProblems.checkName(fields, "Name", given);
+  /** The id of a service or check, which is its name unless it has its own. */
+  static String id(Fields fields, String key, String nameKey) {
+    String given = fields.text(key, "");
+    return given.isEmpty() ? fields.text(nameKey, "") : given;
+  }
+
+  private static String type(Fields check) {
+    String given = check.text("Type", "");
+    return given.isEmpty() ? ExternalDefinition.type(check) : given;
+  }
+
+  static Check check(Fields fields, String id, String type) {
+    String name = fields.text("Name", "");
+    BodyProblems.checkName(fields, "Name", name);
     BodyProblems.checkName(fields, "CheckID", id);
     return new Check(
         id,
-        given.isEmpty() ? id : given,
+        name,
         status(fields),
         fields.text("Notes", ""),
         CheckOutput.head(fields.text("Output", "")),
         fields.text("ServiceID", ""),
         "",
         List.of(),
-        fields.text("Type", ""),
+        type,
         Check.NO_DEFINITION,
         ExternalDefinition.read(fields));
   }

@@ -156,7 +156,7 @@ record SessionBody(String datacenter, String node, Duration shortestTtl) {
     }
 
     private static String ofService(Fields check) {
-      if (!check.text("Namespace", "").isEmpty()) {
+      if (!List.of("", "default").contains(check.text("Namespace", ""))) {
         check.refuse("Namespace", "namespaces are not supported", "leave it out");
       }
       return check.text("ID", "");

@@ -8,66 +8,105 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.Node;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.Operation.Expected;
+import io.discovery.catalog.Operation.Fault;
 import io.discovery.catalog.Operation.Subject;
 import io.discovery.catalog.Service;
 import io.discovery.document.DocumentException;
 import io.discovery.document.Fields;
 import io.discovery.document.JsonDocument;
+import io.discovery.document.Problem;
 import io.discovery.document.Problems;
 import io.discovery.document.Value;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the body of {@code /v1/txn}: a list of operations, each under the name of its type. */
 final class TransactionBody {
-  private final Problems problems = new Problems(BodyProblems.SOURCE);
+  private static final String UNPARSED = "Failed to parse body";
 
-  private TransactionBody() {}
+  private final UnaryOperator<String> nodeWithId;
+  private final List<Operation> operations = new ArrayList<>();
+  private final List<Fault> faults = new ArrayList<>();
+  private int position;
+  private boolean writes;
 
-  /** The operations in the body; refuses with {@link HttpProblem}. */
-  static List<Operation> read(byte[] body) {
+  /**
+   * The content of a body.
+   *
+   * @param faults the operations that are incomplete or have an unknown verb; with any, none may
+   *     run
+   * @param reads whether no operation is meant to change anything
+   */
+  record Content(List<Operation> operations, List<Fault> faults, boolean reads) {}
+
+  private TransactionBody(UnaryOperator<String> nodeWithId) {
+    this.nodeWithId = nodeWithId;
+  }
+
+  /**
+   * Reads a body; refuses with {@link HttpProblem}.
+   *
+   * @param nodeWithId returns the name of the node that has an id
+   */
+  static Content read(byte[] body, UnaryOperator<String> nodeWithId) {
+    List<Value> items = items(body);
+    if (items.size() > Command.Transaction.MAX_OPERATIONS) {
+      throw new HttpProblem(
+          413,
+          "Transaction contains too many operations (%d > %d)"
+              .formatted(items.size(), Command.Transaction.MAX_OPERATIONS));
+    }
+    TransactionBody reader = new TransactionBody(nodeWithId);
+    for (int i = 0; i < items.size(); i++) {
+      reader.add("[" + i + "]", items.get(i));
+    }
+    return new Content(reader.operations, reader.faults, !reader.writes);
+  }
+
+  private static List<Value> items(byte[] body) {
     try {
-      if (!(JsonDocument.read(BodyProblems.SOURCE, body) instanceof Value.Arr list)) {
-        throw HttpProblem.bad("a transaction is a list: write its operations between [ and ]");
-      }
-      if (list.items().size() > Command.Transaction.MAX_OPERATIONS) {
-        throw new HttpProblem(
-            413,
-            "Transaction contains too many operations (%d > %d)"
-                .formatted(list.items().size(), Command.Transaction.MAX_OPERATIONS));
-      }
-      return new TransactionBody().operations(list);
+      return switch (JsonDocument.readRequest(BodyProblems.SOURCE, body)) {
+        case Value.Arr list -> list.items();
+        case Value.Null _ -> List.of(); // how Go writes a list without elements
+        default ->
+            throw HttpProblem.bad("a transaction is a list: write its operations between [ and ]");
+      };
     } catch (DocumentException e) {
-      throw ConsulErrorTexts.refusal(List.of(e.problem()), _ -> "Failed to parse body");
+      throw ConsulErrorTexts.refusal(List.of(e.problem()), _ -> UNPARSED);
     }
   }
 
-  private List<Operation> operations(Value.Arr list) {
-    List<Operation> operations = new ArrayList<>();
-    for (int i = 0; i < list.items().size(); i++) {
-      String path = "[" + i + "]";
-      if (!(list.items().get(i) instanceof Value.Obj item)) {
-        throw HttpProblem.bad(path + " is not an operation: write {\"KV\": {\"Verb\": …}}");
-      }
-      Fields fields = Fields.of(item, path, problems);
-      Operation operation = operation(fields);
-      fields.finishLeniently();
-      if (operation != null) {
-        operations.add(operation);
-      }
+  private void add(String path, Value value) {
+    if (!(value instanceof Value.Obj item)) {
+      throw HttpProblem.bad(path + " is not an operation: write {\"KV\": {\"Verb\": …}}");
     }
-    if (!problems.none()) {
-      throw BodyProblems.of(problems.all());
+    if (item.members().values().stream().allMatch(each -> each.value() instanceof Value.Null)) {
+      return; // Consul skips an empty operation, and does not count it
     }
-    return operations;
+    Problems problems = new Problems(BodyProblems.SOURCE);
+    Operation operation = operation(Fields.of(item, path, problems));
+    List<Problem> found = problems.all();
+    if (found.stream().map(ConsulErrorTexts::ofOperation).anyMatch(String::isEmpty)) {
+      throw ConsulErrorTexts.refusal(found, _ -> UNPARSED);
+    }
+    if (!found.isEmpty()) {
+      faults.add(new Fault(position, ConsulErrorTexts.lines(found, ConsulErrorTexts::ofOperation)));
+    }
+    if (operation != null) {
+      operations.add(operation);
+      writes |= operation.change() != null;
+    }
+    position++;
   }
 
-  private static @Nullable Operation operation(Fields fields) {
+  private @Nullable Operation operation(Fields fields) {
     Fields key = fields.child("KV");
     if (key != null) {
       return ofKey(key);
@@ -94,7 +133,7 @@ final class TransactionBody {
     String verb = verb(fields);
     String name = fields.text("Key", "");
     if (name.isEmpty() && !verb.equals("delete-tree")) {
-      fields.refuse("Key", "Must provide key", "write its name, or a prefix for a tree");
+      fields.refuse("Key", "is missing", "write its name, or a prefix for a tree");
     }
     byte[] value = value(fields);
     long flags = unsigned(fields, "Flags");
@@ -109,6 +148,7 @@ final class TransactionBody {
       case "lock" -> change(key, new Command.KvAcquire(name, value, flags, session));
       case "unlock" -> change(key, new Command.KvRelease(name, value, flags, session));
       case "get" -> new Operation(key, new Expected.Presence(), null);
+      case "get-or-empty" -> new Operation(key, new Expected.PresenceOrEmpty(), null);
       case "get-tree" -> new Operation(new Subject.Tree(name), new Expected.Anything(), null);
       case "check-index" -> new Operation(key, version, null);
       case "check-session" -> new Operation(key, new Expected.Holder(session), null);
@@ -119,18 +159,22 @@ final class TransactionBody {
       default ->
           unknown(
               fields,
-              "set, cas, lock, unlock, get, get-tree, check-index, check-session,"
+              "set, cas, lock, unlock, get, get-or-empty, get-tree, check-index, check-session,"
                   + " check-not-exists, delete, delete-cas or delete-tree");
     };
   }
 
-  private static @Nullable Operation ofNode(Fields fields) {
+  private @Nullable Operation ofNode(Fields fields) {
     String verb = verb(fields);
     Fields body = body(fields, "Node");
     if (body == null) {
       return null;
     }
-    Node node = RegistrationBody.node(body, !isWrite(verb), "Meta");
+    String id = body.text("ID", "");
+    if (verb.equals("get") && BodyProblems.isUuid(id) && body.text("Node", "").isEmpty()) {
+      return new Operation(new Subject.OfNode(nodeWithId.apply(id)), new Expected.Presence(), null);
+    }
+    Node node = RegistrationBody.node(body, /* nameOnly= */ true, "Meta");
     return operationOn(
         fields,
         body,
@@ -140,14 +184,14 @@ final class TransactionBody {
         new Command.DeregisterNode(node.name()));
   }
 
-  private static @Nullable Operation ofService(Fields fields) {
+  private @Nullable Operation ofService(Fields fields) {
     String verb = verb(fields);
     String node = nodeName(fields);
     Fields body = body(fields, "Service");
     if (body == null) {
       return null;
     }
-    String id = body.text("ID", body.text("Service", ""));
+    String id = RegistrationBody.id(body, "ID", "Service");
     Command register =
         isWrite(verb) ? on(node, List.of(RegistrationBody.service(body)), List.of()) : null;
     return operationOn(
@@ -159,14 +203,19 @@ final class TransactionBody {
         new Command.DeregisterService(node, id));
   }
 
-  private static @Nullable Operation ofCheck(Fields fields) {
+  private @Nullable Operation ofCheck(Fields fields) {
     String verb = verb(fields);
     Fields body = body(fields, "Check");
     if (body == null) {
       return null;
     }
     String node = nodeName(body);
-    Check check = RegistrationBody.check(body);
+    String id = RegistrationBody.id(body, "CheckID", "Name");
+    if (id.isEmpty()) {
+      body.refuse("CheckID", "a check needs an id or a name", "write \"CheckID\": \"disk\"");
+    }
+    // Consul takes no type from a transaction, and derives none.
+    Check check = RegistrationBody.check(body, id, /* type= */ "");
     return operationOn(
         fields,
         body,
@@ -225,7 +274,8 @@ final class TransactionBody {
     return node;
   }
 
-  private static @Nullable Fields body(Fields fields, String key) {
+  private @Nullable Fields body(Fields fields, String key) {
+    writes |= !verb(fields).equals("get");
     Fields body = fields.child(key);
     if (body == null && fields.problems().none()) {
       fields.refuse(key, "is missing", "write the object that the operation refers to");
@@ -233,25 +283,43 @@ final class TransactionBody {
     return body;
   }
 
+  /** Go reads bytes from Base64, which may have line breaks, and from a list of numbers. */
   private static byte[] value(Fields fields) {
     try {
-      return Base64.getDecoder().decode(fields.text("Value", ""));
+      if (fields.raw("Value") instanceof Value.Arr list) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        list.items().forEach(each -> bytes.write(octet(each)));
+        return bytes.toByteArray();
+      }
+      String text = fields.text("Value", "");
+      return Base64.getDecoder().decode(text.replace("\n", "").replace("\r", ""));
     } catch (IllegalArgumentException e) {
       fields.refuse("Value", "is not Base64", "encode the value");
       return new byte[0];
     }
   }
 
+  private static int octet(Value value) {
+    int number = value instanceof Value.Num given ? Integer.parseInt(given.digits()) : -1;
+    if (number < 0 || number > 0xff) {
+      throw new IllegalArgumentException("not a byte");
+    }
+    return number;
+  }
+
   /** An unsigned number of 64 bits. */
   private static long unsigned(Fields fields, String key) {
-    if (fields.raw(key) instanceof Value.Num number) {
-      try {
-        return Long.parseUnsignedLong(number.plain());
-      } catch (NumberFormatException e) {
-        fields.refuse(
-            key, "is not a whole number from 0 to 2^64-1", "write a number in that range");
-      }
+    String digits =
+        switch (fields.raw(key)) {
+          case Value.Num number -> number.plain();
+          case Value.Text text when text.text().matches("[0-9]+") -> text.text();
+          case null, default -> "0";
+        };
+    try {
+      return Long.parseUnsignedLong(digits);
+    } catch (NumberFormatException e) {
+      fields.refuse(key, "is not a whole number from 0 to 2^64-1", "write a number in that range");
+      return 0;
     }
-    return 0;
   }
 }

@@ -6,13 +6,16 @@ import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpLimits;
 import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.Permission;
+import io.discovery.api.http.ResponseWriter;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
+import io.discovery.api.json.Json;
 import io.discovery.api.model.CatalogJson.CheckJson;
 import io.discovery.api.model.CatalogJson.NodeJson;
 import io.discovery.api.model.CatalogJson.ServiceJson;
 import io.discovery.api.model.KvJson.KeyJson;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Node;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.Operation.Fault;
 import io.discovery.catalog.Operation.Found;
@@ -28,11 +31,11 @@ public record TransactionEndpoint(CatalogWrites catalog, String datacenter) impl
   private static final int CONFLICT = 409;
 
   private record Outcome(
-      @Nullable List<Map<String, Record>> results, @Nullable List<Failure> errors) {}
+      @Nullable List<Map<String, Object>> results, @Nullable List<Failure> errors) {}
 
   /** Clients of Consul decode these members; the headers of other reads have the real values. */
   private record ReadOutcome(
-      @Nullable List<Map<String, Record>> results,
+      @Nullable List<Map<String, Object>> results,
       @Nullable List<Failure> errors,
       int index,
       int lastContact,
@@ -52,12 +55,15 @@ public record TransactionEndpoint(CatalogWrites catalog, String datacenter) impl
     exchange.body(
         HttpLimits.KV_BODY,
         body -> {
-          List<Operation> operations = TransactionBody.read(body);
-          boolean reads = operations.stream().allMatch(each -> each.change() == null);
+          TransactionBody.Content content =
+              TransactionBody.read(body, id -> nodeWithId(exchange, id));
+          List<Operation> operations = content.operations();
+          boolean reads = content.reads();
           exchange.setAudited(false);
-          List<Fault> denied = catalog.denied(exchange, operations);
-          if (!denied.isEmpty()) {
-            answer(exchange, reads, new Command.Result.Conflict(denied));
+          List<Fault> faults =
+              content.faults().isEmpty() ? catalog.denied(exchange, operations) : content.faults();
+          if (!faults.isEmpty()) {
+            answer(exchange, reads, new Command.Result.Conflict(faults));
           } else if (operations.isEmpty()) {
             answer(exchange, reads, new Command.Result.Done());
           } else {
@@ -66,6 +72,19 @@ public record TransactionEndpoint(CatalogWrites catalog, String datacenter) impl
                 applied -> answer(exchange, reads, applied.result()));
           }
         });
+  }
+
+  /**
+   * The name of the node; the id itself if the client sees no such node, so that the read fails.
+   */
+  private String nodeWithId(HttpExchange exchange, String id) {
+    return catalog.agent().state().registry().nodes().values().stream()
+        .map(entry -> entry.node().value())
+        .filter(node -> node.id().equalsIgnoreCase(id))
+        .map(Node::name)
+        .filter(name -> exchange.shows(Visibility.ofEntry(name, "")))
+        .findFirst()
+        .orElse(id);
   }
 
   private void answer(HttpExchange exchange, boolean reads, Command.Result result) {
@@ -86,18 +105,24 @@ public record TransactionEndpoint(CatalogWrites catalog, String datacenter) impl
                       .toList());
           case Command.Result.Refused refused -> throw HttpProblem.bad(refused.why());
         };
+    if (reads) {
+      ResponseWriter.describe(exchange.response(), catalog.agent().catalog().published(), 0);
+    }
     Record json = reads ? new ReadOutcome(of.results(), of.errors(), 0, 0, true, "") : of;
     exchange.json(of.errors() == null ? 200 : CONFLICT, json);
   }
 
-  private Map<String, Record> json(HttpExchange exchange, Found found) {
+  /** Unlike its other routes, Consul does not replace missing tags by an empty list here. */
+  private Map<String, Object> json(HttpExchange exchange, Found found) {
     return switch (found) {
       case Found.Key key -> Map.of("KV", KeyJson.of(key.entry()));
       case Found.OfNode node -> Map.of("Node", NodeJson.of(datacenter, node.entry()));
-      case Found.OfService service -> Map.of("Service", ServiceJson.of(service.entry()));
+      case Found.OfService service ->
+          Map.of("Service", Json.nullIfEmpty(ServiceJson.of(service.entry()), "Tags"));
       case Found.OfCheck check -> {
         boolean withSecrets = HealthEndpoints.showsSecrets(exchange, check.node());
-        yield Map.of("Check", CheckJson.of(check.node(), check.entry(), withSecrets));
+        CheckJson json = CheckJson.of(check.node(), check.entry(), withSecrets);
+        yield Map.of("Check", Json.nullIfEmpty(json, "ServiceTags"));
       }
     };
   }

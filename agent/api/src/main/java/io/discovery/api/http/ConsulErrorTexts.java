@@ -20,12 +20,16 @@ public final class ConsulErrorTexts {
    * @param words returns Consul's words for a problem, or an empty text
    */
   public static HttpProblem refusal(List<Problem> problems, Function<Problem, String> words) {
-    return HttpProblem.bad(
-        problems.stream()
-            .map(
-                each ->
-                    words.apply(each).isEmpty() ? each.toString() : words.apply(each) + ": " + each)
-            .collect(Collectors.joining("\n")));
+    return HttpProblem.bad(lines(problems, words));
+  }
+
+  /** The text of a {@link #refusal}. */
+  public static String lines(List<Problem> problems, Function<Problem, String> words) {
+    return problems.stream()
+        .map(
+            each -> words.apply(each).isEmpty() ? each.toString() : words.apply(each) + ": " + each)
+        .distinct()
+        .collect(Collectors.joining("\n"));
   }
 
   /** For {@code /v1/agent/service/register}. */
@@ -68,6 +72,28 @@ public final class ConsulErrorTexts {
       case "Node" -> isMissing(problem) ? "Must provide node" : "";
       case "ID" -> "Bad node ID";
       case "Service.Service" -> isMissing(problem) ? "Must provide service name" : "";
+      default -> "";
+    };
+  }
+
+  /**
+   * For an operation of {@code /v1/txn}. Consul reports these problems with the operation's
+   * position, and refuses the whole body for any other.
+   */
+  public static String ofOperation(Problem problem) {
+    String key = problem.key().substring(problem.key().indexOf('.') + 1);
+    if (problem.reason().startsWith("is not a verb")) {
+      return "unknown " + key.replace(".Verb", " verb");
+    }
+    if (problem.reason().equals("is not a UUID")) {
+      return "Bad node ID";
+    }
+    return switch (isMissing(problem) ? key : "") {
+      case "KV.Key" -> "Must provide key";
+      case "Node.Node", "Node.Node.Node" -> "Must provide node";
+      case "Service.Node", "Check.Check", "Check.Check.Node" -> "Missing node registration";
+      case "Check.Check.CheckID" -> "Missing check";
+      case "Service.Service", "Service.Service.Service" -> "Must provide service name";
       default -> "";
     };
   }

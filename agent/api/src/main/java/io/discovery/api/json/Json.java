@@ -17,6 +17,7 @@ import java.lang.annotation.Target;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,6 +103,19 @@ public final class Json {
   @SuppressWarnings("unchecked") // the reader follows the type
   public static <T> T read(byte[] json, TypeReference<T> type) {
     return (T) JsonReader.read(FACTORY, json, reader -> reader.required(type.getType()));
+  }
+
+  /** Returns the members of a record, as if the one with this name were {@link NullIfEmpty}. */
+  public static Map<String, @Nullable Object> nullIfEmpty(Record record, String name) {
+    Map<String, @Nullable Object> members = new LinkedHashMap<>();
+    for (Property property : Property.of(record.getClass())) {
+      Object value = property.get(record);
+      if (!(value instanceof Optional)) {
+        boolean none = property.name().equals(name) && Property.isEmpty(value);
+        members.put(property.name(), none ? null : value);
+      }
+    }
+    return members;
   }
 
   /** The text with at most so many characters, and an ellipsis if it had more. */

@@ -99,7 +99,7 @@ public final class Property {
     return value;
   }
 
-  private static boolean isEmpty(@Nullable Object value) {
+  static boolean isEmpty(@Nullable Object value) {
     return switch (value) {
       case null -> true;
       case String text -> text.isEmpty();

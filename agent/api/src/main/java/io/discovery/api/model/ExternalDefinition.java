@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The field {@code Definition} of a check that is registered through the catalog. No agent runs
@@ -82,6 +84,33 @@ public final class ExternalDefinition {
     return text.equals("{}") ? "" : text;
   }
 
+  /** The type that Consul derives from the definition of a check; empty if that is incomplete. */
+  public static String type(Fields check) {
+    if (!(check.raw(KEY) instanceof Value.Obj object)) {
+      return "";
+    }
+    // The problems are those that read reports.
+    Fields given = Fields.of(object, new Problems(KEY));
+    boolean periodic = !timeOrAlias(given, "Interval").isZero();
+    boolean script = !given.textList("ScriptArgs").isEmpty();
+    Predicate<String> has = key -> !given.text(key, "").isEmpty();
+    return Stream.of(
+            Map.entry("grpc", periodic && has.test("GRPC")),
+            Map.entry("http", periodic && has.test("HTTP")),
+            Map.entry("ttl", !time(given, "TTL").isZero()),
+            Map.entry("tcp", periodic && has.test("TCP")),
+            Map.entry("udp", periodic && has.test("UDP")),
+            Map.entry("alias", has.test("AliasNode") || has.test("AliasService")),
+            Map.entry("docker", periodic && script && has.test("DockerContainerID")),
+            Map.entry("script", script),
+            Map.entry("h2ping", periodic && has.test("H2PING")),
+            Map.entry("os_service", periodic && has.test("OSService")))
+        .filter(Map.Entry::getValue)
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse("");
+  }
+
   /** A stored definition without login, query, values of headers, body and arguments. */
   public static String withoutSecrets(String stored) {
     if (SIGNS_OF_SECRETS.stream().noneMatch(stored::contains)) {
@@ -109,7 +138,7 @@ public final class ExternalDefinition {
   private static byte[] json(Fields given, boolean withSecrets) {
     Map<String, Object> members = new LinkedHashMap<>();
     for (String key : TIMES) {
-      Duration time = time(given, key);
+      Duration time = timeOrAlias(given, key);
       members.put(key, time.isZero() ? "" : Durations.format(time));
     }
     for (String key : TEXTS) {
@@ -131,6 +160,12 @@ public final class ExternalDefinition {
     members.put("OutputMaxSize", given.integer("OutputMaxSize", 0, 0, Integer.MAX_VALUE));
     members.values().removeAll(List.of("", false, 0L, Map.of()));
     return Json.write(members);
+  }
+
+  /** Some versions of Go's client send {@code IntervalDuration} in place of {@code Interval}. */
+  private static Duration timeOrAlias(Fields given, String key) {
+    Duration time = time(given, key);
+    return time.isZero() ? time(given, key + "Duration") : time;
   }
 
   /** A number is in nanoseconds here, as Go's clients encode a duration. */

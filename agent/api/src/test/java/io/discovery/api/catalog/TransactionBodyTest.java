@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.http.HttpProblem;
+import io.discovery.catalog.Operation.Fault;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,21 +20,40 @@ class TransactionBodyTest {
           """
           {}                                            | a transaction is a list: write its operations between
           [null]                                        | [0] is not an operation: write {"KV"
-          [{}]                                          | [0].KV: is missing, and so are Node, Service and Check
-          [{"KV": {"Verb": "put", "Key": "a"}}]         | is not a verb of this operation ("put"); write set, cas
-          [{"KV": {"Verb": "set"}}]                     | [0].KV.Key: Must provide key; write its name
+          [{"Key": 1}]                                  | [0].KV: is missing, and so are Node, Service and Check
           [{"KV": {"Verb": "set", "Key": "a", "Value": "?"}}] | is not Base64 ("?"); encode the value
           [{"KV": {"Verb": "cas", "Key": "a", "Index": -1}}]  | is not a whole number from 0 to 2^64-1
-          [{"Node": {"Verb": "get"}}]                   | [0].Node.Node: is missing; write the object that the operation refers to
-          [{"Node": {"Verb": "set", "Node": {"Node": "a"}}}]  | Must provide address
-          [{"Service": {"Verb": "get", "Service": {"ID": "a"}}}] | [0].Service.Node: is missing; write the name of the node
-          [{"Check": {"Verb": "drop", "Check": {"Node": "a", "CheckID": "b"}}}] | write set, cas, get, delete or delete-cas
           """)
   void anInvalidTransactionIsRefusedWithTheReason(String body, String why) {
     HttpProblem refused =
         assertThrows(
-            HttpProblem.class, () -> TransactionBody.read(body.getBytes(StandardCharsets.UTF_8)));
+            HttpProblem.class,
+            () -> TransactionBody.read(body.getBytes(StandardCharsets.UTF_8), id -> id));
     assertEquals(400, refused.status());
     assertTrue(refused.responseText().contains(why), refused.responseText());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          {"KV": {"Verb": "put", "Key": "a"}}  | unknown KV verb | ("put"); write set, cas
+          {"KV": {"Verb": "set"}}              | Must provide key | [1].KV.Key: is missing; write its name
+          {"Node": {"Verb": "get"}}            | Must provide node | [1].Node.Node: is missing; write the object
+          {"Node": {"Verb": "set", "Node": {"Node": "a", "ID": "1"}}} | Bad node ID | is not a UUID
+          {"Service": {"Verb": "get", "Service": {"ID": "a"}}} | Missing node registration | write the name of the node
+          {"Service": {"Verb": "set", "Node": "a", "Service": {"ID": "a"}}} | Must provide service name | a service needs a name
+          {"Check": {"Verb": "set", "Check": {"Node": "a"}}} | Missing check | a check needs an id or a name
+          {"Check": {"Verb": "drop", "Check": {"Node": "a", "CheckID": "b"}}} | unknown Check verb | write set, cas, get, delete or delete-cas
+          """)
+  void anInvalidOperationIsReportedWithItsPosition(String operation, String words, String remedy) {
+    String body = "[{\"KV\": {\"Verb\": \"get\", \"Key\": \"a\"}}, " + operation + "]";
+    List<Fault> faults =
+        TransactionBody.read(body.getBytes(StandardCharsets.UTF_8), id -> id).faults();
+    assertEquals(List.of(1), faults.stream().map(Fault::operation).toList());
+    String why = faults.getFirst().why();
+    assertTrue(why.startsWith(words) && why.contains(remedy), why);
   }
 }
