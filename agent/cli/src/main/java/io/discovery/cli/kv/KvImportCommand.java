@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code kv import}: stores the output of {@code kv export}. */
@@ -26,6 +27,9 @@ final class KvImportCommand extends ApiVerb {
 
   @Parameters(arity = "0..1", paramLabel = "DATA")
   private String data = "";
+
+  @Option(names = "-prefix", paramLabel = "PREFIX", description = "Stores each key as PREFIX/KEY.")
+  private String prefix = "";
 
   private record Entry(String key, String flags, byte[] value) {}
 
@@ -44,10 +48,10 @@ final class KvImportCommand extends ApiVerb {
     }
   }
 
-  private static List<Entry> entries(byte[] text) {
+  private List<Entry> entries(byte[] text) {
     Value read;
     try {
-      read = JsonDocument.read("DATA", text);
+      read = JsonDocument.read("DATA", text, text.length);
     } catch (DocumentException e) {
       throw new ApiException("Cannot unmarshal data: " + e.getMessage());
     }
@@ -62,9 +66,15 @@ final class KvImportCommand extends ApiVerb {
         throw new ApiException(
             "Cannot unmarshal data: entry " + (entries.size() + 1) + " has no \"key\"");
       }
-      entries.add(new Entry(key, flags.isEmpty() ? "0" : flags, value(key, each)));
+      entries.add(new Entry(prefixed(key), flags.isEmpty() ? "0" : flags, value(key, each)));
     }
     return entries;
+  }
+
+  /** Joins with one slash. A slash at the end of the key stays, because it marks a folder. */
+  private String prefixed(String key) {
+    String folder = prefix.replaceAll("/+", "/").replaceAll("^/|/$", "");
+    return folder.isEmpty() ? key : folder + "/" + key;
   }
 
   private static byte[] value(String key, Value of) {
