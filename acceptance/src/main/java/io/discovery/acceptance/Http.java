@@ -15,6 +15,7 @@ public final class Http {
   private final HttpClient client = HttpClient.newHttpClient();
   private final String address;
   private final Duration timeout;
+  private final String token;
 
   Http(int port) {
     this(port, TIMEOUT);
@@ -29,8 +30,18 @@ public final class Http {
   }
 
   private Http(String host, int port, Duration timeout) {
-    this.address = "http://" + host + ":" + port;
+    this("http://" + host + ":" + port, timeout, "");
+  }
+
+  private Http(String address, Duration timeout, String token) {
+    this.address = address;
     this.timeout = timeout;
+    this.token = token;
+  }
+
+  /** Returns a client of the same agent that sends this ACL token. */
+  public Http withToken(String secret) {
+    return new Http(address, timeout, secret);
   }
 
   /** Returns a client of an agent on another machine that listens at a public address. */
@@ -76,13 +87,16 @@ public final class Http {
 
   /** Sends a request with any method. */
   public Reply send(String method, String path, String body) throws IOException {
-    HttpRequest request =
+    HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(address + path))
             .timeout(timeout)
-            .method(method, HttpRequest.BodyPublishers.ofString(body))
-            .build();
+            .method(method, HttpRequest.BodyPublishers.ofString(body));
+    if (!token.isEmpty()) {
+      request.header("X-Consul-Token", token);
+    }
     try {
-      HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+      HttpResponse<String> response =
+          client.send(request.build(), HttpResponse.BodyHandlers.ofString());
       return new Reply(response.statusCode(), response.body(), response.headers());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -17,7 +17,12 @@ public final class Conda {
    * @param release its package with the version that docs/tools.md names, as NAME=VERSION
    */
   public static String program(String release, String name) {
+    return prefix(release).resolve("bin").resolve(name).toString();
+  }
+
+  /** Returns the directory that contains the files of such a package. */
+  public static Path prefix(String release) {
     Command fetch = Command.of("src/main/sh/fetch-conda", release).within(TIMEOUT);
-    return Path.of(fetch.run().requireSuccess().out().strip(), name).toString();
+    return Path.of(fetch.run().requireSuccess().out().strip(), "..").normalize();
   }
 }

@@ -1,10 +1,12 @@
 package io.discovery.acceptance.tools;
 
+import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Eventually;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +15,8 @@ import java.util.stream.Stream;
 
 /** A program that runs until the test closes it, with its output in a file. */
 public final class Tool implements AutoCloseable {
+  private static final boolean ROOT = System.getProperty("user.name").equals("root");
+
   private final Process process;
   private final Path log;
 
@@ -25,6 +29,23 @@ public final class Tool implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
+  }
+
+  /**
+   * Starts a command line without the variables of this process, and never as root.
+   *
+   * @param user runs it if the tests run as root; must be able to enter the directory
+   * @param line may begin with variables, as NAME=VALUE
+   */
+  public static Tool unprivileged(String user, Path directory, String... line) throws IOException {
+    List<String> all = new ArrayList<>();
+    if (ROOT) {
+      String group = Command.of("id", "-g", user).run().requireSuccess().out().strip();
+      all.addAll(List.of("setpriv", "--reuid=" + user, "--regid=" + group, "--init-groups"));
+    }
+    all.addAll(List.of("env", "-i", "PATH=/usr/bin:/bin", "HOME=" + directory));
+    all.addAll(List.of(line));
+    return new Tool(directory, all.toArray(String[]::new));
   }
 
   /** Looks for a program where packages put it. */
@@ -49,6 +70,11 @@ public final class Tool implements AutoCloseable {
           return poll.poll();
         },
         asWanted);
+  }
+
+  /** Returns the lines that the program has written. */
+  public List<String> logged() throws IOException {
+    return Files.readAllLines(log);
   }
 
   /** Asks the program to stop, and kills it and its children if it does not. */

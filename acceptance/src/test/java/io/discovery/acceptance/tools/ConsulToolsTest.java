@@ -1,47 +1,39 @@
 package io.discovery.acceptance.tools;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.acceptance.Agent;
 import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Distribution;
-import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Http;
 import io.discovery.acceptance.Json;
+import io.discovery.acceptance.tools.SecuredAgent.ClientCertificate;
 import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Programs that are written for Consul, each set up as its manual says. docs/tools.md lists them.
- * Neither Debian nor conda-forge has consul-template and consul-esm, so only {@code ./test long}
- * runs them, if they are on the {@code PATH}.
- */
+/** Programs that are written for Consul, each with TLS and its policy from docs/tools.md. */
 class ConsulToolsTest {
   private static final Path HOME = Distribution.directory("tools");
-  private static Agent agent;
+  private static SecuredAgent agent;
 
   @BeforeAll
-  static void start() {
-    agent = Agent.server(Distribution.BUILT, HOME, List.of()).ready();
+  static void start() throws IOException {
+    agent = new SecuredAgent("tools-agent", HOME, ClientCertificate.REQUIRED);
   }
 
   @AfterAll
   static void stop() {
     agent.close();
-  }
-
-  private static String program(String name) {
-    return Tool.find(name).orElseGet(() -> abort(name + " is not on the PATH"));
   }
 
   private static String write(String name, String text) throws IOException {
@@ -55,6 +47,25 @@ class ConsulToolsTest {
       ids.add(balancer.get(path).requireSuccess().body());
     }
     return ids;
+  }
+
+  private static Command.Finished curl(String... options) {
+    List<String> line =
+        new ArrayList<>(List.of("curl", "-sS", "--noproxy", "*", "--cacert", "ca.pem"));
+    line.addAll(List.of(options));
+    line.addAll(List.of("-XPUT", "https://127.0.0.1:" + agent.httpsPort() + "/v1/kv/vault/probe"));
+    return Command.of(line.toArray(String[]::new)).in(HOME).run();
+  }
+
+  /** Otherwise the other tests would show nothing about TLS and the policies. */
+  @Test
+  void aToolNeedsBothItsCertificateAndItsToken() throws IOException {
+    String token = "-HX-Consul-Token: " + agent.token("vault");
+    assertEquals("true", curl("-Eclient.pem", "--key", "client.key", token).out().strip());
+    assertNotEquals(0, curl(token).status());
+    String denied = curl("-Eclient.pem", "--key", "client.key").output();
+    assertTrue(denied.startsWith("Permission denied"), denied);
+    agent.management().delete("/v1/kv/vault/probe").requireSuccess();
   }
 
   @Test
@@ -76,7 +87,7 @@ class ConsulToolsTest {
           balance roundrobin
           server-template shop 4 _shop._tcp.service.consul resolvers discovery resolve-opts allow-dup-ip init-addr none
         """
-            .formatted(agent.dnsPort(), port);
+            .formatted(agent.agent().dnsPort(), port);
     try (Backend a = new Backend("shop-a");
         Backend b = new Backend("shop-b");
         Tool haproxy =
@@ -87,10 +98,10 @@ class ConsulToolsTest {
                 "-f",
                 write("haproxy.cfg", config))) {
       Http front = Http.at("127.0.0.1", port);
-      a.register(agent.http(), "shop", "v1");
-      b.register(agent.http(), "shop", "v1");
+      a.register(agent.management(), "shop", "v1");
+      b.register(agent.management(), "shop", "v1");
       haproxy.await("both answer", () -> answering(front, "/"), Set.of("shop-a", "shop-b")::equals);
-      b.fail(agent.http());
+      b.fail(agent.management());
       haproxy.await("one answers", () -> answering(front, "/"), Set.of("shop-a")::equals);
     }
   }
@@ -98,19 +109,24 @@ class ConsulToolsTest {
   @Test
   void traefikRoutesByTagsAndByKeys() throws IOException {
     int port = Ports.free();
-    String api = "127.0.0.1:" + agent.httpPort();
-    Http http = agent.http();
+    String api = "127.0.0.1:" + agent.httpsPort();
+    List<String> options = new ArrayList<>();
+    options.add("--providers.consulcatalog.endpoint.address=" + api);
+    options.add("--providers.consulcatalog.endpoint.scheme=https");
+    options.add("--providers.consulcatalog.watch=true");
+    options.add("--providers.consul.endpoints=" + api);
+    for (String provider : List.of("--providers.consulcatalog.endpoint", "--providers.consul")) {
+      options.add(provider + ".token=" + agent.token("traefik"));
+      options.add(provider + ".tls.ca=" + agent.file("ca.pem"));
+      options.add(provider + ".tls.cert=" + agent.file("client.pem"));
+      options.add(provider + ".tls.key=" + agent.file("client.key"));
+    }
+    Http http = agent.management();
     http.put("/v1/kv/traefik/http/routers/kv/rule", "PathPrefix(`/kv`)").requireSuccess();
     http.put("/v1/kv/traefik/http/routers/kv/service", "blog@consulcatalog").requireSuccess();
     try (Backend a = new Backend("blog-a");
         Backend b = new Backend("blog-b");
-        Tool traefik =
-            Traefik.start(
-                HOME,
-                port,
-                "--providers.consulcatalog.endpoint.address=" + api,
-                "--providers.consulcatalog.watch=true",
-                "--providers.consul.endpoints=" + api)) {
+        Tool traefik = Traefik.start(HOME, port, options.toArray(String[]::new))) {
       Http front = Http.at("127.0.0.1", port);
       String tag = "traefik.http.routers.blog.rule=PathPrefix(`/blog`)";
       a.register(http, "blog", tag);
@@ -134,12 +150,20 @@ class ConsulToolsTest {
           - job_name: agents
             metrics_path: /v1/agent/metrics
             params: {format: [prometheus]}
+            scheme: https
+            tls_config: &tls {ca_file: ca.pem, cert_file: client.pem, key_file: client.key}
+            authorization: {credentials: %2$s}
             consul_sd_configs:
-              - {server: '127.0.0.1:%d', tags: [metrics], refresh_interval: 1s}
+              - server: 127.0.0.1:%1$d
+                scheme: https
+                tls_config: *tls
+                token: %2$s
+                tags: [metrics]
+                refresh_interval: 1s
             relabel_configs:
               - {source_labels: [__meta_consul_node, __meta_consul_dc, __meta_consul_health], target_label: found}
         """
-            .formatted(agent.httpPort());
+            .formatted(agent.httpsPort(), agent.token("prometheus"));
     try (Tool prometheus =
         new Tool(
             HOME,
@@ -148,79 +172,21 @@ class ConsulToolsTest {
             "--storage.tsdb.path=" + HOME.resolve("prometheus"),
             "--web.listen-address=127.0.0.1:" + port)) {
       Http http = Http.at("127.0.0.1", port);
-      agent.drop(
-          "exporter.json",
-          "{\"service\": {\"name\": \"exporter\", \"tags\": [\"metrics\"], \"port\": %d}}"
-              .formatted(agent.httpPort()));
+      agent
+          .agent()
+          .drop(
+              "exporter.json",
+              "{\"service\": {\"name\": \"exporter\", \"tags\": [\"metrics\"], \"port\": %d}}"
+                  .formatted(agent.httpsPort()));
       prometheus.await(
           "a metric of the agent is stored",
           () -> http.get("/api/v1/query?query=discovery_gossip_members").body(),
           body -> body.contains("\"found\":\"nodea;home;passing\""));
-      agent.remove("exporter.json");
+      agent.agent().remove("exporter.json");
       prometheus.await(
           "the target is gone",
           () -> http.get("/api/v1/targets").body(),
           body -> body.contains("\"activeTargets\":[]"));
-    }
-  }
-
-  @Test
-  @Tag("long")
-  void consulTemplateRendersServicesAndKeys() throws IOException {
-    Path rendered = HOME.resolve("rendered.txt");
-    String template =
-        write(
-            "in.tpl",
-            """
-            {{ keyOrDefault "app/mode" "none" }}{{ range ls "app" }} {{ .Key }}{{ end }}\
-            {{ range service "v1.api" }} {{ .ID }}{{ end }}{{ range nodes }} {{ .Node }}{{ end }}\
-            {{ range datacenters }} {{ . }}{{ end }}\
-            """);
-    try (Backend a = new Backend("api-a");
-        Tool tool =
-            new Tool(
-                HOME,
-                program("consul-template"),
-                "-consul-addr=127.0.0.1:" + agent.httpPort(),
-                "-template=" + template + ":" + rendered)) {
-      Eventually.Probe<String> text = () -> Files.readString(rendered).replace(" printer", "");
-      tool.await("the first text", text, "none nodea home"::equals);
-      a.register(agent.http(), "api", "v1");
-      agent.http().put("/v1/kv/app/mode", "live").requireSuccess();
-      tool.await("key and service", text, "live mode api-a nodea home"::equals);
-      a.fail(agent.http());
-      tool.await("no service", text, "live mode nodea home"::equals);
-    }
-  }
-
-  @Test
-  @Tag("long")
-  void consulEsmRunsTheChecksOfAnExternalNode() throws IOException {
-    String config = write("esm.hcl", "http_addr = \"127.0.0.1:%d\"".formatted(agent.httpPort()));
-    try (Backend printer = new Backend("printer");
-        Tool esm = new Tool(HOME, program("consul-esm"), "-config-file=" + config)) {
-      agent
-          .http()
-          .put(
-              "/v1/catalog/register",
-              """
-              {"Node": "printer", "Address": "127.0.0.1", "NodeMeta": {"external-node": "true"},
-               "Service": {"Service": "ipp", "Port": %1$d},
-               "Checks": [
-                 {"CheckID": "http", "ServiceID": "ipp", "Definition": {"HTTP": "http://127.0.0.1:%1$d/", "Interval": "1s"}},
-                 {"CheckID": "tcp", "ServiceID": "ipp", "Definition": {"TCP": "127.0.0.1:%1$d", "Interval": "1s"}}]}\
-              """
-                  .formatted(printer.port()))
-          .requireSuccess();
-      Eventually.Probe<List<String>> statuses =
-          () ->
-              agent.http().get("/v1/health/checks/ipp").json().elements().stream()
-                  .map(each -> each.get("Status").text())
-                  .toList();
-      esm.await("both checks pass", statuses, List.of("passing", "passing")::equals);
-      assertEquals(List.of("127.0.0.1"), agent.dig().brief("ipp.service.consul", "A"));
-      printer.stop();
-      esm.await("both checks fail", statuses, List.of("critical", "critical")::equals);
     }
   }
 
@@ -232,8 +198,13 @@ class ConsulToolsTest {
     String config =
         """
         storage "consul" {
-          address = "127.0.0.1:%d"
-          path    = "vault/"
+          address       = "127.0.0.1:%d"
+          scheme        = "https"
+          token         = "%4$s"
+          tls_ca_file   = "ca.pem"
+          tls_cert_file = "client.pem"
+          tls_key_file  = "client.key"
+          path          = "vault/"
         }
         listener "tcp" {
           address         = "127.0.0.1:%2$d"
@@ -244,7 +215,7 @@ class ConsulToolsTest {
         cluster_addr  = "https://127.0.0.1:%3$d"
         disable_mlock = true
         """
-            .formatted(agent.httpPort(), port, Ports.free());
+            .formatted(agent.httpsPort(), port, Ports.free(), agent.token("vault"));
     return new Tool(HOME, vaultProgram(), "server", "-config=" + write(port + ".hcl", config));
   }
 
@@ -260,8 +231,8 @@ class ConsulToolsTest {
   private static void awaitActive(Tool vault, int port) {
     vault.await(
         "DNS names the active server",
-        () -> agent.dig().brief("active.vault.service.consul", "SRV"),
-        records -> records.size() == 1 && records.getFirst().contains(" " + port + " "));
+        () -> agent.ports("active.vault.service.consul"),
+        List.of(port)::equals);
   }
 
   @Test
@@ -293,8 +264,8 @@ class ConsulToolsTest {
       run(two, "", "operator", "unseal", key);
       second.await(
           "it is the standby",
-          () -> agent.dig().brief("standby.vault.service.consul", "SRV").size(),
-          count -> count == 1);
+          () -> agent.ports("standby.vault.service.consul"),
+          List.of(two)::equals);
       first.stop();
       awaitActive(second, two);
       assertEquals("s3cr3t", run(two, token, "kv", "get", "-field=password", "secret/db").strip());

@@ -2,15 +2,13 @@ package io.discovery.acceptance.tools;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.acceptance.Agent;
 import io.discovery.acceptance.Command;
-import io.discovery.acceptance.Distribution;
+import io.discovery.acceptance.tools.SecuredAgent.ClientCertificate;
 import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,20 +17,24 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two PostgreSQL servers whose Patroni uses discovery for its leader lock and for DNS. */
 class PatroniTest {
-  /** PostgreSQL refuses to run as root. */
-  private static final boolean ROOT = System.getProperty("user.name").equals("root");
-
   /** Not below the build directory, which the user postgres may be unable to enter. */
   @TempDir Path home;
 
-  private Tool patroni(Agent agent, String name, int port) throws IOException {
+  private Tool patroni(SecuredAgent agent, String name, int port) throws IOException {
     String program = Tool.find("patroni").orElseThrow();
     String config =
         """
         scope: shop
         name: %1$s
         restapi: {listen: '127.0.0.2:%3$d', connect_address: '127.0.0.2:%3$d'}
-        consul: {host: '127.0.0.1:%2$d', register_service: true, service_check_interval: 1s}
+        consul:
+          url: https://127.0.0.1:%2$d
+          token: %7$s
+          cacert: %5$s/ca.pem
+          cert: %5$s/client.pem
+          key: %5$s/client.key
+          register_service: true
+          service_check_interval: 1s
         bootstrap:
           dcs: {ttl: 30, loop_wait: 2, retry_timeout: 10}
           pg_hba: [local all all trust, host all all 127.0.0.0/8 trust, host replication all 127.0.0.0/8 trust]
@@ -45,16 +47,17 @@ class PatroniTest {
           authentication: {superuser: {username: postgres}, replication: {username: postgres}}
           parameters: {unix_socket_directories: %5$s}
         """
-            .formatted(name, agent.httpPort(), Ports.free(), port, home, postgresPrograms());
-    List<String> line = new ArrayList<>();
-    if (ROOT) {
-      line.addAll(
-          List.of(
-              "setpriv", "--reuid=postgres", "--regid=postgres", "--init-groups", "--reset-env"));
-    }
-    line.addAll(
-        List.of(program, Files.writeString(home.resolve(name + ".yml"), config).toString()));
-    return new Tool(home, line.toArray(String[]::new));
+            .formatted(
+                name,
+                agent.httpsPort(),
+                Ports.free(),
+                port,
+                home,
+                postgresPrograms(),
+                agent.token("patroni"));
+    Path file = Files.writeString(home.resolve(name + ".yml"), config);
+    // PostgreSQL refuses to run as root.
+    return Tool.unprivileged("postgres", home, program, file.toString());
   }
 
   /** Debian installs each version of PostgreSQL in a directory of its own. */
@@ -68,11 +71,11 @@ class PatroniTest {
     }
   }
 
-  private static void awaitRole(Agent agent, Tool patroni, String role, int port) {
+  private static void awaitRole(SecuredAgent agent, Tool patroni, String role, int port) {
     patroni.await(
         "DNS names the " + role,
-        () -> agent.dig().brief(role + ".shop.service.consul", "SRV"),
-        records -> records.size() == 1 && records.getFirst().contains(" " + port + " "));
+        () -> agent.ports(role + ".shop.service.consul"),
+        List.of(port)::equals);
   }
 
   private static String sql(int port, String statement) {
@@ -89,10 +92,7 @@ class PatroniTest {
     Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxrwxrwx"));
     int one = Ports.free();
     int two = Ports.free();
-    List<String> access =
-        ROOT ? List.of("-hcl=access { trusted_users = [\"postgres\"] }") : List.of();
-    try (Agent agent =
-            Agent.server(Distribution.BUILT, Distribution.directory("patroni"), access).ready();
+    try (SecuredAgent agent = new SecuredAgent("patroni", home, ClientCertificate.REQUIRED);
         Tool first = patroni(agent, "one", one)) {
       awaitRole(agent, first, "primary", one);
       sql(one, "create table orders as select 42 as id");
