@@ -71,7 +71,10 @@ final class Checks {
       retire(old, step);
       CheckState fresh = new CheckState(definition, digest);
       states.put(id, fresh);
-      if (old != null && old.confirmation.hasBegun() && old.checksTheSameAs(definition)) {
+      // The reports of a TTL check need no confirmation.
+      if (old != null
+          && (old.confirmation.hasBegun() || definition.kind() instanceof CheckKind.Ttl)
+          && old.checksTheSameAs(definition)) {
         fresh.continueFrom(old);
       }
       boolean known = remember(fresh, held);

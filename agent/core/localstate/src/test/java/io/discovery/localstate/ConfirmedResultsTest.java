@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.CheckStatus;
 import io.discovery.localstate.definition.CheckDefinition;
+import io.discovery.localstate.definition.CheckKind;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.ResultHandling;
 import java.time.Duration;
@@ -22,6 +23,20 @@ class ConfirmedResultsTest {
   private static final Duration NEVER = Duration.ZERO;
 
   private final SimulatedMachine machine = SimulatedMachine.ready();
+
+  @Test
+  void aReportStaysValidWhenItsCheckGetsAnotherTtl() {
+    machine.take(new Input.RegisterCheck(machine.ticket(), SimulatedMachine.ttl("job", "")));
+    machine.take(new Input.Report(machine.ticket(), "job", CheckStatus.PASSING, "done"));
+
+    CheckKind longer = new CheckKind.Ttl(Duration.ofMinutes(5));
+    machine.take(
+        new Input.RegisterCheck(machine.ticket(), SimulatedMachine.check("job", "", longer)));
+    machine.commit();
+
+    assertEquals(CheckStatus.PASSING, Objects.requireNonNull(machine.inCatalog("job")).status());
+    assertEquals("done", Objects.requireNonNull(machine.inCatalog("job")).output());
+  }
 
   private static CheckDefinition with(CheckDefinition check, ResultHandling handling) {
     return new CheckDefinition(
