@@ -34,7 +34,6 @@ final class FileCases implements Cases {
     String text = hcl ? writer.members(document) + "\n" : "{" + writer.members(document) + "}";
     String name = number + (hcl ? ".hcl" : ".json");
     if (current.chance(1)) {
-      current.trait("an empty file");
       text = "";
     }
     current.request("file");
@@ -44,11 +43,10 @@ final class FileCases implements Cases {
       Files.move(written, in(each, name), StandardCopyOption.ATOMIC_MOVE);
     }
     Case.Replies reload = current.send(peers, "PUT", "/v1/agent/reload", "");
-    Json refused = peers.ours().http().get("/v1/agent/definitions").json().get("Quarantined");
     String consul = reload.consul().status() == 200 ? "accepted" : "refused";
-    String ours = refused.elements().isEmpty() ? "accepted" : "refused";
+    String ours = reload.ours().status() == 200 ? "accepted" : "refused";
     if (!consul.equals(ours)) {
-      current.input("Consul: " + reload.consul().body() + "\n  discovery: " + refused.text());
+      current.input("Consul: " + reload.consul().body() + "\n  discovery: " + reload.ours().body());
       current.compare("status", consul, ours);
     } else if (ours.equals("accepted")) {
       if (new AgentState(peers, current).compareLists() && current.chance(5)) {
