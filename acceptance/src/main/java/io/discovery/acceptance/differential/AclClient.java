@@ -1,5 +1,6 @@
 package io.discovery.acceptance.differential;
 
+import java.net.http.HttpHeaders;
 import io.discovery.acceptance.Http;
 import java.io.IOException;
 import java.util.HashMap;
@@ -29,9 +30,14 @@ final class AclClient {
   Case.Replies send(Peers peers, String token, String method, String path, String body)
       throws IOException {
     String target = path + (path.contains("?") ? "&" : "?") + "token=" + token;
-    return new Case.Replies(
-        send(peers.consul(), consulIds, method, target, body),
-        send(peers.ours(), ourIds, method, target, body));
+    Http.Reply consul;
+    try {
+      consul = send(peers.consul(), consulIds, method, target, body);
+    } catch (IOException e) {
+      // Go's server closes the connection when a handler panics.
+      consul = new Http.Reply(0, "", HttpHeaders.of(Map.of(), (_, _) -> true));
+    }
+    return new Case.Replies(consul, send(peers.ours(), ourIds, method, target, body));
   }
 
   private static Http.Reply send(
