@@ -70,6 +70,7 @@ final class AclObjects {
           NODES);
 
   private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+  private final String inAMonth = now.plus(30, ChronoUnit.DAYS).toString();
   private final Shape token =
       stored(
           member("AccessorID", 25, mostly(ACCESSOR, "x", RESERVED + "07", Peers.MANAGEMENT_TOKEN)),
@@ -98,7 +99,7 @@ final class AclObjects {
                   now.plus(12, ChronoUnit.HOURS).toString(),
                   "0001-01-01T00:00:00Z",
                   "2001-01-01T00:00:00Z",
-                  now.plus(30, ChronoUnit.DAYS).toString())),
+                  inAMonth)),
           member("CreateTime", 10, text("0001-01-01T00:00:00Z", "2020-01-01T00:00:00+01:00")),
           member("Rules", 2, text("key \"\" { policy = \"read\" }")),
           member("Type", 2, text("client")),
@@ -151,7 +152,7 @@ final class AclObjects {
       case 0, 1 -> run.named("policy", "policies", POLICY);
       case 2, 3, 4 -> run.named("role", "roles", ROLE);
       case 5 -> run.otherIds();
-      default -> run.token(token);
+      default -> run.token(token, inAMonth);
     }
     client.forget("@new@", "@secret@", "@copy@", "@copy-secret@");
   }
@@ -177,11 +178,14 @@ final class AclObjects {
       delete(kind, "@new@", written.succeeded());
     }
 
-    void token(Shape shape) throws IOException {
+    void token(Shape shape, String inAMonth) throws IOException {
       String action = current.oneOf("", "", "", "/@new@", "/@new@", "/@new@/clone");
       String body = shape.generate(current);
       if (body.toLowerCase(Locale.ROOT).contains("expirationttl")) {
         current.generatedMembers("ExpirationTime");
+      }
+      if (body.contains(inAMonth)) {
+        current.trait("ExpirationTime in a month");
       }
       String plain =
           """

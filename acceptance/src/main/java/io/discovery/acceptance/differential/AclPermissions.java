@@ -278,7 +278,7 @@ final class AclPermissions {
       client.alias("@event@", "ID", client.store(peers, "PUT", "/v1/event/fire/" + name, ""));
       await(peers, parts[1], "@event@");
     }
-    current.request(form.replaceFirst(" [\\[{1].*", ""));
+    current.request(name(form));
     current.input(request);
     Case.Replies replies = client.send(peers, SECRET, parts[0], parts[1], parts[2].strip());
     if (!replies.succeeded()) {
@@ -290,6 +290,15 @@ final class AclPermissions {
         && (replies.consul().status() == 200 || replies.ours().status() == 200)) {
       undo(peers, request, node, replies);
     }
+  }
+
+  /** The route, and what tells the request from others with that route. */
+  private static String name(String form) {
+    String route = form.replaceFirst(" [\\[{1].*", "").replaceAll("@.*@", "ID");
+    if (form.contains("'Verb'")) {
+      return route + form.replaceFirst(".*'Verb': '([a-z-]+)'.*", " $1");
+    }
+    return form.endsWith("'127.0.0.2'}") ? route + " of an unchanged node" : route;
   }
 
   private void undo(Peers peers, String request, String node, Case.Replies replies)

@@ -105,6 +105,8 @@ class AclEndpointsTest {
     expect(400, "No such ACL role", put("token", "{'Roles': [{'Name': 'none'}]}"));
     expect(400, "cannot be changed", put(TOKEN, "{'SecretID': '" + ADMIN + "'}"));
     expect(400, "cannot be changed", put(TOKEN, "{'ExpirationTTL': '1h'}"));
+    expect(400, "cannot be changed", put(TOKEN + "/clone", "{'ExpirationTTL': '1h'}"));
+    expect(200, "reader", put(TOKEN + "/clone", "{'ExpirationTTL': 0, 'NodeIdentities': null}"));
     expect(400, "Rules:2:1: kee", put("policy", "{'Name': 'p', 'Rules': '\\nkee a {}'}"));
     expect(400, "is a SecretID", send(ADMIN, "DELETE", "token/" + SECRET, ""));
     expect(403, "ACL not found", get(ADMIN, "token/" + SECRET));

@@ -64,6 +64,9 @@ final class AclBodies {
           "SecretID",
           "Name",
           "Local",
+          "Rules",
+          "Type",
+          "AuthMethod",
           "Policies",
           "Roles",
           "ServiceIdentities",
@@ -181,14 +184,19 @@ final class AclBodies {
             || secret.equals(AclJson.HIDDEN)
             || AclToken.hash(secret).equals(old.secretHash()));
     unchanged("Local", fields.bool("Local", old.local()) == old.local());
+    unchangedExpiration(old);
+    return checked(old.with(description(), tokenGrants()));
+  }
+
+  private void unchangedExpiration(AclToken old) {
     unchanged("ExpirationTTL", ExternalDefinition.time(fields, "ExpirationTTL").isZero());
     unchanged("ExpirationTime", expirationTime().orElse(old.expiresAt()) == old.expiresAt());
-    return checked(old.with(description(), tokenGrants()));
   }
 
   AclToken clonedToken(AclToken old, String secret, long now) {
     // Go's client sends a whole token in which only the description is set.
     fields.known(NOT_CLONED);
+    unchangedExpiration(old);
     String description = description();
     AclGrants grants = old.grants();
     AclGrants existing =
