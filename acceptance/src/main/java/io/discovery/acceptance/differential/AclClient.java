@@ -1,8 +1,8 @@
 package io.discovery.acceptance.differential;
 
-import java.net.http.HttpHeaders;
 import io.discovery.acceptance.Http;
 import java.io.IOException;
+import java.net.http.HttpHeaders;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -22,7 +22,6 @@ import io.discovery.document.Problems;
 import io.discovery.document.SecretFields;
 import io.discovery.document.Value;
 import io.discovery.localstate.policy.RuleReader;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -79,12 +78,9 @@ final class AclBodies {
   /** Parses a body, which may be empty; names of policies and roles refer to the state. */
   AclBodies(byte[] body, AclState state) {
     this.state = state;
-    // Go's client sends null for a template without variables.
-    boolean none =
-        body.length == 0 || new String(body, StandardCharsets.ISO_8859_1).strip().equals("null");
     try {
       Value.Obj object =
-          JsonDocument.readObject(BodyProblems.SOURCE, none ? new byte[] {'{', '}'} : body);
+          JsonDocument.readRequestObject(BodyProblems.SOURCE, BodyProblems.orEmpty(body));
       fields = Fields.of(object, new Problems(BodyProblems.SOURCE)).known(READ_ONLY);
     } catch (DocumentException e) {
       // The parser's message may quote a secret.

@@ -14,6 +14,7 @@ import io.discovery.api.model.AclJson.PolicyJson;
 import io.discovery.api.model.AclJson.RoleJson;
 import io.discovery.api.model.AclJson.TokenJson;
 import io.discovery.backend.CatalogAccess;
+import io.discovery.catalog.AclGrants;
 import io.discovery.catalog.AclPolicy;
 import io.discovery.catalog.AclRole;
 import io.discovery.catalog.AclState;
@@ -255,6 +256,11 @@ public record AclWrites(CatalogAccess catalog) implements Endpoints {
   }
 
   private void submit(HttpExchange exchange, Command.Acl command, LongConsumer withIndex) {
+    // An older leader would refuse it, too, but without the remedy.
+    String refusal = AclGrants.of(command).refusalAt(catalog.published().snapshot().featureLevel());
+    if (refusal != null) {
+      throw HttpProblem.asConsul(refusal);
+    }
     exchange.after(
         exchange.submit(catalog, command),
         applied -> {

@@ -76,7 +76,7 @@ public record AgentTokenEndpoint() implements Endpoints {
     try {
       Problems problems = new Problems(BodyProblems.SOURCE);
       String secret =
-          Fields.of(JsonDocument.readObject(BodyProblems.SOURCE, body), problems)
+          Fields.of(JsonDocument.readRequestObject(BodyProblems.SOURCE, body), problems)
               .text("Token", "")
               .strip();
       if (!problems.none()

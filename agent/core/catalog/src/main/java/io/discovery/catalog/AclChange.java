@@ -25,20 +25,7 @@ final class AclChange {
 
   /** The lowest feature level at which the command may be proposed. */
   static int since(Command.Acl command) {
-    AclGrants grants =
-        switch (command) {
-          case Command.AclBootstrap c -> c.token().grants();
-          case Command.TokenCreate c -> c.token().grants();
-          case Command.TokenUpdate c -> c.grants();
-          case Command.RoleSet c -> c.role().grants();
-          case Command.TokenDelete _,
-              Command.PolicySet _,
-              Command.PolicyDelete _,
-              Command.RoleDelete _,
-              Command.DeclarePolicies _ ->
-              AclGrants.NONE;
-        };
-    return grants.templates().isEmpty()
+    return AclGrants.of(command).templates().isEmpty()
         ? FeatureLevel.ACCESS_CONTROL
         : FeatureLevel.TEMPLATED_POLICIES;
   }
@@ -193,12 +180,11 @@ final class AclChange {
       return "%d policies, roles and identities are linked, at most %d are allowed; combine policies"
           .formatted(grants.count(), AclLimits.MAX_GRANTS);
     }
+    String unsupported = grants.refusalAt(featureLevel);
+    if (unsupported != null) {
+      return unsupported;
+    }
     for (String id : grants.policies()) {
-      // Older servers refuse this link, and an older log may contain such a refused command.
-      if (id.equals(AclPolicy.READ_ONLY_ID) && featureLevel < FeatureLevel.TEMPLATED_POLICIES) {
-        return "%s needs feature level %d, but the cluster has level %d; upgrade all servers"
-            .formatted(AclPolicy.READ_ONLY_NAME, FeatureLevel.TEMPLATED_POLICIES, featureLevel);
-      }
       if (before.policy(id) == null) {
         return "No such ACL policy with ID \"%s\"; see `discovery acl policy list`".formatted(id);
       }

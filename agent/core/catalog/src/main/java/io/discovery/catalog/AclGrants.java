@@ -2,6 +2,7 @@ package io.discovery.catalog;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sources of the rules of a token or a role. A link to a deleted policy or role has no effect.
@@ -29,6 +30,34 @@ public record AclGrants(
   /** Links to policies only. */
   public static AclGrants ofPolicies(String... ids) {
     return new AclGrants(List.of(ids), List.of(), List.of(), List.of(), List.of());
+  }
+
+  /** The grants that a command stores. */
+  public static AclGrants of(Command.Acl command) {
+    return switch (command) {
+      case Command.AclBootstrap c -> c.token().grants();
+      case Command.TokenCreate c -> c.token().grants();
+      case Command.TokenUpdate c -> c.grants();
+      case Command.RoleSet c -> c.role().grants();
+      case Command.TokenDelete _,
+          Command.PolicySet _,
+          Command.PolicyDelete _,
+          Command.RoleDelete _,
+          Command.DeclarePolicies _ ->
+          NONE;
+    };
+  }
+
+  /**
+   * Why a link is refused at this feature level; null if none is. It is no case of {@link
+   * FeatureLevel#since}, because an older log may contain such a link in a refused command.
+   */
+  public @Nullable String refusalAt(int featureLevel) {
+    return featureLevel < FeatureLevel.TEMPLATED_POLICIES
+            && policies.contains(AclPolicy.READ_ONLY_ID)
+        ? "%s needs feature level %d, but the cluster has level %d; upgrade all servers"
+            .formatted(AclPolicy.READ_ONLY_NAME, FeatureLevel.TEMPLATED_POLICIES, featureLevel)
+        : null;
   }
 
   /** The same identities and templates with other links. */
