@@ -89,8 +89,7 @@ final class RegistryChange {
     if (old == null) {
       touchNode(node.name());
       topics.add(new Topic.Nodes());
-      addresses = addresses.plus(node);
-      touchAddress(node.address());
+      index(AddressIndex.entries(node));
       return NodeEntry.fresh(new Versioned<>(node, index, index), index);
     }
     if (keep || old.node().value().equals(node)) {
@@ -99,9 +98,8 @@ final class RegistryChange {
     touchNode(node.name());
     topics.add(new Topic.Nodes());
     touchServicesOn(old);
-    addresses = addresses.minus(old.node().value()).plus(node);
-    touchAddress(old.node().value().address());
-    touchAddress(node.address());
+    unindex(AddressIndex.entries(old.node().value()));
+    index(AddressIndex.entries(node));
     return old.withNode(new Versioned<>(node, old.node().createIndex(), index), index);
   }
 
@@ -116,11 +114,9 @@ final class RegistryChange {
       unlink(old.value().name(), key);
     }
     if (old != null) {
-      addresses = addresses.minus(key.node(), old.value());
-      touchAddress(old.value().address());
+      unindex(AddressIndex.entries(key.node(), old.value()));
     }
-    addresses = addresses.plus(key.node(), service);
-    touchAddress(service.address());
+    index(AddressIndex.entries(key.node(), service));
     String folded = FoldedNames.fold(service.name());
     ServiceEntry entry = services.getOrDefault(folded, ServiceEntry.fresh(service.name()));
     services = services.plus(folded, entry.plus(key, index));
@@ -192,8 +188,7 @@ final class RegistryChange {
         topics.add(new Topic.Checks());
       }
       nodes = nodes.minus(FoldedNames.fold(name));
-      addresses = addresses.minus(entry.node().value());
-      touchAddress(entry.node().value().address());
+      unindex(AddressIndex.entries(entry.node().value()));
       nodeFloor = index;
       topics.add(new Topic.Nodes());
       touchNode(name);
@@ -232,8 +227,7 @@ final class RegistryChange {
     }
     String node = on.node().value().name();
     unlink(gone.name(), new InstanceKey(FoldedNames.fold(node), serviceId));
-    addresses = addresses.minus(FoldedNames.fold(node), gone);
-    touchAddress(gone.address());
+    unindex(AddressIndex.entries(FoldedNames.fold(node), gone));
     touchNode(node);
     return next;
   }
@@ -256,9 +250,21 @@ final class RegistryChange {
     topics.add(new Topic.OfNode(name));
   }
 
-  private void touchAddress(String address) {
-    if (!address.isEmpty()) {
-      topics.add(new Topic.OfAddress(address));
+  private void index(List<AddressIndex.Entry> entries) {
+    addresses = addresses.plus(entries);
+    touchAddresses(entries);
+  }
+
+  private void unindex(List<AddressIndex.Entry> entries) {
+    addresses = addresses.minus(entries);
+    touchAddresses(entries);
+  }
+
+  private void touchAddresses(List<AddressIndex.Entry> entries) {
+    for (AddressIndex.Entry entry : entries) {
+      if (!entry.address().isEmpty()) {
+        topics.add(new Topic.OfAddress(entry.address()));
+      }
     }
   }
 

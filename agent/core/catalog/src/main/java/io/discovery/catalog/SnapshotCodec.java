@@ -262,7 +262,7 @@ public final class SnapshotCodec {
               FoldedNames.fold(node.name()),
               NodeEntry.fresh(versioned(record, node), m.getIndex())
                   .withCoordinate(m.hasPlace() ? ModelCodec.decode(m.getPlace()) : null));
-      addresses = addresses.plus(node);
+      addresses = addresses.plus(AddressIndex.entries(node));
     }
 
     private void service(SnapshotRecord record) {
@@ -273,7 +273,7 @@ public final class SnapshotCodec {
       String folded = FoldedNames.fold(service.name());
       ServiceEntry entry = services.getOrDefault(folded, ServiceEntry.fresh(service.name()));
       services = services.plus(folded, entry.plus(new InstanceKey(node, service.id()), 0));
-      addresses = addresses.plus(node, service);
+      addresses = addresses.plus(AddressIndex.entries(node, service));
     }
 
     private void check(SnapshotRecord record) {
