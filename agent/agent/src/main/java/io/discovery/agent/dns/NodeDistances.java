@@ -4,6 +4,7 @@ import io.discovery.dns.Distances;
 import io.discovery.gossip.coordinate.CoordinateSpace;
 import io.discovery.gossip.message.Coordinate;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -17,6 +18,12 @@ public final class NodeDistances implements Supplier<Distances> {
   private static final long RENEW_NANOS = 10_000_000_000L;
 
   private record Copy(String ownNode, Map<String, Coordinate> coordinates) implements Distances {
+    Copy {
+      Map<String, Coordinate> anyCase = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+      anyCase.putAll(coordinates);
+      coordinates = anyCase;
+    }
+
     @Override
     public long nanos(String from, String to) {
       Coordinate a = coordinates.get(from);
