@@ -206,7 +206,8 @@ final class ClientListeners {
             config.get(DnsKeys.ONLY_PASSING),
             ttls(config.get(DnsKeys.SERVICE_TTLS)),
             seconds(config.get(DnsKeys.NODE_TTL)),
-            seconds(config.get(DnsKeys.NEGATIVE_TTL)));
+            seconds(config.get(DnsKeys.NEGATIVE_TTL)),
+            config.get(NetworkKeys.TRANSLATE_WAN));
     DnsCatalog catalog =
         new QueryDnsCatalog(
             new AllDatacentersCatalog(backend.names(), backend.datacenters()),

@@ -1,12 +1,20 @@
 package io.discovery.agent.dns;
 
+import static java.util.Objects.requireNonNull;
+
 import io.discovery.catalog.Topic;
 import io.discovery.dns.DnsResponder;
 import io.discovery.dns.DnsSettings;
+import io.discovery.dns.PartialAnswer;
 import io.discovery.dns.RegistrySource;
 import io.discovery.dns.Transport;
+import io.discovery.dns.transfer.SignedQuery;
+import io.discovery.dns.transfer.TsigKey;
+import io.discovery.dns.wire.ResponseCode;
+import io.discovery.os.RefusalLog;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -14,10 +22,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Queries that cannot be answered immediately, because a topic must be fetched first (on a client
- * agent, the first query for a name) or because another name server has to answer. Any thread may
- * call the methods; none of them blocks.
+ * agent, the first query for a name) or because another name server has to answer all or a part of
+ * them. Signed queries take the same way, which keeps their cost out of the listeners. Any thread
+ * may call the methods; none of them blocks.
  */
 final class DeferredQueries {
+  private static final System.Logger LOG = System.getLogger("io.discovery.dns");
+
   /**
    * Maximum number of waiting queries, half a kilobyte each. Further queries are dropped; clients
    * repeat them.
@@ -49,6 +60,12 @@ final class DeferredQueries {
   private final DnsCounters counters;
   private final Forwarder forwarder;
 
+  /** Null without other name servers. */
+  private final @Nullable ExternalNames external;
+
+  private final RefusalLog refusals = new RefusalLog(LOG, "signed dns query refused");
+  private volatile List<TsigKey> keys = List.of();
+
   /**
    * @param forwarder for names outside of our domains
    */
@@ -58,6 +75,15 @@ final class DeferredQueries {
     this.forwarder = forwarder;
     this.catalog = catalog;
     responder = new DnsResponder(settings, forwarder.isOn());
+    external =
+        forwarder.isOn()
+            ? new ExternalNames(forwarder, System::nanoTime, ExternalNames.TIMEOUT)
+            : null;
+  }
+
+  /** Sets the keys with which queries may be signed. */
+  void accept(List<TsigKey> known) {
+    keys = known;
   }
 
   /** Returns whether other name servers are configured. */
@@ -69,28 +95,85 @@ final class DeferredQueries {
    * Answers a query later.
    *
    * @param query copied by this method
-   * @param awaiting has just deferred the query; null to forward it to another name server
+   * @param reason what {@code from} has just returned for the query instead of a length
    * @param send gets the response, on an unspecified thread; it must not keep the buffer
    */
   void add(
       ByteBuffer query,
-      @Nullable DnsResponder awaiting,
+      int reason,
+      DnsResponder from,
       InetAddress client,
       Transport transport,
       Consumer<ByteBuffer> send) {
-    Topic topic = awaiting == null ? null : awaiting.awaited();
-    if (awaiting == null || topic == null) {
-      forward(copy(query), transport, send);
-      return;
-    }
-    if (waiting.incrementAndGet() > MAX_WAITING) {
-      waiting.decrementAndGet();
-      counters.dropped(transport);
-      return;
-    }
+    Consumer<ByteBuffer> counted =
+        response -> {
+          counters.answered(transport, response);
+          send.accept(response);
+        };
     Waiting added =
-        new Waiting(copy(query), client, transport, send, System.nanoTime() + TIMEOUT_NANOS);
-    await(added, catalog, topic, awaiting.awaitedIsDispensable());
+        new Waiting(copy(query), client, transport, counted, System.nanoTime() + TIMEOUT_NANOS);
+    switch (reason) {
+      case DnsResponder.FOREIGN -> forward(added);
+      case DnsResponder.PARTIAL -> requireNonNull(external).complete(from.partial(), counted);
+      case DnsResponder.SIGNED -> verify(added, client);
+      default -> {
+        if (admit(added)) {
+          await(added, catalog, requireNonNull(from.awaited()), from.awaitedIsDispensable());
+        }
+      }
+    }
+  }
+
+  private boolean admit(Waiting query) {
+    if (waiting.incrementAndGet() <= MAX_WAITING) {
+      return true;
+    }
+    waiting.decrementAndGet();
+    counters.dropped(query.transport());
+    return false;
+  }
+
+  private void verify(Waiting query, InetAddress client) {
+    SignedQuery signed =
+        new SignedQuery(query.bytes(), query.transport(), keys, ZoneTransfers.nowSeconds());
+    byte[] unsigned = signed.unsigned();
+    byte[] truncated = withoutRecords(unsigned, ResponseCode.NOERROR);
+    Consumer<ByteBuffer> signing =
+        response -> {
+          byte[] message = signed.sign(copy(response), truncated, ZoneTransfers.nowSeconds());
+          query.send().accept(ByteBuffer.wrap(message));
+        };
+    Waiting plain = new Waiting(unsigned, client, query.transport(), signing, query.until());
+    if (signed.refusal().isEmpty()) {
+      if (admit(plain)) {
+        fetched(plain, catalog, null, true);
+      }
+    } else if (signed.hasUnknownKey() && isForeign(plain)) {
+      // The recursor may know the key (RFC 8945 §5.5).
+      forward(query);
+    } else {
+      synchronized (refusals) {
+        refusals.add(client.getHostAddress(), signed.refusal());
+      }
+      fail(plain, signed.refusalCode());
+    }
+  }
+
+  private boolean isForeign(Waiting query) {
+    synchronized (responder) {
+      return respond(query, catalog) == DnsResponder.FOREIGN;
+    }
+  }
+
+  /** The caller holds the lock of the responder. */
+  private int respond(Waiting query, RegistrySource source) {
+    return responder.respond(
+        source,
+        ByteBuffer.wrap(query.bytes()),
+        answer.clear(),
+        query.transport(),
+        System.nanoTime(),
+        query.client());
   }
 
   private static byte[] copy(ByteBuffer query) {
@@ -99,31 +182,30 @@ final class DeferredQueries {
     return copy;
   }
 
-  private void forward(byte[] query, Transport transport, Consumer<ByteBuffer> send) {
+  private void forward(Waiting query) {
     boolean taken =
         forwarder.ask(
-            query,
-            transport,
+            query.bytes(),
+            query.transport(),
             response -> {
               if (response == null) {
-                fail(query, transport, send);
+                fail(query, ResponseCode.SERVFAIL);
               } else {
-                counters.answered(transport, response);
-                send.accept(response);
+                query.send().accept(response);
               }
             });
     if (!taken) {
-      counters.dropped(transport);
+      counters.dropped(query.transport());
     }
   }
 
-  private void fail(byte[] query, Transport transport, Consumer<ByteBuffer> send) {
+  private void fail(Waiting query, int code) {
+    query.send().accept(ByteBuffer.wrap(withoutRecords(query.bytes(), code)));
+  }
+
+  private byte[] withoutRecords(byte[] query, int code) {
     synchronized (responder) {
-      int length = responder.fail(ByteBuffer.wrap(query), answer.clear(), transport);
-      if (length > 0) {
-        counters.answered(transport, answer.flip());
-        send.accept(answer);
-      }
+      return responder.withoutRecords(query, code);
     }
   }
 
@@ -154,47 +236,39 @@ final class DeferredQueries {
   /**
    * Answers after a fetch. The answer may lead to another name that must be fetched, too.
    *
+   * @param topic null if nothing was fetched yet
    * @param fetched whether the fetch succeeded. If the topic is still not shown after that, its
    *     data is too old, and another fetch would not return newer data
    */
-  private void fetched(Waiting query, RegistrySource source, Topic topic, boolean fetched) {
-    Transport transport = query.transport();
-    Topic next = null;
-    boolean dispensable = false;
-    int length = 0;
+  private void fetched(
+      Waiting query, RegistrySource source, @Nullable Topic topic, boolean fetched) {
+    Topic next;
+    boolean dispensable;
+    PartialAnswer partial;
+    int length;
     synchronized (responder) {
-      if (fetched) {
-        length =
-            responder.respond(
-                source,
-                ByteBuffer.wrap(query.bytes()),
-                answer.clear(),
-                transport,
-                System.nanoTime(),
-                query.client());
-        next = length == DnsResponder.DEFERRED ? responder.awaited() : null;
-        dispensable = responder.awaitedIsDispensable();
-      }
-      if (!fetched || topic.equals(next)) {
-        next = null;
-        // Another name server may know the name of an address.
-        length =
-            topic instanceof Topic.OfAddress && forwards()
-                ? DnsResponder.FOREIGN
-                : responder.fail(ByteBuffer.wrap(query.bytes()), answer.clear(), transport);
-      }
+      length = fetched ? respond(query, source) : DnsResponder.DEFERRED;
+      next = fetched && length == DnsResponder.DEFERRED ? responder.awaited() : null;
+      dispensable = responder.awaitedIsDispensable();
+      partial = length == DnsResponder.PARTIAL ? responder.partial() : null;
       if (length > 0) {
-        counters.answered(transport, answer.flip());
-        query.send().accept(answer);
+        query.send().accept(answer.flip());
       }
     }
-    if (next != null) {
+    if (next != null && !next.equals(topic)) {
       await(query, source, next, dispensable);
       return;
     }
     waiting.decrementAndGet();
-    if (length == DnsResponder.FOREIGN) {
-      forward(query.bytes(), transport, query.send());
+    boolean failed = length == DnsResponder.DEFERRED;
+    if (partial != null) {
+      requireNonNull(external).complete(partial, query.send());
+    } else if (length == DnsResponder.FOREIGN
+        // Another name server may know the name of an address.
+        || (failed && topic instanceof Topic.OfAddress && forwards())) {
+      forward(query);
+    } else if (failed) {
+      fail(query, ResponseCode.SERVFAIL);
     }
   }
 }

@@ -53,6 +53,7 @@ public final class DnsServer implements MetricValues.Source, AutoCloseable {
   /** Also serves secondary name servers. Called before {@link #start}. */
   public void serve(ZoneTransfers secondaries) {
     transfers = secondaries;
+    deferred.accept(secondaries.keys());
   }
 
   /**

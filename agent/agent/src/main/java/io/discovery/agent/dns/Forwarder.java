@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Header;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
@@ -134,7 +135,7 @@ final class Forwarder {
       try {
         last = transport == Transport.UDP ? byDatagram(request, server) : byStream(request, server);
         int code = new Header(last).getRcode();
-        if (code != Rcode.SERVFAIL && code != Rcode.REFUSED) {
+        if (code == Rcode.NOERROR || code == Rcode.NXDOMAIN) {
           return last;
         }
       } catch (IOException e) {
@@ -172,6 +173,9 @@ final class Forwarder {
       message.removeAllRecords(section);
     }
     message.addRecord(question(query), Section.QUESTION);
+    if (new Message(query).getOPT() != null) {
+      message.addRecord(new OPTRecord(MAX_DATAGRAM, 0, 0), Section.ADDITIONAL);
+    }
     return message.toWire();
   }
 

@@ -178,7 +178,8 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
           .deferred()
           .add(
               query.position(begin),
-              length == DnsResponder.FOREIGN ? null : responder,
+              length,
+              responder,
               connection.client(),
               Transport.TCP,
               response -> {

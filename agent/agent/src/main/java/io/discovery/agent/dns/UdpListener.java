@@ -194,14 +194,15 @@ final class UdpListener implements AutoCloseable {
   }
 
   /**
-   * @param reason {@link DnsResponder#DEFERRED} or {@link DnsResponder#FOREIGN}
+   * @param reason what the responder has returned instead of a length
    */
   private void defer(ByteBuffer query, int reason, InetSocketAddress client) {
     shared
         .deferred()
         .add(
             query.rewind(),
-            reason == DnsResponder.FOREIGN ? null : responder,
+            reason,
+            responder,
             client.getAddress(),
             Transport.UDP,
             later -> send(later, client));

@@ -9,6 +9,7 @@ import io.discovery.dns.ZoneContent;
 import io.discovery.dns.transfer.TransferRequest;
 import io.discovery.dns.transfer.TransferResponder;
 import io.discovery.dns.transfer.TransferSettings;
+import io.discovery.dns.transfer.TsigKey;
 import io.discovery.os.RefusalLog;
 import io.discovery.runtime.Threads;
 import java.lang.System.Logger.Level;
@@ -40,6 +41,7 @@ public final class ZoneTransfers implements AutoCloseable {
   private static final int MAX_WAITING = 64;
 
   private final TransferResponder responder;
+  private final List<TsigKey> keys;
   private final DnsCatalog catalog;
   private final Supplier<Snapshot> state;
 
@@ -64,10 +66,16 @@ public final class ZoneTransfers implements AutoCloseable {
       Supplier<Snapshot> state,
       BooleanSupplier leads) {
     this.responder = new TransferResponder(dns, settings);
+    this.keys = settings.keys();
     this.catalog = catalog;
     this.state = state;
     servers = new Topic.OfService(dns.serverService());
     notifier = new ZoneNotifier(responder, settings, this::index, leads);
+  }
+
+  /** The keys of the secondaries, with which other queries may be signed, too. */
+  List<TsigKey> keys() {
+    return keys;
   }
 
   /** Starts to send NOTIFY from the addresses on which DNS listens. */

@@ -16,6 +16,9 @@
  * <p><b>Client agents</b> have no complete catalog. The first query for a name waits until the name
  * has been fetched from a server, without blocking other queries ({@code DeferredQueries}).
  *
+ * <p><b>Recursors</b> answer for other names ({@code Forwarder}), and resolve the host names that
+ * nodes and services have as addresses ({@code ExternalNames}).
+ *
  * <p><b>Secondary name servers</b> are served by {@code ZoneTransfers}, if they are configured.
  *
  * <p><b>Threads.</b> Each thread has its own {@link io.discovery.dns.DnsResponder}. Each query

@@ -69,7 +69,7 @@ class ForwarderTest {
             List.of(LOOPBACK),
             Ports.free(),
             new CompleteCatalog(() -> registry),
-            new DnsSettings("home", domain, "", "consul", false, ServiceTtls.of(1), 1, 1),
+            new DnsSettings("home", domain, "", "consul", false, ServiceTtls.of(1), 1, 1, false),
             List.of(others));
     server.start();
     open.add(server);

@@ -9,20 +9,11 @@ import io.discovery.dns.wire.RecordType;
 import io.discovery.dns.wire.ResourceRecord;
 import io.discovery.dns.wire.ResponseCode;
 import io.discovery.dns.wire.WireName;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Answers questions from the catalog; contains the rules that all kinds of names share. */
 final class CatalogResolver {
-  /** Most names that are followed from a name to addresses, so that loops end. */
-  static final int MAX_CHAIN = 3;
-
-  /**
-   * Most addresses of a followed name; more would leave too little space for the requested records.
-   */
-  private static final int MAX_FOLLOWED = 16;
-
   private final DnsSettings settings;
   private final NameGrammar grammar;
   private final ServiceAnswers services;
@@ -37,8 +28,9 @@ final class CatalogResolver {
   CatalogResolver(DnsSettings settings) {
     this.settings = settings;
     this.grammar = new NameGrammar(settings);
-    this.services = new ServiceAnswers(settings, this);
-    this.nodes = new NodeAnswers(settings, this);
+    Aliases aliases = new Aliases(this);
+    this.services = new ServiceAnswers(settings, aliases);
+    this.nodes = new NodeAnswers(settings, aliases);
     this.queries = new QueryAnswers(settings, services);
     this.zones = new ZoneAnswers(settings);
     this.reverses = new ReverseAnswers(settings, zones);
@@ -51,13 +43,14 @@ final class CatalogResolver {
    * @param lookup tells afterwards whether the answer is valid, or data must be fetched first
    */
   Answer answer(WireName name, int type, Lookup lookup) {
-    return answer(name, type, lookup, MAX_CHAIN);
+    return answer(name, type, lookup, Aliases.MAX_CHAIN);
   }
 
-  private Answer answer(WireName name, int type, Lookup lookup, int chain) {
+  /** The same, if only {@code chain} further names may be followed. */
+  Answer answer(WireName name, int type, Lookup lookup, int chain) {
     QueryName asked = grammar.parse(name, type);
     if (asked instanceof QueryName.Query ofQuery
-        && type != RecordType.AXFR
+        && !isTransfer(type)
         && exists(ofQuery.datacenter(), lookup)) {
       PreparedQuery query = queries.resolve(ofQuery, lookup);
       if (query != null) {
@@ -94,7 +87,7 @@ final class CatalogResolver {
   }
 
   private Answer answer(Question question, QueryName.Inside inside) {
-    if (question.type() == RecordType.AXFR) {
+    if (isTransfer(question.type())) {
       return empty(ResponseCode.NOTIMP);
     }
     Answer answer =
@@ -118,6 +111,10 @@ final class CatalogResolver {
           case QueryName.Query _, QueryName.Unknown _ -> nameError();
         };
     return answer.choices().isEmpty() ? negative(answer, inside.zone(), question) : answer;
+  }
+
+  private static boolean isTransfer(int type) {
+    return type == RecordType.AXFR || type == RecordType.IXFR;
   }
 
   /** The topic in a datacenter; null if there is no such datacenter. */
@@ -169,20 +166,14 @@ final class CatalogResolver {
     return new Answer(code, List.of(), 0, List.of(), new AnswerDependencies.None());
   }
 
-  /**
-   * The records of a name that an answer refers to, so that the client needs no second query. Empty
-   * if the name is outside the zones or the chain of names is too long.
-   */
-  List<ResourceRecord> follow(Question from, WireName target, int type) {
-    if (from.chain() == 0) {
-      return List.of();
-    }
-    Answer answer = answer(target, type, from.lookup(), from.chain() - 1);
-    List<ResourceRecord> found = new ArrayList<>();
-    int take = Math.min(answer.take(), MAX_FOLLOWED);
-    for (Answer.Choice choice : answer.choices().subList(0, take)) {
-      found.addAll(choice.records());
-    }
-    return found;
+  /** The name outside the zones at which the alias or the SRV record of a choice ends, or null. */
+  @Nullable WireName externalTarget(Answer.Choice choice) {
+    List<ResourceRecord> last = choice.glue().isEmpty() ? choice.records() : choice.glue();
+    WireName target = last.getLast().data().target();
+    return target == null || isInside(target) ? null : target;
+  }
+
+  boolean isInside(WireName name) {
+    return grammar.isInside(name);
   }
 }

@@ -2,14 +2,18 @@ package io.discovery.dns;
 
 import io.discovery.catalog.Topic;
 import io.discovery.dns.wire.Query;
+import io.discovery.dns.wire.RecordType;
 import io.discovery.dns.wire.ResponseCode;
 import io.discovery.dns.wire.WireName;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers DNS queries from a catalog (RFC 1035, 2181, 2308, 2782, 6891).
+ * Answers DNS queries from a catalog (RFC 1035, 2181, 2308, 2782, 6891, 7871).
  *
  * <p>Not safe for use by several threads: each listener has a responder of its own, with its own
  * cache and buffers. The answer to a repeated question is copied without an allocation. No query
@@ -38,7 +42,14 @@ public final class DnsResponder {
    */
   public static final int FOREIGN = -2;
 
-  static final int OPT_LENGTH = 11;
+  /** Returned instead of a length: the query has a TSIG record, which must be verified first. */
+  public static final int SIGNED = -3;
+
+  /** Returned instead of a length: the answer is {@link #partial}. */
+  public static final int PARTIAL = -4;
+
+  /** Space for the longest TSIG record in a stream, where a client cannot ask for more, bytes. */
+  private static final int SIGNATURE_SPACE = 364;
 
   /** The length that every client accepts (RFC 1035 §4.2.1), in bytes. */
   private static final int MIN_UDP = 512;
@@ -54,6 +65,7 @@ public final class DnsResponder {
   private @Nullable Message streamed;
   private @Nullable Topic awaited;
   private boolean awaitedIsDispensable;
+  private @Nullable PartialAnswer partial;
 
   /** Creates a responder for one listener, which refuses names outside the zones. */
   public DnsResponder(DnsSettings settings) {
@@ -78,8 +90,8 @@ public final class DnsResponder {
    * @param in the message, without length prefix; read to its end
    * @param out must have space for {@link #MAX_UDP} or {@link #MAX_TCP} bytes
    * @param seed determines the order of records; use a new one for each query
-   * @return how many bytes were written to {@code out}; 0: the message gets no answer; {@link
-   *     #DEFERRED}: data is missing; {@link #FOREIGN}: the query must be forwarded
+   * @return how many bytes were written to {@code out}; 0: the message gets no answer; or else
+   *     {@link #DEFERRED}, {@link #FOREIGN}, {@link #SIGNED} or {@link #PARTIAL}
    */
   public int respond(
       RegistrySource source, ByteBuffer in, ByteBuffer out, Transport transport, long seed) {
@@ -101,16 +113,17 @@ public final class DnsResponder {
     }
     in.get(query.bytes(), 0, length);
     Message message = transport == Transport.UDP ? datagram : stream();
-    switch (query.read(length)) {
+    Query.ParseResult result = query.read(length);
+    if (query.signatureAt() > 0) {
+      return SIGNED;
+    }
+    switch (result) {
       case NO_QUERY -> {
         return 0;
       }
       case MALFORMED -> refuse(message, ResponseCode.FORMERR);
       case UNKNOWN_OPERATION -> refuse(message, ResponseCode.NOTIMP);
-      case UNKNOWN_EDNS -> {
-        message.begin(query, longest(transport));
-        complete(message, ResponseCode.BADVERS);
-      }
+      case UNKNOWN_EDNS -> refuse(message, ResponseCode.BADVERS);
       case QUESTION -> {
         int noAnswer = answer(message, source, transport, seed, client);
         if (noAnswer != 0) {
@@ -146,22 +159,24 @@ public final class DnsResponder {
     return awaitedIsDispensable;
   }
 
+  /** The answer to the last query, after {@link #PARTIAL}. */
+  public PartialAnswer partial() {
+    return Objects.requireNonNull(partial);
+  }
+
   /**
-   * Writes a server failure as the answer to a query, so that the client tries another server.
+   * Returns an answer without records.
    *
-   * @return as {@link #respond}
+   * @param message a query for which {@link #respond} has not returned 0
+   * @param code NOERROR: the answer is truncated, so that the client asks again over TCP
    */
-  public int fail(ByteBuffer in, ByteBuffer out, Transport transport) {
-    int length = in.remaining();
-    in.get(query.bytes(), 0, length);
-    if (query.read(length) != Query.ParseResult.QUESTION) {
-      return 0;
-    }
-    Message message = transport == Transport.UDP ? datagram : stream();
-    message.begin(query, longest(transport));
-    complete(message, ResponseCode.SERVFAIL);
-    out.put(message.bytes, 0, message.end);
-    return message.end;
+  public byte[] withoutRecords(byte[] message, int code) {
+    System.arraycopy(message, 0, query.bytes(), 0, message.length);
+    query.read(message.length);
+    datagram.begin(query, MIN_UDP);
+    datagram.truncated = code == ResponseCode.NOERROR;
+    complete(datagram, code, false);
+    return Arrays.copyOf(datagram.bytes, datagram.end);
   }
 
   private Message stream() {
@@ -173,10 +188,10 @@ public final class DnsResponder {
     return message;
   }
 
-  /** Writes only a header, because the rest of the query is damaged or not supported. */
+  /** Writes an error, with the question and the OPT record as far as the query has them. */
   private void refuse(Message message, int code) {
-    message.beginWithoutQuestion(Query.HEADER);
-    message.finish(query, code, false, false);
+    message.begin(query, MIN_UDP);
+    complete(message, code, false);
   }
 
   /** Returns 0, or the value that {@link #respond} returns instead of a length. */
@@ -186,11 +201,11 @@ public final class DnsResponder {
       Transport transport,
       long seed,
       @Nullable InetAddress client) {
-    int reserved = query.edns() ? OPT_LENGTH : 0;
-    message.begin(query, longest(transport) - reserved);
+    int longest = transport == Transport.TCP ? MAX_TCP - SIGNATURE_SPACE : longestUdp(query);
+    message.begin(query, longest - Message.optLength(query));
     int questionClass = query.questionClass();
     if (questionClass != CLASS_IN && questionClass != CLASS_ANY) {
-      complete(message, ResponseCode.REFUSED);
+      refuse(message, ResponseCode.REFUSED);
       return 0;
     }
     EncodedAnswer answer = cache.find(query, source);
@@ -205,36 +220,58 @@ public final class DnsResponder {
       return FOREIGN;
     }
     answer.writeTo(message, ZoneAnswers.serial(answer.registry()), seed);
+    boolean lacksAddresses = answer.hasExternalTargets() && !message.truncated;
     // A client cannot retry with a longer message than a stream's, and resolvers reject truncated
     // streams. So a service that is too large is answered with a random part of its instances.
     if (transport == Transport.TCP) {
       message.truncated = false;
     }
-    complete(message, answer.code());
-    return 0;
+    complete(message, answer.code(), answer.readsClient());
+    return lacksAddresses ? partial(message, answer, longest) : 0;
+  }
+
+  private int partial(Message message, EncodedAnswer answer, int longest) {
+    List<WireName> targets = answer.externalTargets();
+    if (targets.isEmpty()) {
+      return 0;
+    }
+    partial =
+        new PartialAnswer(
+            Arrays.copyOf(message.bytes, message.end),
+            Message.optLength(query),
+            longest,
+            query.type(),
+            targets,
+            answer.externalTtlSeconds());
+    return PARTIAL;
   }
 
   private @Nullable EncodedAnswer encode(RegistrySource source, @Nullable InetAddress client) {
     WireName name = WireName.copyOf(query.foldedName(), 0, query.nameLength());
-    Lookup lookup = new Lookup(source, client);
+    InetAddress subnet = client == null ? null : query.subnet();
+    Lookup lookup = new Lookup(source, subnet == null ? client : subnet);
     Answer answer = resolver.answer(name, query.type(), lookup);
     awaited = lookup.missing();
     awaitedIsDispensable = lookup.isDispensable();
-    return awaited == null ? EncodedAnswer.of(answer, name, lookup) : null;
-  }
-
-  private void complete(Message message, int code) {
-    if (query.edns()) {
-      message.appendOpt(query, code);
+    if (awaited != null) {
+      return null;
     }
-    boolean authoritative = code == ResponseCode.NOERROR || code == ResponseCode.NXDOMAIN;
-    message.finish(query, code, authoritative, true);
+    EncodedAnswer encoded = EncodedAnswer.of(answer, name, lookup);
+    if (forwards && (Question.wantsAddresses(query.type()) || query.type() == RecordType.SRV)) {
+      encoded.noteExternalTargets(answer, resolver);
+    }
+    return encoded;
   }
 
-  private int longest(Transport transport) {
-    return switch (transport) {
-      case TCP -> MAX_TCP;
-      case UDP -> query.edns() ? Math.clamp(query.ednsSize(), MIN_UDP, MAX_UDP) : MIN_UDP;
-    };
+  private void complete(Message message, int code, boolean forSubnet) {
+    if (query.edns()) {
+      message.appendOpt(query, code, forSubnet);
+    }
+    message.finish(query, code, code == ResponseCode.NOERROR || code == ResponseCode.NXDOMAIN);
+  }
+
+  /** The longest datagram that answers a query, in bytes. */
+  public static int longestUdp(Query query) {
+    return query.edns() ? Math.clamp(query.ednsSize(), MIN_UDP, MAX_UDP) : MIN_UDP;
   }
 }

@@ -17,6 +17,7 @@ import io.discovery.dns.wire.WireName;
  * @param nodeTtlSeconds how long caches may keep answers about a node
  * @param negativeTtlSeconds how long caches may keep the answer that a name or record does not
  *     exist
+ * @param translateWan whether nodes and services of other datacenters have their WAN addresses
  */
 public record DnsSettings(
     String datacenter,
@@ -26,7 +27,8 @@ public record DnsSettings(
     boolean onlyPassing,
     ServiceTtls serviceTtls,
     int nodeTtlSeconds,
-    int negativeTtlSeconds) {
+    int negativeTtlSeconds,
+    boolean translateWan) {
 
   /**
    * One second. With Consul's default of 0, a forwarder passes on the queries of all its clients to
@@ -68,7 +70,13 @@ public record DnsSettings(
         false,
         ServiceTtls.of(SERVICE_TTL_SECONDS),
         NODE_TTL_SECONDS,
-        NEGATIVE_TTL_SECONDS);
+        NEGATIVE_TTL_SECONDS,
+        false);
+  }
+
+  /** Whether WAN addresses are answered for a datacenter, which is folded; empty: this one. */
+  boolean usesWan(String of) {
+    return translateWan && !of.isEmpty() && !of.equals(datacenter);
   }
 
   private static void requireName(String key, String value, String remedy) {

@@ -8,8 +8,10 @@ import io.discovery.dns.wire.ResourceRecord;
 import io.discovery.dns.wire.WireName;
 import io.discovery.dns.wire.WireWriter;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +28,6 @@ import org.jspecify.annotations.Nullable;
 final class EncodedAnswer {
   /** Bytes of header before each record's data: owner as a pointer, type, class, TTL, length. */
   private static final int BEFORE_DATA = 12;
-
-  /** A pointer has 14 bits, so it cannot refer to a later position. */
-  private static final int FARTHEST_POINTED = 0x3FFF;
 
   /** Approximate cost of an object and its arrays, in bytes, for the cache's budget. */
   private static final int OVERHEAD = 256;
@@ -67,6 +66,17 @@ final class EncodedAnswer {
   /** Per position: the end of the choices with the same rank; null if all have the same. */
   private final int @Nullable [] rankEnds;
 
+  private final boolean readsClient;
+
+  /** Per choice: its target if the recursors must resolve it; null if there is no such choice. */
+  private @Nullable WireName @Nullable [] externalTargets;
+
+  private int externalTtlSeconds;
+  private int externalBytes;
+
+  /** The number of choices in the last message. */
+  private int placed;
+
   private int message;
   private Registry validFor;
 
@@ -78,6 +88,7 @@ final class EncodedAnswer {
     parts = lookup.parts();
     datacenters = lookup.datacentersRead();
     conditions = lookup.conditions();
+    readsClient = lookup.readsClient();
     rankEnds = rankEnds(all);
     validFor = parts.getFirst().registry();
     glueOf = new int[all.size()];
@@ -118,6 +129,47 @@ final class EncodedAnswer {
 
   static EncodedAnswer of(Answer answer, WireName question, Lookup lookup) {
     return new EncodedAnswer(answer, question, lookup);
+  }
+
+  /** Notes which choices of the answer end at a name outside the zones. */
+  void noteExternalTargets(Answer answer, CatalogResolver resolver) {
+    List<Answer.Choice> all = answer.choices();
+    @Nullable WireName[] targets = new @Nullable WireName[all.size()];
+    for (int i = 0; i < targets.length; i++) {
+      WireName target = resolver.externalTarget(all.get(i));
+      if (target != null) {
+        targets[i] = target;
+        externalTargets = targets;
+        externalTtlSeconds = all.get(i).records().getFirst().ttlSeconds();
+        externalBytes += OVERHEAD / 4 + target.length();
+      }
+    }
+  }
+
+  boolean hasExternalTargets() {
+    return externalTargets != null;
+  }
+
+  /** The names outside the zones in the last message. */
+  List<WireName> externalTargets() {
+    Set<WireName> found = new LinkedHashSet<>();
+    for (int i = 0; i < placed && found.size() < PartialAnswer.MAX_TARGETS; i++) {
+      WireName target = externalTargets == null ? null : externalTargets[order[i]];
+      if (target != null) {
+        found.add(target);
+      }
+    }
+    return List.copyOf(found);
+  }
+
+  /** The TTL of the records that refer to names outside the zones. */
+  int externalTtlSeconds() {
+    return externalTtlSeconds;
+  }
+
+  /** Whether the answer depends on the address of the client. */
+  boolean readsClient() {
+    return readsClient;
   }
 
   /** Whether the answer is still valid; cheap while the registry is the same object. */
@@ -168,6 +220,7 @@ final class EncodedAnswer {
         + choices.size()
         + glue.size()
         + authority.size()
+        + externalBytes
         + perChoice * (choices.count() + glue.count());
   }
 
@@ -176,7 +229,7 @@ final class EncodedAnswer {
    * silently (RFC 2181 §9); if other records do not fit, {@link Message#truncated} is set.
    */
   void writeTo(Message message, int serial, long seed) {
-    int placed = writeChoices(message, seed);
+    placed = writeChoices(message, seed);
     for (int i = 0; i < authority.count(); i++) {
       if (!message.append(authority, i)) {
         message.truncate();
@@ -186,7 +239,7 @@ final class EncodedAnswer {
       stamp(message.bytes, message.end - RecordData.Soa.SERIAL_BEFORE_END, serial);
     }
     if (!message.truncated && glue.count() > 0) {
-      writeGlue(message, placed);
+      writeGlue(message);
     }
   }
 
@@ -209,7 +262,7 @@ final class EncodedAnswer {
     return take;
   }
 
-  private void writeGlue(Message to, int placed) {
+  private void writeGlue(Message to) {
     message++;
     for (int i = 0; i < placed; i++) {
       int choice = order[i];
@@ -220,7 +273,7 @@ final class EncodedAnswer {
       lastIn[which] = message;
       int target = placedAt[choice] + targetAt[choice];
       int start = to.end;
-      if (target > FARTHEST_POINTED || !to.append(glue, which)) {
+      if (target > WireWriter.FARTHEST_POINTED || !to.append(glue, which)) {
         return;
       }
       to.additionalRecords += glue.records(which);
@@ -239,7 +292,7 @@ final class EncodedAnswer {
   }
 
   /** Distributes consecutive seeds (the finalizer of SplitMix64). */
-  private static long mix(long seed) {
+  static long mix(long seed) {
     long z = (seed ^ (seed >>> 30)) * 0xbf58476d1ce4e5b9L;
     z = (z ^ (z >>> 27)) * 0x94d049bb133111ebL;
     return z ^ (z >>> 31);

@@ -5,9 +5,12 @@ import io.discovery.catalog.QueryState;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.dns.wire.WireName;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,8 @@ final class Lookup {
   private final List<Predicate<RegistrySource>> conditions = new ArrayList<>();
   private @Nullable Topic missing;
   private boolean dispensable;
+  private boolean readsClient;
+  private final Map<Integer, Map<WireName, Answer>> followed = new HashMap<>();
   private @Nullable List<KnownDatacenter> datacenters;
 
   Lookup(RegistrySource source) {
@@ -106,7 +111,18 @@ final class Lookup {
   /** The sender of the question. An answer that depends on it is not used again. */
   @Nullable InetAddress client() {
     conditions.add(_ -> false);
+    readsClient = true;
     return client;
+  }
+
+  /** Whether the answer depends on the sender of the question. */
+  boolean readsClient() {
+    return readsClient;
+  }
+
+  /** The answers for the names that were followed with this remaining length of the chain. */
+  Map<WireName, Answer> followed(int chain) {
+    return followed.computeIfAbsent(chain, _ -> new HashMap<>());
   }
 
   /** What must hold besides the {@link #parts} for the answer to stay valid. */

@@ -11,8 +11,14 @@ import io.discovery.dns.wire.RecordType;
 final class Message {
   private static final int FLAG_RESPONSE = 0x8000;
   private static final int FLAG_AUTHORITATIVE = 0x0400;
-  private static final int FLAG_TRUNCATED = 0x0200;
+  static final int FLAG_TRUNCATED = 0x0200;
   private static final int FLAG_RECURSION_AVAILABLE = 0x0080;
+
+  /** Length of an OPT record without options, in bytes. */
+  private static final int OPT_LENGTH = 11;
+
+  /** The position of the scope in the client subnet option, in bytes. */
+  private static final int SCOPE_AT = 7;
 
   final byte[] bytes;
   int end;
@@ -31,16 +37,10 @@ final class Message {
     always = FLAG_RESPONSE | (recursion ? FLAG_RECURSION_AVAILABLE : 0);
   }
 
-  /** Begins a message with the question of the query. */
+  /** Begins a message with the question of the query, if it has one. */
   void begin(Query query, int longest) {
-    beginWithoutQuestion(longest);
-    end = query.questionEnd();
-    System.arraycopy(
-        query.bytes(), Query.HEADER, bytes, Query.HEADER, query.questionEnd() - Query.HEADER);
-  }
-
-  void beginWithoutQuestion(int longest) {
-    end = Query.HEADER;
+    end = query.hasQuestion() ? query.questionEnd() : Query.HEADER;
+    System.arraycopy(query.bytes(), Query.HEADER, bytes, Query.HEADER, end - Query.HEADER);
     limit = longest;
     answerRecords = 0;
     authorityRecords = 0;
@@ -64,21 +64,35 @@ final class Message {
     truncated = true;
   }
 
-  /** Appends the OPT record (RFC 6891 §6.1.2), for which space was reserved beyond the limit. */
-  void appendOpt(Query query, int code) {
+  /** The length of the OPT record in the answer to a query, in bytes; 0 if it has none. */
+  static int optLength(Query query) {
+    return query.edns() ? OPT_LENGTH + query.subnetLength() : 0;
+  }
+
+  /**
+   * Appends the OPT record (RFC 6891 §6.1.2), for which space was reserved beyond the limit.
+   *
+   * @param forSubnet whether caches may use the answer only for the client's subnet (RFC 7871)
+   */
+  void appendOpt(Query query, int code, boolean forSubnet) {
     bytes[end] = 0;
     u16(end + 1, RecordType.OPT);
     u16(end + 3, DnsResponder.MAX_UDP);
     bytes[end + 5] = (byte) (code >>> 4);
     bytes[end + 6] = 0;
     u16(end + 7, query.echoedEdnsFlags());
-    u16(end + 9, 0);
-    end += DnsResponder.OPT_LENGTH;
+    u16(end + 9, query.subnetLength());
+    end += OPT_LENGTH;
+    if (query.subnetLength() > 0) {
+      System.arraycopy(query.bytes(), query.subnetAt(), bytes, end, query.subnetLength());
+      bytes[end + SCOPE_AT] = forSubnet ? bytes[end + SCOPE_AT - 1] : 0;
+      end += query.subnetLength();
+    }
     additionalRecords++;
   }
 
   /** Writes the header, which completes the message. */
-  void finish(Query query, int code, boolean authoritative, boolean withQuestion) {
+  void finish(Query query, int code, boolean authoritative) {
     bytes[0] = query.bytes()[0];
     bytes[1] = query.bytes()[1];
     u16(
@@ -88,7 +102,7 @@ final class Message {
             | (authoritative ? FLAG_AUTHORITATIVE : 0)
             | (truncated ? FLAG_TRUNCATED : 0)
             | (code & 0xF));
-    u16(4, withQuestion ? 1 : 0);
+    u16(4, query.hasQuestion() ? 1 : 0);
     u16(6, answerRecords);
     u16(8, authorityRecords);
     u16(10, additionalRecords);

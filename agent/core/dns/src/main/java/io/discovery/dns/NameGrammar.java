@@ -77,6 +77,11 @@ final class NameGrammar {
     return address == null ? OUTSIDE : new QueryName.Reverse(address);
   }
 
+  /** Whether a name is in one of the zones. */
+  boolean isInside(WireName name) {
+    return zones.stream().anyMatch(zone -> name.endsWith(zone.apex(), 0) >= 0);
+  }
+
   /** Labels before {@code end}, folded; null if one is not UTF-8 or contains a dot. */
   private static @Nullable List<String> labels(WireName name, int end) {
     byte[] wire = name.bytes();

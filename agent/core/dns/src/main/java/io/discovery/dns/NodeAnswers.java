@@ -1,6 +1,5 @@
 package io.discovery.dns;
 
-import io.discovery.catalog.Addresses;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Node;
 import io.discovery.catalog.NodeEntry;
@@ -23,12 +22,12 @@ final class NodeAnswers {
   private static final String VERBATIM = "rfc1035-";
 
   private final DnsSettings settings;
-  private final CatalogResolver resolver;
+  private final Aliases aliases;
   private final EmptyNonTerminals branches = new EmptyNonTerminals();
 
-  NodeAnswers(DnsSettings settings, CatalogResolver resolver) {
+  NodeAnswers(DnsSettings settings, Aliases aliases) {
     this.settings = settings;
-    this.resolver = resolver;
+    this.aliases = aliases;
   }
 
   Answer answer(Question question, QueryName.Node name) {
@@ -44,14 +43,21 @@ final class NodeAnswers {
     }
     Node node = entry.node().value();
     AnswerDependencies dependencies = new AnswerDependencies.OfNode(folded, entry.node());
-    InetAddress address = Addresses.literal(node.address());
-    if (address == null) {
-      return alias(question, node);
-    }
+    Endpoint endpoint = Endpoint.of(node, settings.usesWan(name.datacenter()));
     List<Answer.Choice> choices = new ArrayList<>();
-    RecordData.Address data = new RecordData.Address(address);
-    if (RecordType.matches(question.type(), data.type())) {
-      choices.add(choice(question, data));
+    for (InetAddress address : endpoint.addresses()) {
+      RecordData.Address data = new RecordData.Address(address);
+      if (RecordType.matches(question.type(), data.type())) {
+        choices.add(choice(question, data));
+      }
+    }
+    WireName alias = endpoint.alias();
+    if (alias != null
+        && !alias.equals(question.name())
+        && choices.isEmpty()
+        && (endpoint.addresses().isEmpty() || Aliases.replaceMissing(question.type()))
+        && (question.type() != RecordType.TXT || node.meta().isEmpty())) {
+      return aliases.answer(question, List.of(choice(question, new RecordData.Cname(alias))));
     }
     if (RecordType.matches(question.type(), RecordType.TXT)) {
       for (Map.Entry<String, String> meta : node.meta().entrySet()) {
@@ -59,20 +65,6 @@ final class NodeAnswers {
       }
     }
     return Answer.of(choices, dependencies);
-  }
-
-  private Answer alias(Question question, Node node) {
-    AnswerDependencies dependencies = new AnswerDependencies.OfRegistry(question.registry());
-    WireName target = WireName.of(node.address());
-    if (target == null || target.equals(question.name())) {
-      return Answer.of(List.of(), dependencies);
-    }
-    List<ResourceRecord> records = new ArrayList<>();
-    records.add(record(question, new RecordData.Cname(target)));
-    if (question.wantsAddresses()) {
-      records.addAll(resolver.follow(question, target, question.type()));
-    }
-    return Answer.of(List.of(new Answer.Choice(List.copyOf(records), List.of())), dependencies);
   }
 
   private Answer.Choice choice(Question question, RecordData data) {

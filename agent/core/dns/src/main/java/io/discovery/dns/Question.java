@@ -15,6 +15,10 @@ import io.discovery.dns.wire.WireName;
 record Question(WireName name, int type, Registry registry, Lookup lookup, int chain) {
   /** Whether an alias must be followed to addresses, because addresses were requested. */
   boolean wantsAddresses() {
+    return wantsAddresses(type);
+  }
+
+  static boolean wantsAddresses(int type) {
     return type == RecordType.A || type == RecordType.AAAA || type == RecordType.ANY;
   }
 }

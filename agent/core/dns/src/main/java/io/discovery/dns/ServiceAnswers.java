@@ -5,6 +5,7 @@ import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Instance;
 import io.discovery.catalog.InstanceSelection;
+import io.discovery.catalog.Node;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.ServiceEntry;
@@ -36,11 +37,11 @@ final class ServiceAnswers {
   private static final int MAX_WEIGHT = 65_535;
 
   private final DnsSettings settings;
-  private final CatalogResolver resolver;
+  private final Aliases aliases;
 
-  ServiceAnswers(DnsSettings settings, CatalogResolver resolver) {
+  ServiceAnswers(DnsSettings settings, Aliases aliases) {
     this.settings = settings;
-    this.resolver = resolver;
+    this.aliases = aliases;
   }
 
   Answer answer(Question question, QueryName.Service name) {
@@ -110,41 +111,33 @@ final class ServiceAnswers {
     Set<InetAddress> seen = new HashSet<>();
     List<Answer.Choice> choices = new ArrayList<>();
     boolean anyAddress = false;
+    boolean anyAlias = false;
     for (SelectedInstance each : usable) {
-      Instance instance = each.instance();
-      InetAddress address = literalAddress(question, instance);
-      if (address == null) {
-        continue;
-      }
-      anyAddress = true;
-      RecordData.Address data = new RecordData.Address(address);
-      if (RecordType.matches(question.type(), data.type()) && seen.add(address)) {
-        choices.add(
-            new Answer.Choice(
-                List.of(record(each, question.name(), data)), List.of(), each.rank()));
+      Endpoint endpoint = endpoint(question, each);
+      anyAlias |= endpoint.alias() != null;
+      for (InetAddress address : endpoint.addresses()) {
+        anyAddress = true;
+        RecordData.Address data = new RecordData.Address(address);
+        if (RecordType.matches(question.type(), data.type()) && seen.add(address)) {
+          choices.add(choice(question, each, data, List.of()));
+        }
       }
     }
-    return anyAddress ? Answer.of(choices, dependencies) : aliases(question, usable);
+    return anyAlias && choices.isEmpty() && (!anyAddress || Aliases.replaceMissing(question.type()))
+        ? aliases(question, usable)
+        : Answer.of(choices, dependencies);
   }
 
-  /** A name has one alias at most (RFC 1034 §3.6.2), so each message contains only one of them. */
   private Answer aliases(Question question, List<SelectedInstance> usable) {
     Set<WireName> seen = new HashSet<>();
     List<Answer.Choice> choices = new ArrayList<>();
     for (SelectedInstance each : usable) {
-      Instance instance = each.instance();
-      WireName target = WireName.of(instance.effectiveAddress());
-      if (target == null || target.equals(question.name()) || !seen.add(target)) {
-        continue;
+      WireName target = endpoint(question, each).alias();
+      if (target != null && !target.equals(question.name()) && seen.add(target)) {
+        choices.add(choice(question, each, new RecordData.Cname(target), List.of()));
       }
-      List<ResourceRecord> records = new ArrayList<>();
-      records.add(record(each, question.name(), new RecordData.Cname(target)));
-      if (question.wantsAddresses()) {
-        records.addAll(resolver.follow(question, target, question.type()));
-      }
-      choices.add(new Answer.Choice(List.copyOf(records), List.of(), each.rank()));
     }
-    return Answer.of(choices, new AnswerDependencies.OfRegistry(question.registry())).limitedTo(1);
+    return aliases.answer(question, choices);
   }
 
   private Answer locations(
@@ -157,20 +150,25 @@ final class ServiceAnswers {
     boolean followed = false;
     for (SelectedInstance each : usable) {
       Instance instance = each.instance();
-      InetAddress address = literalAddress(question, instance);
-      WireName target = target(zone, each.datacenter(), instance, address);
-      int port = instance.service().value().port();
+      Endpoint endpoint = endpoint(question, each);
+      InetAddress address = endpoint.primary();
+      WireName node = nodeName(zone, each, endpoint);
+      WireName target = node != null ? node : target(zone, each, endpoint);
+      int port = Endpoint.port(instance.service().value(), settings.usesWan(each.datacenter()));
       if (target == null || !seen.add(new Location(target, port))) {
         continue;
       }
-      List<ResourceRecord> glue =
-          address == null
-              ? resolver.follow(question, target, RecordType.ANY)
-              : List.of(record(each, target, new RecordData.Address(address)));
-      followed |= address == null;
+      List<ResourceRecord> glue = new ArrayList<>(2);
+      if (address == null) {
+        glue.addAll(aliases.glue(question, target));
+        followed = true;
+      } else {
+        for (InetAddress at : node != null ? endpoint.addresses() : List.of(address)) {
+          glue.add(record(each, target, new RecordData.Address(at)));
+        }
+      }
       RecordData srv = new RecordData.Srv(each.priority(), weight(instance), port, target);
-      choices.add(
-          new Answer.Choice(List.of(record(each, question.name(), srv)), glue, each.rank()));
+      choices.add(choice(question, each, srv, glue));
     }
     return Answer.of(
         choices, followed ? new AnswerDependencies.OfRegistry(question.registry()) : dependencies);
@@ -189,34 +187,33 @@ final class ServiceAnswers {
     }
   }
 
-  /**
-   * The IP address of an instance, or null if its address is a name. If that name is the one that
-   * was asked for, the address of the node is used.
-   */
-  private static @Nullable InetAddress literalAddress(Question question, Instance instance) {
-    InetAddress address = Addresses.literal(instance.effectiveAddress());
-    if (address == null && question.name().equals(WireName.of(instance.effectiveAddress()))) {
-      return Addresses.literal(instance.node().value().address());
-    }
-    return address;
+  private Endpoint endpoint(Question question, SelectedInstance of) {
+    return Endpoint.of(of.instance(), settings.usesWan(of.datacenter()), question.name());
   }
 
   /**
-   * The target of an instance's SRV record. If the instance's address is a name, it is that name.
-   * If the instance has an IP address of its own, or the name of its node is not a valid DNS name,
-   * it is a name that contains the address. Otherwise it is the name of the node.
+   * The name of the node as the target of an SRV record; null unless the instance has the IP
+   * address that the node is registered with, and the name is a valid DNS name.
    */
-  private static @Nullable WireName target(
-      Zone zone, String datacenter, Instance instance, @Nullable InetAddress address) {
-    if (address == null) {
-      return WireName.of(instance.effectiveAddress());
-    }
-    String own = instance.service().value().address();
-    boolean atNode = own.isEmpty() || Addresses.literal(own) == null;
-    WireName node = atNode ? NodeAnswers.name(instance.node().value(), zone, datacenter) : null;
-    return node != null
-        ? node
-        : WireName.below(AddressNames.label(address) + ".addr." + datacenter, zone.apex());
+  private static @Nullable WireName nodeName(Zone zone, SelectedInstance of, Endpoint endpoint) {
+    Node node = of.instance().node().value();
+    InetAddress address = endpoint.primary();
+    return endpoint.ofNode() && address != null && address.equals(Addresses.literal(node.address()))
+        ? NodeAnswers.name(node, zone, of.datacenter())
+        : null;
+  }
+
+  /** Any other target: a name that contains the IP address, or else the alias. */
+  private static @Nullable WireName target(Zone zone, SelectedInstance of, Endpoint endpoint) {
+    InetAddress address = endpoint.primary();
+    return address == null
+        ? endpoint.alias()
+        : WireName.below(AddressNames.label(address) + ".addr." + of.datacenter(), zone.apex());
+  }
+
+  private static Answer.Choice choice(
+      Question question, SelectedInstance of, RecordData data, List<ResourceRecord> glue) {
+    return new Answer.Choice(List.of(record(of, question.name(), data)), glue, of.rank());
   }
 
   private static int weight(Instance instance) {

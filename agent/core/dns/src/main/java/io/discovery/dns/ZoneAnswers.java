@@ -1,6 +1,5 @@
 package io.discovery.dns;
 
-import io.discovery.catalog.Addresses;
 import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Instance;
@@ -46,13 +45,14 @@ final class ZoneAnswers {
     List<Answer.Choice> choices = new ArrayList<>();
     for (Node server : servers(question.registry())) {
       WireName name = NodeAnswers.name(server, zone, settings.datacenter());
-      InetAddress address = Addresses.literal(server.address());
+      List<InetAddress> addresses = Endpoint.of(server, /* wan= */ false).addresses();
       // A name server must have an address, not an alias (RFC 2181 §10.3).
-      if (name != null && address != null) {
-        choices.add(
-            new Answer.Choice(
-                List.of(record(zone.apex(), new RecordData.Ns(name))),
-                List.of(record(name, new RecordData.Address(address)))));
+      if (name != null && !addresses.isEmpty()) {
+        List<ResourceRecord> glue = new ArrayList<>();
+        for (InetAddress address : addresses) {
+          glue.add(record(name, new RecordData.Address(address)));
+        }
+        choices.add(new Answer.Choice(List.of(record(zone.apex(), new RecordData.Ns(name))), glue));
       }
     }
     return choices;
@@ -63,13 +63,11 @@ final class ZoneAnswers {
     Set<InetAddress> seen = new HashSet<>();
     List<Answer.Choice> choices = new ArrayList<>();
     for (Node server : servers(question.registry())) {
-      InetAddress address = Addresses.literal(server.address());
-      if (address == null) {
-        continue;
-      }
-      RecordData.Address data = new RecordData.Address(address);
-      if (RecordType.matches(question.type(), data.type()) && seen.add(address)) {
-        choices.add(new Answer.Choice(record(zone.primary(), data)));
+      for (InetAddress address : Endpoint.of(server, /* wan= */ false).addresses()) {
+        RecordData.Address data = new RecordData.Address(address);
+        if (RecordType.matches(question.type(), data.type()) && seen.add(address)) {
+          choices.add(new Answer.Choice(record(zone.primary(), data)));
+        }
       }
     }
     return Answer.of(choices, new AnswerDependencies.OfRegistry(question.registry()));

@@ -68,7 +68,7 @@ public final class ZoneContent {
     list(zone.primary(), RecordType.ANY);
     for (String datacenter : List.of("", "." + settings.datacenter())) {
       for (String node : registry.nodes().keySet()) {
-        list(node + ".node" + datacenter, RecordType.ANY);
+        list(node + ".node" + datacenter, RecordType.A, RecordType.ANY);
       }
       for (String service : registry.services().keySet()) {
         service(service, datacenter);
@@ -78,7 +78,7 @@ public final class ZoneContent {
 
   private void service(String service, String datacenter) {
     String below = ".service" + datacenter;
-    list(service + below, RecordType.ANY, RecordType.SRV);
+    list(service + below, RecordType.A, RecordType.AAAA, RecordType.SRV);
     for (String protocol : PROTOCOLS) {
       list("_" + service + "._" + protocol + below, RecordType.SRV);
       list("_" + service + "._" + protocol + datacenter, RecordType.SRV);
@@ -88,7 +88,7 @@ public final class ZoneContent {
       instance.service().value().tags().forEach(tag -> tags.add(FoldedNames.fold(tag)));
     }
     for (String tag : tags) {
-      list(tag + "." + service + below, RecordType.ANY, RecordType.SRV);
+      list(tag + "." + service + below, RecordType.A, RecordType.AAAA, RecordType.SRV);
       list("_" + service + "._" + tag + below, RecordType.SRV);
     }
   }

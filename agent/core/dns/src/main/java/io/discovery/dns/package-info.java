@@ -27,18 +27,20 @@
  *   <li>Every empty answer contains the SOA record.
  *   <li>A name exists if there are names below it.
  *   <li>Names in an answer are in the domain that was asked for.
+ *   <li>An answer has only records of the requested type, and aliases.
  *   <li>TTLs are not 0.
  *   <li>Without EDNS, an answer contains as many records as fit, not three.
  * </ul>
  *
  * <p><b>Sources.</b> The grammar of names is Consul's. RFC 1035 (messages), 2181 (truncation), 2308
- * (negative answers), 2782 (SRV), 6891 (EDNS), 8020 and 9156 (names that exist only because there
- * are names below them), 9619 (one question).
+ * (negative answers), 2782 (SRV), 6891 (EDNS), 7871 (client subnet), 8020 and 9156 (names that
+ * exist only because there are names below them), 9619 (one question).
  *
  * <p><b>Deliberately absent:</b> sockets, threads and clocks (see {@code io.discovery.agent.dns});
- * queries to other servers, which the listener forwards; incremental zone transfers; DNSSEC. These
- * answers are not encoded by dnsjava, because its first message takes longer than the whole agent
- * may take to start. The tests use it to check every byte that is sent.
+ * queries to other servers, which the listener sends ({@link io.discovery.dns.PartialAnswer});
+ * incremental zone transfers; DNSSEC. These answers are not encoded by dnsjava, because its first
+ * message takes longer than the whole agent may take to start. The tests use it to check every byte
+ * that is sent.
  */
 @NullMarked
 package io.discovery.dns;

@@ -8,12 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.xbill.DNS.ClientSubnetOption;
+import org.xbill.DNS.CookieOption;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.ExtendedFlags;
 import org.xbill.DNS.Flags;
@@ -90,9 +93,45 @@ class DnsResponderTest {
     assertEquals(opcode, answer.getHeader().getOpcode());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "QUERY, 0, 1, FORMERR",
+    "QUERY, 2, 1, FORMERR",
+    "QUERY, 1, 2, FORMERR",
+    "STATUS, 0, 1, NOTIMP",
+    "NOTIFY, 1, 1, NOTIMP",
+    "UPDATE, 1, 1, NOTIMP"
+  })
+  void errorsRepeatEdnsAndTheQuestion(String opcode, int questions, int opts, String code) {
+    Message query = new Message(1);
+    query.getHeader().setOpcode(Opcode.value(opcode));
+    for (int i = 0; i < questions; i++) {
+      query.addRecord(query("consul.", Type.SOA).getQuestion(), 0);
+    }
+    for (int i = 0; i < opts; i++) {
+      query.addRecord(new OPTRecord(1232, 0, 0), 3);
+    }
+    Message answer = udp(query);
+    assertEquals(code, Rcode.string(answer.getRcode()));
+    assertEquals(DnsResponder.MAX_UDP, answer.getOPT().getPayloadSize());
+    assertEquals(questions == 1 ? query.getQuestion() : null, answer.getQuestion());
+  }
+
+  @Test
+  void theClientSubnetIsRepeatedWithinTheSizeOfADatagram() {
+    instances(600);
+    ClientSubnetOption subnet = new ClientSubnetOption(128, InetAddress.ofLiteral("fd00::1"));
+    Message query = query("web.service.consul.", Type.A);
+    query.addRecord(new OPTRecord(512, 0, 0, 0, new CookieOption(new byte[8]), subnet), 3);
+    Message answer = udp(query);
+    assertEquals(List.of(subnet), answer.getOPT().getOptions());
+    assertTrue(answer.numBytes() <= 512);
+  }
+
   @Test
   void zoneTransfersAreNotImplemented() {
     assertEquals(Rcode.NOTIMP, udp(query("consul.", Type.AXFR)).getRcode());
+    assertEquals(Rcode.NOTIMP, udp(query("consul.", Type.IXFR)).getRcode());
   }
 
   @Test
@@ -204,7 +243,7 @@ class DnsResponderTest {
     byte[] whole = query("web.service.consul.", Type.A, 1232).toWire();
     for (int length = 12; length < whole.length; length++) {
       byte[] answer = client.raw(cluster.registry(), Arrays.copyOf(whole, length), Transport.UDP);
-      assertEquals(12, answer.length);
+      assertEquals(length < whole.length - 11 ? 12 : whole.length - 11, answer.length);
       assertArrayEquals(Arrays.copyOf(whole, 2), Arrays.copyOf(answer, 2));
       assertEquals(Rcode.FORMERR, DnsClient.parsed(answer).getRcode(), "cut at " + length);
     }

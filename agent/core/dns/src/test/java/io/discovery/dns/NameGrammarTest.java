@@ -110,7 +110,7 @@ class NameGrammarTest {
   void aNameBelongsToTheLongerOfTwoNestedZones() {
     DnsSettings settings =
         new DnsSettings(
-            "home", "consul.", "test.consul.", "consul", false, ServiceTtls.of(1), 1, 1);
+            "home", "consul.", "test.consul.", "consul", false, ServiceTtls.of(1), 1, 1, false);
     NameGrammar both = new NameGrammar(settings);
     assertEquals("apex", describe(both.parse(name("test.consul"), RecordType.A)));
     assertEquals("service web", describe(both.parse(name("web.service.test.consul"), 1)));

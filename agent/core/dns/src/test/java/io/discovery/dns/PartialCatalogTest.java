@@ -1,7 +1,6 @@
 package io.discovery.dns;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Registry;
@@ -158,9 +157,7 @@ class PartialCatalogTest {
         DnsResponder.DEFERRED,
         partly.respond(followed, ByteBuffer.wrap(query), out, Transport.UDP, 1));
     assertEquals(new Topic.OfService("web"), partly.awaited());
-    int length = partly.fail(ByteBuffer.wrap(query), out, Transport.UDP);
-    assertTrue(length > 0);
-    Message answer = DnsClient.parsed(Arrays.copyOf(out.array(), length));
+    Message answer = DnsClient.parsed(partly.withoutRecords(query, org.xbill.DNS.Rcode.SERVFAIL));
     assertEquals(org.xbill.DNS.Rcode.SERVFAIL, answer.getRcode());
     assertEquals("web.service.consul.", answer.getQuestion().getName().toString());
   }

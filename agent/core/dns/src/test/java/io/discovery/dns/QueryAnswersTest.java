@@ -27,7 +27,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.xbill.DNS.ClientSubnetOption;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
@@ -123,7 +125,11 @@ class QueryAnswersTest {
   }
 
   private Message ask(String name, int type) {
-    byte[] query = DnsClient.query(name, type).toWire();
+    return ask(DnsClient.query(name, type));
+  }
+
+  private Message ask(Message message) {
+    byte[] query = message.toWire();
     ByteBuffer out = ByteBuffer.allocate(DnsResponder.MAX_TCP);
     while (responder.respond(source, ByteBuffer.wrap(query), out, Transport.UDP, seed++, client)
         == DnsResponder.DEFERRED) {
@@ -245,6 +251,20 @@ class QueryAnswersTest {
             List.of("10.0.0.4", "10.0.0.3", "10.0.0.1", "10.0.0.2"),
             List.of("10.0.0.4", "10.0.0.3", "10.0.0.2", "10.0.0.1")),
         orders);
+  }
+
+  @Test
+  void theClientSubnetStandsForTheSenderAndLimitsWhoMayGetTheAnswer() {
+    home.instance("b", "10.0.0.2", "web", 80);
+    create("web", 0, false, "_ip");
+    client = InetAddress.ofLiteral("10.0.0.1");
+    InetAddress origin = InetAddress.ofLiteral("10.0.0.2");
+    Message query = DnsClient.query(NAME, Type.A);
+    query.addRecord(new OPTRecord(512, 0, 0, 0, new ClientSubnetOption(32, origin)), 3);
+
+    Message answer = ask(query);
+    assertEquals("10.0.0.2", answer.getSection(Section.ANSWER).getFirst().rdataToString());
+    assertEquals(List.of(new ClientSubnetOption(32, 32, origin)), answer.getOPT().getOptions());
   }
 
   @Test

@@ -89,7 +89,7 @@ class ReverseAnswersTest {
   void reverseLookupsHaveTheTtlsOfNodesAndServices() {
     ServiceTtls ttls = new ServiceTtls(Map.of("web", 7), 1);
     DnsClient other =
-        new DnsClient(new DnsSettings("home", "consul.", "", "consul", false, ttls, 5, 1));
+        new DnsClient(new DnsSettings("home", "consul.", "", "consul", false, ttls, 5, 1, false));
     cluster.node("n1", "10.0.0.1").service("n1", TestCatalog.at("10.1.0.1", "web", 80));
 
     assertEquals(5, other.ask(cluster, name("10.0.0.1"), Type.PTR).getSection(1).get(0).getTTL());

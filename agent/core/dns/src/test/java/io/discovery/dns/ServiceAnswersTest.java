@@ -111,7 +111,7 @@ class ServiceAnswersTest {
     assertEquals(List.of("A 10.0.0.1", "A 10.0.0.2"), ask("web.service.consul.", Type.A));
     DnsClient strict =
         new DnsClient(
-            new DnsSettings("home", "consul.", "", "consul", true, ServiceTtls.of(1), 1, 1));
+            new DnsSettings("home", "consul.", "", "consul", true, ServiceTtls.of(1), 1, 1, false));
     assertEquals(
         List.of("A 10.0.0.1"), answers(strict.ask(cluster, "web.service.consul.", Type.A)));
   }
@@ -120,7 +120,7 @@ class ServiceAnswersTest {
   void theTtlOfAServiceDependsOnItsNameOrAPrefixOfIt() {
     ServiceTtls ttls = new ServiceTtls(Map.of("web", 10, "WE*", 20, "web-*", 30), 1);
     DnsClient client =
-        new DnsClient(new DnsSettings("home", "consul.", "", "consul", false, ttls, 1, 1));
+        new DnsClient(new DnsSettings("home", "consul.", "", "consul", false, ttls, 1, 1, false));
     Map.of("web", 10, "web2", 20, "web-a", 30, "other", 1)
         .forEach(
             (service, ttl) -> {

@@ -8,11 +8,13 @@ import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Node;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.Service;
+import io.discovery.catalog.ServiceAddress;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Weights;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A catalog for tests, which is changed by commands. */
@@ -43,6 +45,32 @@ public final class TestCatalog {
   public TestCatalog service(String node, Service service) {
     return apply(
         new Command.Register(nodeOf(node, "", Map.of()), true, List.of(service), List.of()));
+  }
+
+  /** A node with tagged addresses, written as {@code role=address} with spaces between them. */
+  public TestCatalog taggedNode(String name, String address, String tagged) {
+    Node node = new Node(name, "", address, roles(tagged), new TreeMap<>());
+    return apply(new Command.Register(node, false, List.of(), List.of()));
+  }
+
+  /** The same for an instance. Its port is 80, that of its tagged addresses 8080. */
+  public TestCatalog taggedService(String node, String name, String address, String tagged) {
+    SortedMap<String, ServiceAddress> all = new TreeMap<>();
+    roles(tagged).forEach((role, each) -> all.put(role, new ServiceAddress(each, 8080)));
+    return service(
+        node,
+        new Service(
+            name, name, List.of(), address, 80, all, new TreeMap<>(), Weights.DEFAULT, false));
+  }
+
+  private static SortedMap<String, String> roles(String tagged) {
+    SortedMap<String, String> roles = new TreeMap<>();
+    for (String each : tagged.split(" ", -1)) {
+      if (!each.isEmpty()) {
+        roles.put(each.substring(0, each.indexOf('=')), each.substring(each.indexOf('=') + 1));
+      }
+    }
+    return roles;
   }
 
   /** A node with one healthy instance on it. */

@@ -10,22 +10,19 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
+import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Opcode;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
-import org.xbill.DNS.TSIG;
-import org.xbill.DNS.TSIGRecord;
 import org.xbill.DNS.Type;
 
 /**
@@ -80,7 +77,7 @@ public final class TransferResponder {
     WireName name = WireName.copyOf(query.foldedName(), 0, query.nameLength());
     for (Zone zone : zones) {
       if (zone.apex().equals(name)) {
-        return request(zone, message, client, transport, nowSeconds);
+        return request(zone, query, message, client, transport, nowSeconds);
       }
     }
     return null;
@@ -97,29 +94,33 @@ public final class TransferResponder {
   }
 
   private TransferRequest request(
-      Zone zone, byte[] message, InetAddress client, Transport transport, long nowSeconds) {
+      Zone zone,
+      Query read,
+      byte[] message,
+      InetAddress client,
+      Transport transport,
+      long nowSeconds) {
     Message query;
-    TSIGRecord signature;
+    RequestSignature signature;
     try {
       query = new Message(message);
-      signature = query.getTSIG();
+      signature =
+          read.signatureAt() == 0
+              ? null
+              : RequestSignature.verify(query, message, settings.keys(), nowSeconds);
     } catch (IOException | RuntimeException e) {
       // The library also reports invalid data of a record with unchecked exceptions.
       TransferRequest damaged =
-          new TransferRequest(dns, settings, zone, withoutRecords(message), transport);
+          new TransferRequest(dns, settings, zone, withoutRecords(message, read), transport);
       damaged.refuse(Rcode.FORMERR, "its TSIG, SOA or OPT record is damaged; check the client");
       return damaged;
     }
     TransferRequest request = new TransferRequest(dns, settings, zone, query, transport);
-    TsigKey key = signature == null ? null : keyOf(signature);
+    TsigKey key = signature == null ? null : signature.key();
     if (signature != null) {
-      int error = key == null ? Rcode.BADKEY : key.at(nowSeconds).verify(query, message, null);
-      if (error == Rcode.NOERROR && key != null && key.isTruncated(signature)) {
-        error = Rcode.BADTRUNC;
-      }
-      request.signWith(signer(signature, key, error, nowSeconds));
-      if (error != Rcode.NOERROR) {
-        request.refuse(Rcode.NOTAUTH, reason(error));
+      request.signWith(signature.signer(nowSeconds));
+      if (!signature.refusal().isEmpty()) {
+        request.refuse(Rcode.NOTAUTH, signature.refusal());
         return request;
       }
     }
@@ -133,60 +134,19 @@ public final class TransferResponder {
     return request;
   }
 
-  /** Parses only the header and the question, which are known to be valid. */
-  private static Message withoutRecords(byte[] message) {
+  /** Keeps only the header, the question and EDNS, which are known to be valid. */
+  private static Message withoutRecords(byte[] message, Query read) {
     Arrays.fill(message, RECORD_COUNTS, Query.HEADER, (byte) 0);
     try {
-      return new Message(message);
+      Message query = new Message(message);
+      if (read.edns()) {
+        OPTRecord edns = new OPTRecord(read.ednsSize(), 0, 0, read.echoedEdnsFlags());
+        query.addRecord(edns, Section.ADDITIONAL);
+      }
+      return query;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  /** Returns what adds the TSIG record to the messages of an answer (RFC 8945 §5.3). */
-  private static Consumer<Message> signer(
-      TSIGRecord request, @Nullable TsigKey key, int error, long nowSeconds) {
-    if (key == null) {
-      // The record only reports the error, without a signature.
-      TSIGRecord unsigned =
-          new TSIGRecord(
-              request.getName(),
-              DClass.ANY,
-              0,
-              request.getAlgorithm(),
-              Instant.ofEpochSecond(nowSeconds),
-              TSIG.FUDGE,
-              new byte[0],
-              request.getOriginalID(),
-              error,
-              null);
-      return message -> message.addRecord(unsigned, Section.ADDITIONAL);
-    }
-    TSIG tsig = key.at(nowSeconds);
-    return error == Rcode.NOERROR
-        ? new TSIG.StreamGenerator(tsig, request)::generate
-        : message -> tsig.apply(message, error, request);
-  }
-
-  private @Nullable TsigKey keyOf(TSIGRecord signature) {
-    for (TransferSettings.Secondary each : settings.secondaries()) {
-      TsigKey key = each.key();
-      if (key != null && key.isNamedBy(signature)) {
-        return key;
-      }
-    }
-    return null;
-  }
-
-  private static String reason(int error) {
-    return switch (error) {
-      case Rcode.BADKEY ->
-          "its key is unknown; compare key_name and key_algorithm in zone_transfer.secondaries";
-      case Rcode.BADSIG ->
-          "its signature is wrong; compare key_secret in zone_transfer.secondaries";
-      case Rcode.BADTIME -> "its clock differs from that of this server; set both clocks";
-      default -> "its signature is truncated; use a key without truncation";
-    };
   }
 
   private boolean isListed(InetAddress client, @Nullable TsigKey signedWith) {

@@ -4,6 +4,7 @@ import io.discovery.dns.wire.SoaTimers;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,11 @@ import org.jspecify.annotations.Nullable;
 public record TransferSettings(List<Secondary> secondaries, SoaTimers timers, int maxRecords) {
   public TransferSettings {
     secondaries = List.copyOf(secondaries);
+  }
+
+  /** The keys of all secondaries. */
+  public List<TsigKey> keys() {
+    return secondaries.stream().flatMap(each -> Stream.ofNullable(each.key())).toList();
   }
 
   /**

@@ -1,9 +1,13 @@
 package io.discovery.dns.wire;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A query that is being read. Each thread has one and uses it again and again. It reads the header,
- * the question and an OPT record, and skips all other records. Lengths in the message are checked
- * against the number of received bytes before they are used.
+ * the question and an OPT record, finds a TSIG record, and skips all others. Lengths in the message
+ * are checked against the number of received bytes before they are used.
  */
 public final class Query {
   /** Length of a message's header, in bytes. */
@@ -40,6 +44,17 @@ public final class Query {
   /** Type, class, TTL and length of data after a record's owner. */
   private static final int RECORD_FIXED = 10;
 
+  private static final int CLASS_ANY = 255;
+
+  /** The code of the client subnet option (RFC 7871 §6). */
+  private static final int CLIENT_SUBNET = 8;
+
+  /** Code and length of an option. */
+  private static final int OPTION_FIXED = 4;
+
+  /** Code, length, family and two lengths of prefixes before the address of a subnet. */
+  private static final int SUBNET_FIXED = 8;
+
   private final byte[] bytes = new byte[LONGEST];
   private final byte[] foldedName = new byte[WireName.MAX_NAME];
   private int length;
@@ -52,6 +67,9 @@ public final class Query {
   private int ednsSize;
   private int ednsVersion;
   private int ednsFlags;
+  private int subnetAt;
+  private int subnetLength;
+  private int signatureAt;
 
   public byte[] bytes() {
     return bytes;
@@ -64,6 +82,8 @@ public final class Query {
     ednsVersion = 0;
     ednsFlags = 0;
     nameLength = 0;
+    subnetLength = 0;
+    signatureAt = 0;
 
     if (length < HEADER) {
       return ParseResult.NO_QUERY;
@@ -72,10 +92,14 @@ public final class Query {
     if ((flags & FLAG_RESPONSE) != 0) {
       return ParseResult.NO_QUERY;
     }
+    // Also a query that is refused is read, because the answer repeats its question and its OPT.
+    int questions = u16(4);
+    int records = questions != 1 ? skipQuestions(questions) : readQuestion() ? questionEnd() : -1;
+    boolean intact = records >= 0 && readRecords(records);
     if ((flags & 0x7800) != 0) {
       return ParseResult.UNKNOWN_OPERATION;
     }
-    if (u16(4) != 1 || !readQuestion() || !readRecords()) {
+    if (questions != 1 || !intact) {
       return ParseResult.MALFORMED;
     }
     return ednsVersion == 0 ? ParseResult.QUESTION : ParseResult.UNKNOWN_EDNS;
@@ -109,10 +133,20 @@ public final class Query {
     return true;
   }
 
-  private boolean readRecords() {
+  /** The end of the questions, or -1. */
+  private int skipQuestions(int count) {
+    int at = HEADER;
+    for (int i = 0; i < count && at >= 0; i++) {
+      int end = skipName(at);
+      at = end < 0 ? -1 : end + TYPE_AND_CLASS;
+    }
+    return at;
+  }
+
+  private boolean readRecords(int from) {
     int before = u16(6) + u16(8);
     int additional = u16(10);
-    int at = questionEnd();
+    int at = from;
     for (int i = 0; i < before + additional; i++) {
       int owner = at;
       at = skipName(at);
@@ -124,20 +158,51 @@ public final class Query {
         return false;
       }
       if (u16(at) == RecordType.OPT && i >= before) {
-        if (edns || at != owner + 1) {
+        boolean valid = !edns && at == owner + 1;
+        edns = true;
+        if (!valid) {
           return false;
         }
-        edns = true;
         ednsSize = u16(at + 2);
         ednsVersion = bytes[at + 5] & 0xFF;
         ednsFlags = u16(at + 6);
-      } else if (u16(at) == RecordType.TSIG && bytes[at + 4] < 0) {
-        // Its TTL must be 0 (RFC 8945 §4.2). dnsjava would verify this one as if it were.
-        return false;
+        readOptions(at + RECORD_FIXED, next);
+      } else if (u16(at) == RecordType.TSIG) {
+        // RFC 8945 §4.2, §5.2. dnsjava would verify a TTL with its highest bit set as if it were 0.
+        boolean last = i >= before && i == before + additional - 1;
+        if (!last || u16(at + 2) != CLASS_ANY || bytes[at + 4] < 0) {
+          return false;
+        }
+        signatureAt = owner;
       }
       at = next;
     }
     return true;
+  }
+
+  /** Finds the client subnet. A damaged one is ignored, like all other options. */
+  private void readOptions(int from, int end) {
+    for (int at = from; ednsVersion == 0 && at + SUBNET_FIXED <= end; ) {
+      int size = OPTION_FIXED + u16(at + 2);
+      int prefix = bytes[at + 6] & 0xFF;
+      if (u16(at) == CLIENT_SUBNET
+          && at + size <= end
+          && size == SUBNET_FIXED + Math.ceilDiv(prefix, Byte.SIZE)
+          && prefix <= addressBytes(at) * Byte.SIZE) {
+        subnetAt = at;
+        subnetLength = size;
+      }
+      at += size;
+    }
+  }
+
+  /** The length of an address in the family of a client subnet option; -1 if it is unknown. */
+  private int addressBytes(int option) {
+    return switch (u16(option + OPTION_FIXED)) {
+      case 1 -> 4;
+      case 2 -> 16;
+      default -> -1;
+    };
   }
 
   /** The end of a record's owner, or -1. */
@@ -157,6 +222,40 @@ public final class Query {
       }
     }
     return -1;
+  }
+
+  /** Whether the query has exactly one question, which is intact. */
+  public boolean hasQuestion() {
+    return nameLength > 0;
+  }
+
+  /** The position of the TSIG record; 0 if there is none. */
+  public int signatureAt() {
+    return signatureAt;
+  }
+
+  /** The position of the client subnet option, if its {@link #subnetLength} is not 0. */
+  public int subnetAt() {
+    return subnetAt;
+  }
+
+  /** The length of the whole client subnet option, in bytes; 0 if there is none. */
+  public int subnetLength() {
+    return subnetLength;
+  }
+
+  /** The address for which a resolver asks; null if the query does not tell it. */
+  public @Nullable InetAddress subnet() {
+    if (subnetLength <= SUBNET_FIXED) {
+      return null;
+    }
+    byte[] address = new byte[addressBytes(subnetAt)];
+    System.arraycopy(bytes, subnetAt + SUBNET_FIXED, address, 0, subnetLength - SUBNET_FIXED);
+    try {
+      return InetAddress.getByAddress(address);
+    } catch (UnknownHostException e) {
+      throw new IllegalStateException(e); // only for a wrong length
+    }
   }
 
   public int questionEnd() {

@@ -8,6 +8,7 @@ public final class ResponseCode {
   public static final int NXDOMAIN = 3;
   public static final int NOTIMP = 4;
   public static final int REFUSED = 5;
+  public static final int NOTAUTH = 9;
 
   /** Does not fit into the header's four bits; the upper bits are in the OPT record. */
   public static final int BADVERS = 16;

@@ -13,6 +13,9 @@ public final class WireWriter {
   /** The two upper bits of a pointer. */
   public static final int POINTER = 0xC000;
 
+  /** A pointer has 14 bits, so it cannot refer to a later position. */
+  public static final int FARTHEST_POINTED = 0x3FFF;
+
   private static final int CLASS_IN = 1;
 
   private final WireName question;

@@ -269,12 +269,26 @@ class TransferTest {
   }
 
   @Test
+  void theZoneHasTaggedAddressesButNoneBesideAnAlias() throws IOException {
+    catalog
+        .taggedNode("b", "10.0.0.2", "lan_ipv6=fd00::2")
+        .taggedNode("c", "c.example.org", "lan_ipv6=fd00::3");
+    assertEquals(Set.of("A 10.0.0.2", "AAAA fd00:0:0:0:0:0:0:2"), data(zone(), "b.node"));
+    assertTrue(data(zone(), "web.service").contains("AAAA fd00:0:0:0:0:0:0:2"));
+    assertEquals(Set.of("CNAME c.example.org."), data(zone(), "c.node"));
+  }
+
+  @Test
   void aDamagedSignatureIsAFormatError() throws IOException {
-    byte[] query = signed(Type.AXFR, signer("site.key.", SECRET, NOW)).toWire();
+    Message message = query(Type.AXFR);
+    message.addRecord(new OPTRecord(1232, 0, 0), Section.ADDITIONAL);
+    signer("site.key.", SECRET, NOW).apply(message, null);
+    byte[] query = message.toWire();
     // The length of the other data, which would end after the record.
     query[query.length - 1] = 1;
     byte[] answer = ask(query, WITH_KEY, Transport.TCP, 7).getFirst();
     assertEquals(Rcode.FORMERR, new Message(answer).getRcode());
+    assertEquals(0, new Message(answer).getOPT().getVersion());
   }
 
   @Test
