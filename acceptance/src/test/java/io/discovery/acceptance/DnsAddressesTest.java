@@ -1,0 +1,130 @@
+package io.discovery.acceptance;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.freeports.Ports;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** What dig gets for host names, tagged addresses and signed queries. */
+class DnsAddressesTest {
+  private static final String SECRET = "cmVwbGFjZSB0aGlzIHNlY3JldCB3aXRoIHlvdXIgb3du";
+  private static final String OUTSIDE =
+      """
+      db.example.test. CNAME edge.example.test.
+      edge.example.test. A 192.0.2.1
+      edge.example.test. AAAA 2001:db8::1
+      """;
+
+  private static void register(Agent agent) {
+    for (String each :
+        List.of(
+            "'db', 'Address': 'db.example.test', 'Service': {'Service': 'db', 'Port': 5432}",
+            "'web', 'Address': '10.0.0.1', 'TaggedAddresses': {'lan_ipv6': 'fd00::1'},"
+                + " 'Service': {'Service': 'web', 'Port': 80}")) {
+      store(agent, "PUT", "/v1/catalog/register", "{'Node': " + each + "}");
+    }
+    for (String each : List.of("db", "web")) {
+      String query = "{'Name': '%s', 'Service': {'Service': '%s'}}".formatted(each, each);
+      store(agent, "POST", "/v1/query", query);
+    }
+  }
+
+  private static void store(Agent agent, String method, String path, String body) {
+    Eventually.awaitTrue(
+        path + " takes " + body,
+        () -> agent.http().send(method, path, body.replace('\'', '"')).status() == 200);
+  }
+
+  @Test
+  void serversAndClientAgentsAnswerTheAddressesBehindHostNamesAndTaggedAddresses() {
+    try (Recursor recursor = new Recursor(OUTSIDE)) {
+      // Nothing listens at the first recursor.
+      String keys =
+          "\"recursors\": [\"127.0.0.1:%d\", \"%s\"]".formatted(Ports.free(), recursor.address());
+      try (Servers cluster = new Servers("dns-addresses", 1, 1, _ -> keys)) {
+        Agent server = cluster.start().ready();
+        Agent client = cluster.client("client", keys).ready();
+        register(server);
+        for (Agent each : List.of(server, client)) {
+          assertAddresses(each.dig());
+        }
+        store(server, "PUT", "/v1/catalog/register", "{'Node': 'web', 'Address': '10.0.0.1'}");
+        Eventually.awaitTrue(
+            "the client agent drops the tagged address",
+            () ->
+                client.dig().brief("web.service.consul", "AAAA").isEmpty()
+                    && client.dig().brief("-x", "fd00::1").isEmpty());
+      }
+    }
+  }
+
+  private static void assertAddresses(Dig dig) {
+    Eventually.awaitTrue("DNS answers", () -> !dig.brief("web.query.consul", "A").isEmpty());
+    for (String kind : List.of("node", "service", "query")) {
+      String name = "db." + kind + ".consul";
+      assertEquals(
+          List.of("db.example.test.", "edge.example.test.", "192.0.2.1"), dig.brief(name, "A"));
+      assertEquals("2001:db8::1", dig.brief(name, "AAAA").getLast());
+      assertEquals(4, dig.brief(name, "ANY").size());
+      assertEquals(List.of("fd00::1"), dig.brief("web." + kind + ".consul", "AAAA"));
+    }
+    String additional = dig.full("db.service.consul", "SRV", "+noall", "+additional");
+    assertTrue(additional.contains("192.0.2.1") && additional.contains("2001:db8::1"), additional);
+    assertEquals(List.of("web.node.home.discovery."), dig.brief("-x", "fd00::1"));
+  }
+
+  @Test
+  void aSilentRecursorDelaysNoOtherAnswer() throws IOException {
+    try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress());
+        Agent agent = server("{\"recursors\": [\"127.0.0.1:" + silent.getLocalPort() + "\"]}")) {
+      register(agent);
+      CompletableFuture<List<String>> waiting =
+          CompletableFuture.supplyAsync(() -> agent.dig().brief("db.service.consul", "A"));
+      silent.setSoTimeout(60_000);
+      silent.receive(new DatagramPacket(new byte[512], 512));
+
+      assertEquals(List.of("10.0.0.1"), agent.dig().brief("web.service.consul", "A"));
+      assertEquals(List.of("db.example.test."), waiting.join());
+      Eventually.await("a warning", agent::logged, log -> log.contains("host name not resolved"));
+    }
+  }
+
+  @Test
+  void signedQueriesAndTransfersAreVerifiedByDig() throws IOException {
+    try (Agent agent =
+        server(
+            "{\"zone_transfer\": {\"secondaries\": [{\"key_name\": \"k\", \"key_secret\": \"%s\"}]}}"
+                .formatted(SECRET))) {
+      register(agent);
+      String key = "hmac-sha256:k:" + SECRET;
+      for (String transport : List.of("+notcp", "+tcp")) {
+        String answer = agent.dig().full("web.service.consul", "A", "-y", key, transport);
+        assertTrue(answer.contains("10.0.0.1") && answer.contains("TSIG PSEUDOSECTION"), answer);
+        assertFalse(answer.contains("verify") || answer.contains("WARNING -- Some"), answer);
+      }
+      String refused = agent.dig().full("web.service.consul", "A", "-y", "hmac-sha256:x:" + SECRET);
+      assertTrue(refused.contains("NOTAUTH") && refused.contains("BADKEY"), refused);
+      String zone = agent.dig().full("consul", "AXFR", "-y", key);
+      for (String name : List.of("web.node", "web.service")) {
+        assertTrue(
+            zone.matches("(?s).*\\n" + name + ".consul.\\s+\\d+\\s+IN\\s+AAAA\\s+fd00::1.*"), zone);
+      }
+    }
+  }
+
+  private static Agent server(String configuration) throws IOException {
+    Path directory = Distribution.directory("dns-addresses");
+    Path file = Files.writeString(directory.resolve("agent.json"), configuration);
+    return Agent.server(Distribution.BUILT, directory, List.of("-config-file=" + file)).ready();
+  }
+}
