@@ -99,6 +99,8 @@ final class ReadCases implements Cases {
                   "Member.Tags.dc",
                   "Member.Tags.role")));
 
+  private static final String BLOCKING = "index=.*&wait=.*";
+
   /** No combination blocks for long: every index but 0 and 1 comes with a short wait. */
   private static final List<List<String>> PARAMETERS =
       List.of(
@@ -240,8 +242,12 @@ final class ReadCases implements Cases {
     if (current.chance(8)) {
       chosen.add(current.oneOf(DOUBTFUL));
     }
+    // Consul fails if the wait ends before it has filled its cache, which depends on timing.
+    if (chosen.stream().anyMatch(each -> each.matches(BLOCKING))) {
+      chosen.remove("cached");
+    }
     // The first value of a parameter counts, and it must not be a long wait.
-    chosen.sort(Comparator.comparing(each -> !each.matches("index=.*&wait=.*")));
+    chosen.sort(Comparator.comparing(each -> !each.matches(BLOCKING)));
     for (String each : chosen) {
       query.add(each);
       List.of(each.split("&", -1)).forEach(current::trait);
