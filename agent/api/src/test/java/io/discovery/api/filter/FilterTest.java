@@ -140,6 +140,17 @@ class FilterTest {
           "x" == Name        | "x" is not a field of the elements, but Name is: swap the two operands
           Tags in a          | a is not a field of the elements, but Tags is: swap the two operands
           1 == 1             | 1 is a value, but a selector must be in its place: write one of Name, Port
+          """)
+  void aWrongSelectorOrValueIsRefusedWithItsRemedy(String expression, String why) {
+    assertRefused(expression, why);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '%',
+      textBlock =
+          """
           "Name == x"        | the whole expression is between quotation marks: remove them
           'Name == x'        | the whole expression is between quotation marks: remove them
           Name == 'web'      | 'web' has single quotation marks: write "web"
@@ -181,7 +192,11 @@ class FilterTest {
           Name matches `*a`  | Failed to compile regular expression "*a": missing argument to repetition operator; write .*
           Name matches `(?=a)` | Failed to compile regular expression "(?=a)": invalid or unsupported Perl syntax; RE2 has no lookaround
           """)
-  void anInvalidExpressionIsRefusedWithTheReason(String expression, String why) {
+  void wrongSyntaxIsRefusedWithItsRemedy(String expression, String why) {
+    assertRefused(expression, why);
+  }
+
+  private static void assertRefused(String expression, String why) {
     FilterException refused = assertThrows(FilterException.class, () -> filter(expression));
     assertTrue(String.valueOf(refused.getMessage()).startsWith(why), refused.getMessage());
   }
