@@ -87,7 +87,19 @@ class WhyOfAddressesTest {
     ExplanationJson alone = why("n", "db", "1db.example.test", "");
     assertTrue(alone.answered());
     assertTrue(findings(alone).contains("DNS returns only an alias (CNAME)"), findings(alone));
-    assertTrue(findings(why("m", "db", "", "")).contains("only SRV answers contain it"));
+    assertTrue(findings(why("m", "db", "", "")).contains("A answers leave it out"));
+  }
+
+  @Test
+  void aTaggedAddressThatDnsAnswersMakesUpForTheAddress() {
+    String tagged = ", 'TaggedAddresses': {'%s': {'Address': '%s'}}";
+    assertEquals(
+        "", findings(why("n", "web", "https://host", tagged.formatted("lan_ipv4", "10.0.0.1"))));
+    ExplanationJson onlyIpv6 =
+        why("n", "web", "https://host", tagged.formatted("lan_ipv6", "fd00::1"));
+    assertTrue(onlyIpv6.answered());
+    assertTrue(findings(onlyIpv6).endsWith("clients can use only its tagged IPv6 address"));
+    assertFalse(why("n", "web", "https://host", tagged.formatted("wan", "10.0.0.1")).answered());
   }
 
   @Test

@@ -4,9 +4,9 @@ import io.discovery.acl.Identity;
 import io.discovery.acl.Permissions;
 import io.discovery.acl.Requirement;
 import io.discovery.backend.access.IdentitySource;
-import io.discovery.catalog.Addresses;
 import io.discovery.catalog.Instance;
 import io.discovery.catalog.PreparedQuery;
+import io.discovery.dns.Endpoint;
 import io.discovery.dns.wire.WireName;
 import io.discovery.localstate.explanation.DnsRules;
 import java.util.List;
@@ -49,16 +49,19 @@ record AgentDns(
   }
 
   private DnsRules.Target target(Instance instance) {
-    boolean literal = Addresses.literal(instance.effectiveAddress()) != null;
-    WireName alias = literal ? null : WireName.of(instance.effectiveAddress());
-    if (alias == null) {
-      return new DnsRules.Target(literal, null, false);
-    }
-    boolean inside =
-        domains.stream()
-            .map(WireName::of)
-            .filter(Objects::nonNull)
-            .anyMatch(domain -> alias.endsWith(domain, 0) >= 0);
-    return new DnsRules.Target(literal, alias.toString(), recursors || inside);
+    Endpoint endpoint = Endpoint.of(instance);
+    WireName alias = endpoint.alias();
+    return new DnsRules.Target(
+        endpoint.ipv4() != null,
+        endpoint.ipv6() != null,
+        alias == null ? null : alias.toString(),
+        recursors || (alias != null && isInside(alias)));
+  }
+
+  private boolean isInside(WireName name) {
+    return domains.stream()
+        .map(WireName::of)
+        .filter(Objects::nonNull)
+        .anyMatch(domain -> name.endsWith(domain, 0) >= 0);
   }
 }

@@ -30,15 +30,15 @@ final class AnswerSteps {
 
   private final ExplanationRequest question;
   private final DnsRules dns;
-  private final boolean anyLiteral;
+  private final boolean anyIpv4;
 
   /**
-   * @param anyLiteral whether an answered instance has an IP address
+   * @param anyIpv4 whether an answered instance has an IPv4 address
    */
-  AnswerSteps(ExplanationRequest question, DnsRules dns, boolean anyLiteral) {
+  AnswerSteps(ExplanationRequest question, DnsRules dns, boolean anyIpv4) {
     this.question = question;
     this.dns = dns;
-    this.anyLiteral = anyLiteral;
+    this.anyIpv4 = anyIpv4;
   }
 
   /** Explains that ACLs may be why this agent knows no instance. */
@@ -167,35 +167,38 @@ final class AnswerSteps {
             + (dns.ofQuery()
                 ? "; if it was deleted or has expired, give the query another one"
                 : "; it is acl.tokens.dns of this agent, else acl.tokens.default, else the"
-                      + " anonymous token"));
+                    + " anonymous token"));
   }
 
   private Optional<ExplanationStep> address(Instance instance) {
     DnsRules.Target target = dns.target(instance);
     String alias = target.alias();
-    if (target.literal()) {
+    if (target.ipv4() || (alias == null && target.ipv6())) {
       return Optional.empty();
     }
     String whose =
         instance.service().value().address().isEmpty() ? "the address of its node" : "its address";
     String address = whose + ", \"" + instance.effectiveAddress() + "\", ";
     if (alias == null || !HOST_NAME.matcher(alias).matches()) {
+      String text = address + "is neither an IP address nor a host name, so ";
+      String remedy =
+          "write only the IP address or host name, without scheme, port, path or blanks; the port"
+              + " has a key of its own";
       return Optional.of(
-          Link.ADDRESS.stops(
-              address
-                  + "is neither an IP address nor a host name, so "
-                  + (alias == null
-                      ? "DNS has no record for it"
-                      : "no client can resolve what DNS returns"),
-              "write only the IP address or host name, without scheme, port, path or blanks; the"
-                  + " port has a key of its own"));
+          target.ipv6()
+              ? Link.ADDRESS.note(text + "clients can use only its tagged IPv6 address", remedy)
+              : Link.ADDRESS.stops(
+                  text
+                      + (alias == null
+                          ? "DNS has no record for it"
+                          : "no client can resolve what DNS returns"),
+                  remedy));
     }
-    if (anyLiteral) {
+    if (anyIpv4) {
       return Optional.of(
           Link.ADDRESS.note(
               address
-                  + "is a name, and other instances have IP addresses, so only SRV answers contain"
-                  + " it",
+                  + "is a name, and other instances have IPv4 addresses, so A answers leave it out",
               "register its IP address, or ask for SRV records"));
     }
     return target.followed()

@@ -22,11 +22,11 @@ public record DnsRules(
   /**
    * What the records of an instance refer to.
    *
-   * @param literal whether DNS has an IP address for it
-   * @param alias the name that DNS returns instead; null if there is none
+   * @param ipv4 whether DNS has such an address for it, registered or tagged
+   * @param alias the name that DNS returns if there is no IPv4 address; null if there is none
    * @param followed whether DNS adds the addresses of that name
    */
-  public record Target(boolean literal, @Nullable String alias, boolean followed) {}
+  public record Target(boolean ipv4, boolean ipv6, @Nullable String alias, boolean followed) {}
 
   Target target(Instance instance) {
     return targets.apply(instance);

@@ -36,14 +36,14 @@ final class InstanceSteps {
         evidence.catalog().instances().stream().filter(evidence.dns()::mayRead).toList();
     selection =
         InstanceSelection.of(visible.stream().map(rules::judged).toList(), rules.onlyPassing());
-    boolean anyLiteral =
+    boolean anyIpv4 =
         visible.stream()
             .anyMatch(
                 each ->
                     selection.selects(rules.judged(each))
                         && rules.matches(each)
-                        && evidence.dns().target(each).literal());
-    answer = new AnswerSteps(question, evidence.dns(), anyLiteral);
+                        && evidence.dns().target(each).ipv4());
+    answer = new AnswerSteps(question, evidence.dns(), anyIpv4);
   }
 
   /**

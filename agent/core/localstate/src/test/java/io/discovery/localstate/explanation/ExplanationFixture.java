@@ -179,7 +179,8 @@ final class ExplanationFixture {
             new ExplanationInput.Catalog(syncProblem, leader, instances, services, nodes),
             new ServiceReport(declared, gone),
             files,
-            new DnsRules(false, (_, _) -> true, false, _ -> new DnsRules.Target(true, null, false)),
+            new DnsRules(
+                false, (_, _) -> true, false, _ -> new DnsRules.Target(true, false, null, false)),
             0,
             showsSecrets));
   }
