@@ -56,6 +56,12 @@ final class AclRuleTexts {
     if (current.chance(8)) {
       rules.add(unusual(current));
     }
+    if (rules.stream()
+        .map(Rule::keyword)
+        .toList()
+        .containsAll(List.of("key_prefix", "KEY_PREFIX"))) {
+      current.trait("a keyword in two spellings");
+    }
     return current.chance(65) ? hcl(current, rules) : json(current, rules);
   }
 

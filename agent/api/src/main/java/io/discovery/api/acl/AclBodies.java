@@ -64,7 +64,6 @@ final class AclBodies {
           "Name",
           "Local",
           "Rules",
-          "Type",
           "AuthMethod",
           "Policies",
           "Roles",
