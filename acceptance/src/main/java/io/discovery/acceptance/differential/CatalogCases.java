@@ -56,6 +56,7 @@ final class CatalogCases implements Cases {
     String body =
         MalformedJson.maybe(
             current, (deregisters ? DEREGISTRATION : REGISTRATION).generate(current));
+    CatalogShapes.noteRename(current, body);
     current.request("PUT " + path);
     current.input("PUT " + path + " " + body);
     Case.Replies replies =

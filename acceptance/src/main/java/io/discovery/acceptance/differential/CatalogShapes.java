@@ -12,6 +12,7 @@ import static io.discovery.acceptance.differential.Shape.text;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Nodes, services and checks, as registrations and transactions carry them. */
@@ -34,6 +35,8 @@ final class CatalogShapes {
   static final Shape SERVICE_ID = mostly("web", "web-2", "WEB");
   static final Shape CHECK_ID = mostly("disk", "service:web", "DISK");
 
+  private static final Pattern KNOWN_ID = Pattern.compile("(?i)\"ID\":\"" + NODE_ID);
+  private static final Pattern OTHER_NODE = Pattern.compile("(?i:\"Node\"):\"(N1|n2)\"");
   private static final Shape TAGS = list(text("a", "b", "A", "v1.2", "x y"));
   private static final Shape DURATION =
       literals(
@@ -48,6 +51,13 @@ final class CatalogShapes {
           "0");
 
   private CatalogShapes() {}
+
+  /** Notes if the body may give the id of the node {@code n1} to another name. */
+  static void noteRename(Case current, String body) {
+    if (KNOWN_ID.matcher(body).find() && OTHER_NODE.matcher(body).find()) {
+      current.trait("known id with another name");
+    }
+  }
 
   /** Returns a string that has its usual value in nine of ten cases. */
   static Shape mostly(String usual, String... rare) {
@@ -95,7 +105,7 @@ final class CatalogShapes {
     return struct(
         member("Node", inTransaction ? 98 : 20, NODE_NAME),
         member("CheckID", 85, CHECK_ID),
-        member("Name", 70, text("disk", "Disk space")),
+        member("Name", 70, text("disk", "disk space")),
         member(
             "Status",
             70,

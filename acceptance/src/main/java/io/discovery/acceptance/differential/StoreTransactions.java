@@ -120,6 +120,7 @@ final class StoreTransactions {
     }
     current.request("PUT /v1/txn");
     String body = MalformedJson.maybe(current, operations.toString());
+    CatalogShapes.noteRename(current, body);
     Case.Replies replies = content.exchange("PUT", "/v1/txn", body);
     if (replies.consul().status() == replies.ours().status()) {
       content.compareKeys();
