@@ -122,6 +122,43 @@ class DnsAddressesTest {
     }
   }
 
+  @Test
+  void anotherDatacenterGetsTheWanAddressIfItTranslates() throws IOException {
+    int parisPort = Ports.free();
+    int romePort = Ports.free();
+    try (Agent paris = datacenter("paris", parisPort, romePort, "127.0.1.1", true);
+        Agent rome = datacenter("rome", romePort, parisPort, "127.0.1.2", false)) {
+      paris.ready();
+      rome.ready();
+      Eventually.await(
+          "paris answers the WAN address",
+          () -> paris.dig().brief("a.node.rome.consul", "A"),
+          List.of("127.0.1.2")::equals);
+      Eventually.await(
+          "rome answers the address",
+          () -> rome.dig().brief("a.node.paris.consul", "A"),
+          List.of("127.0.0.1")::equals);
+      assertEquals(List.of("127.0.0.1"), paris.dig().brief("a.node.paris.consul", "A"));
+    }
+  }
+
+  private static Agent datacenter(String name, int port, int other, String wan, boolean translate)
+      throws IOException {
+    Path directory = Distribution.directory("dns-" + name);
+    int http = Ports.free();
+    int dns = Ports.free();
+    Files.writeString(
+        directory.resolve("agent.json"),
+        """
+        {"datacenter": "%s", "node_name": "a", "server": true, "bootstrap_expect": 1,
+         "data_dir": "data", "bind_addr": "127.0.0.1", "retry_join_wan": ["127.0.0.1:%d"],
+         "ports": {"http": %d, "dns": %d, "server": %d, "serf_lan": %d},
+         "advertise_addr_wan_ipv4": "%s", "translate_wan_addrs": %s}
+        """
+            .formatted(name, other, http, dns, port, Ports.free(), wan, translate));
+    return Agent.of(directory, http, dns, "-config-file=agent.json");
+  }
+
   private static Agent server(String configuration) throws IOException {
     Path directory = Distribution.directory("dns-addresses");
     Path file = Files.writeString(directory.resolve("agent.json"), configuration);

@@ -61,7 +61,7 @@ final class DnsQuestions {
     if (questions != 1) {
       current.trait("no question or two");
     }
-    header(query);
+    header(query, name);
     if (current.chance(60)) {
       query.addRecord(edns(), Section.ADDITIONAL);
     }
@@ -74,11 +74,11 @@ final class DnsQuestions {
     return query;
   }
 
-  private void header(Message query) {
+  private void header(Message query, String name) {
     if (current.chance(90)) {
       query.getHeader().setFlag(Flags.RD);
-    } else {
-      current.trait("no RD flag");
+    } else if (!name.matches("(?i)(.*\\.)?(consul|alt)\\.")) {
+      current.trait("another domain without RD");
     }
     for (int flag : List.of(Flags.CD, Flags.AD)) {
       if (current.chance(15)) {
