@@ -199,9 +199,9 @@ final class DefinitionShapes {
     parts.add(time(current, "TTL", ttl));
     parts.add(time(current, "Interval", interval));
     if (alias) {
-      String node = "{\"" + key("AliasNode", "alias_node") + "\":\"" + Peers.NODE + "\"}";
-      String service = "{\"" + key("AliasService", "alias_service") + "\":\"web#\"}";
-      parts.add(current.oneOf(node, service));
+      // No AliasNode: Consul blocks all writes until the query of such a check ends.
+      String service = current.oneOf("web#", "db#");
+      parts.add("{\"" + key("AliasService", "alias_service") + "\":\"" + service + "\"}");
     }
     int first = ttl || alias ? -1 : current.random().nextInt(4);
     for (int each = 0; each < 4; each++) {
