@@ -127,7 +127,7 @@ final class NodeImport {
     List<CheckEntry> checks =
         part.machine().checks().stream()
             .filter(each -> each.serviceId().equals(part.serviceId()))
-            .map(NodeImport::stored)
+            .map(each -> stored(each, each.type()))
             .toList();
     String marker = Mirrored.markerId(part.serviceId());
     boolean differs = ourChecks.containsKey(marker);
@@ -140,7 +140,9 @@ final class NodeImport {
     }
     for (CheckEntry each : checks) {
       CheckEntry ours = ourChecks.get(each.checkId());
-      differs |= ours == null || !each.equals(stored(ours));
+      // A check that has lost its type in Consul gets that of its definition here.
+      differs |=
+          ours == null || !each.equals(stored(ours, each.type().isEmpty() ? "" : ours.type()));
     }
     Outcome outcome = differs && part.outcome() == Outcome.EQUAL ? Outcome.CHANGED : part.outcome();
     Map<String, Object> body = new HashMap<>(part.registration());
@@ -165,16 +167,16 @@ final class NodeImport {
   }
 
   /** The check as our catalog stores it. */
-  private static CheckEntry stored(CheckEntry of) {
+  private static CheckEntry stored(CheckEntry of, String type) {
     return new CheckEntry(
         "",
         of.checkId(),
-        of.name().isEmpty() ? of.checkId() : of.name(),
+        of.name(),
         of.status(),
         of.notes(),
         CheckOutput.head(of.output()),
         of.serviceId(),
-        of.type(),
+        type,
         Normalized.of(of.definition(), "Interval", "Timeout", "DeregisterCriticalServiceAfter"));
   }
 }
