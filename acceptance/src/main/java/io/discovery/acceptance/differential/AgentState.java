@@ -43,7 +43,7 @@ final class AgentState {
     compareById(checks, this::results);
     return current.differences().stream()
         .skip(before)
-        .allMatch(each -> each.part().startsWith("maintenance."));
+        .allMatch(each -> each.part().matches("maintenance\\.(Notes|Output)"));
   }
 
   private Set<String> results(String checkId) {

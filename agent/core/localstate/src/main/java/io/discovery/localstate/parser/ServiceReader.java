@@ -13,6 +13,7 @@ import io.discovery.catalog.ServiceAddress;
 import io.discovery.catalog.Weights;
 import io.discovery.document.Durations;
 import io.discovery.document.Fields;
+import io.discovery.document.Keys;
 import io.discovery.document.Problems;
 import io.discovery.document.Value;
 import io.discovery.localstate.definition.AnnouncePolicy;
@@ -337,13 +338,15 @@ final class ServiceReader {
   }
 
   /**
-   * Whether the check has only empty values. Clients send such a structure when they want no check,
-   * and Consul ignores it. An empty duration does not count as such a value, because it is usually
-   * the result of an unset variable.
+   * Whether the check has only empty values, apart from the id of its service. Clients send such a
+   * structure when they want no check, and Consul ignores it. An empty duration does not count as
+   * such a value, because it is usually the result of an unset variable.
    */
   private static boolean isEmptyCheck(Fields fields, Fields check) {
     return fields.raw(ServiceKeys.CHECK.name()) instanceof Value.Obj given
-        && given.members().values().stream().allMatch(member -> isZero(member.value()))
+        && given.members().entrySet().stream()
+            .filter(each -> !Keys.fold(each.getKey()).equals("serviceid"))
+            .allMatch(each -> isZero(each.getValue().value()))
         && Stream.of("ttl", "interval", "timeout")
             .noneMatch(time -> check.raw(time) instanceof Value.Text text && text.text().isEmpty());
   }

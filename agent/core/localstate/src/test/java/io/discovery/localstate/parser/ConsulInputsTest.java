@@ -108,6 +108,12 @@ class ConsulInputsTest {
   }
 
   @Test
+  void aCheckThatOnlyNamesItsServiceIsNoCheck() {
+    String body = "{'Name': 'web', 'Check': {'ServiceID': 'web', 'TTL': '0s'}}";
+    assertEquals(List.of(), request(body).checks());
+  }
+
+  @Test
   void aSecondSpellingMayBeEmptyOrEqual() {
     assertEquals("c", check("'ID': '', 'CheckID': 'c', 'TTL': '5s'").id());
     assertEquals("c", check("'ID': 'c', 'CheckID': '', 'TTL': '5s', 'ttl': '5s'").id());
