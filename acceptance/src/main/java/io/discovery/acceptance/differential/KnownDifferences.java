@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /** The table of {@code docs/consul-differences.md}, which explains its notation. */
 public final class KnownDifferences {
-  private static final String HEADER = "| request | with | part | Consul | discovery | reason |";
+  private static final String HEADER = "| reason | request | with | part | Consul | discovery |";
   private static final int COLUMNS = 6;
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
   private static final Pattern BORDER = Pattern.compile("(?<!\\\\)\\|");
@@ -66,10 +66,10 @@ public final class KnownDifferences {
 
   private static Row row(Path page, String line) {
     List<String> cells = List.of(BORDER.split(line.substring(1), -1));
-    if (cells.size() != COLUMNS + 1 || cells.get(COLUMNS - 1).isBlank()) {
-      throw new AssertionError(page + ": a row needs six cells, the last with a reason: " + line);
+    if (cells.size() != COLUMNS + 1 || cells.getFirst().isBlank()) {
+      throw new AssertionError(page + ": a row needs six cells, the first with a reason: " + line);
     }
-    return new Row(line, cells.stream().limit(COLUMNS - 1).map(Cell::of).toList());
+    return new Row(line, cells.subList(1, COLUMNS).stream().map(Cell::of).toList());
   }
 
   /** Returns whether a row lists the difference. */

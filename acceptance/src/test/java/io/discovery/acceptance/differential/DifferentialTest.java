@@ -32,8 +32,7 @@ class DifferentialTest {
 
   @BeforeAll
   static void readTable() throws IOException {
-    String page = System.getProperty("differential.table", "../docs/consul-differences.md");
-    known = new KnownDifferences(Path.of(page));
+    known = new KnownDifferences(Path.of("../docs/consul-differences.md"));
   }
 
   static List<Area> areas() {

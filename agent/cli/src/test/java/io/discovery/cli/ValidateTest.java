@@ -168,8 +168,8 @@ class ValidateTest {
         List.of(
             "\"http\": \"localhost/?token=" + SECRET + "\"",
             "\"http\": 5, \"args\": \"" + SECRET + "\"",
-            "\"http\": \"http://u:" + SECRET + "@h/\", \"tcp\": \"h:1\"",
-            "\"http\": \"http://u:" + SECRET + "@h/\", \"grpc\": \"h\"",
+            "\"http\": \"http://u:" + SECRET + "@h/\", \"tcp\": \"h:1\", \"timeout\": \"x\"",
+            "\"http\": \"http://u:" + SECRET + "@h/\", \"grpc\": \"h\", \"timeout\": \"x\"",
             "\"http\": \"http://h/\", \"method\": \"" + SECRET + " x\", \"interval\": 0",
             "\"http\": \"http://h/\", \"header\": {\"X\": \"" + SECRET + "\"}",
             "\"http\": \"http://h/\", \"header\": {\"X\": [\"" + SECRET + "\\n\"]}",
