@@ -28,6 +28,11 @@
       <groupId>dnsjava</groupId>
       <artifactId>dnsjava</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-freeports</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <!-- Test fixtures of other modules. They are not built if tests are skipped. -->

@@ -8,6 +8,7 @@ import io.discovery.api.http.HttpLimits;
 import io.discovery.backend.CommandFailure;
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateStream;
 import io.discovery.catalog.Topic;
@@ -291,7 +292,8 @@ public class SnapshotEndpointsTest {
   @Test
   void aStateOfANewerFeatureLevelIsRefused() throws Exception {
     ByteArrayOutputStream newer = new ByteArrayOutputStream();
-    ArchiveWriter.write(Apply.configured(Snapshot.EMPTY, 5, 9), 1, List.of(), "", newer);
+    Snapshot state = Apply.configured(Snapshot.EMPTY, 5, FeatureLevel.SUPPORTED + 1);
+    ArchiveWriter.write(state, 1, List.of(), "", newer);
     HttpResponse<String> refused = put("/v1/snapshot", newer.toByteArray());
     assertEquals(500, refused.statusCode());
     assertTrue(
