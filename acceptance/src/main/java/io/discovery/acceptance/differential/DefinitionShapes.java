@@ -45,6 +45,10 @@ final class DefinitionShapes {
     List<String> parts = new ArrayList<>();
     parts.add(identity(current, "Name", "web#", "web#", "db#", "My_Web.#"));
     parts.add(serviceMembers().generate(current));
+    Json members = Json.of(parts.getLast());
+    if ((firstText(members, "connect") + firstText(members, "proxy")).contains("Unheard")) {
+      current.trait("an unknown member of Connect or Proxy");
+    }
     boolean single = current.chance(40);
     if (single) {
       String check = current.chance(90) ? check(current, true) : emptyCheck(current);
