@@ -21,8 +21,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Header;
-import org.xbill.DNS.Message;
-import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
@@ -158,25 +156,12 @@ final class Forwarder {
         socket.receive(packet);
         byte[] answer = Arrays.copyOf(packet.getData(), packet.getLength());
         if (answers(answer, query)) {
-          return answer.length > MAX_DATAGRAM ? truncated(answer, query) : answer;
+          return answer.length > MAX_DATAGRAM
+              ? TruncatedResponse.of(answer, query, MAX_DATAGRAM)
+              : answer;
         }
       }
     }
-  }
-
-  /** Returns a response without records that tells the client to use TCP. */
-  private static byte[] truncated(byte[] answer, byte[] query) throws IOException {
-    Message message = new Message(0);
-    message.setHeader(new Header(answer));
-    message.getHeader().setFlag(Flags.TC);
-    for (int section = Section.QUESTION; section <= Section.ADDITIONAL; section++) {
-      message.removeAllRecords(section);
-    }
-    message.addRecord(question(query), Section.QUESTION);
-    if (new Message(query).getOPT() != null) {
-      message.addRecord(new OPTRecord(MAX_DATAGRAM, 0, 0), Section.ADDITIONAL);
-    }
-    return message.toWire();
   }
 
   private static byte[] byStream(byte[] query, InetSocketAddress server) throws IOException {
@@ -239,7 +224,7 @@ final class Forwarder {
   /**
    * Parses the question alone: the records are passed on, even if the library would refuse them.
    */
-  private static Record question(byte[] message) throws IOException {
+  static Record question(byte[] message) throws IOException {
     byte[] body = Arrays.copyOfRange(message, Header.LENGTH, message.length);
     return Record.fromWire(body, Section.QUESTION);
   }
