@@ -9,6 +9,8 @@ import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A function of the Linux C library (JEP 454) with up to six arguments, all of them integers or
@@ -42,9 +44,28 @@ public final class CFunction {
 
   private final MemorySegment state = MemorySegment.ofBuffer(errno);
 
-  /** Finds a function by its name. */
+  /**
+   * Finds a function that glibc 2.28 has, the oldest supported C library. For a newer one, use
+   * {@link #find}.
+   *
+   * @throws UnsupportedOperationException if the C library lacks it
+   */
   public CFunction(String name) {
-    address = Linker.nativeLinker().defaultLookup().findOrThrow(name);
+    Optional<MemorySegment> found = addressOf(name);
+    if (found.isEmpty()) {
+      throw new UnsupportedOperationException(
+          "the C library has no function " + name + "; use a host with glibc 2.28 or newer");
+    }
+    address = found.get();
+  }
+
+  /** Finds a function that only some hosts have; null if this one lacks it. */
+  public static @Nullable CFunction find(String name) {
+    return addressOf(name).isPresent() ? new CFunction(name) : null;
+  }
+
+  private static Optional<MemorySegment> addressOf(String name) {
+    return Linker.nativeLinker().defaultLookup().find(name);
   }
 
   /** Calls a function that returns an {@code int}. */

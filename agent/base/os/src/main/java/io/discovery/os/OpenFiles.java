@@ -1,6 +1,7 @@
 package io.discovery.os;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -11,6 +12,8 @@ public final class OpenFiles {
 
   /** Beginning of the row, which continues with the soft and the hard limit (proc(5)). */
   private static final String ROW = "Max open files";
+
+  private static final String TABLE_ROW = "FDSize:";
 
   private static final int LIMIT = readLimit();
 
@@ -25,6 +28,21 @@ public final class OpenFiles {
    */
   public static int bound(int wanted, int part) {
     return Math.min(wanted, LIMIT / part);
+  }
+
+  /**
+   * Returns the size of this process's table of descriptors (proc_pid_status(5)). The table never
+   * shrinks, so every descriptor that has been open until now is below this number.
+   */
+  public static int tableSize() throws IOException {
+    // The name of the process may have any bytes.
+    for (String line :
+        Files.readAllLines(Path.of("/proc/self/status"), StandardCharsets.ISO_8859_1)) {
+      if (line.startsWith(TABLE_ROW)) {
+        return Integer.parseInt(line.substring(TABLE_ROW.length()).strip());
+      }
+    }
+    throw new IOException("/proc/self/status has no row " + TABLE_ROW);
   }
 
   private static int readLimit() {

@@ -16,10 +16,11 @@ public final class SelfExec {
   private static final System.Logger LOG = System.getLogger("io.discovery.host");
 
   /** The main class on the command line of the JVM; the program's own arguments follow it. */
-  private static final String MAIN = "discovery/io.discovery.cli.Main";
+  private static final String MAIN = "io.discovery.cli.Main";
 
   private static final int FIRST_DESCRIPTOR = 3;
-  private static final int CLOSE_RANGE_CLOEXEC = 4;
+  private static final int F_SETFD = 2;
+  private static final int FD_CLOEXEC = 1;
 
   private SelfExec() {}
 
@@ -43,14 +44,18 @@ public final class SelfExec {
       return now;
     }
     List<String> line = new ArrayList<>(List.of(home + "/bin/discovery"));
-    line.addAll(now.subList(now.indexOf(MAIN) + 1, now.size()));
+    line.addAll(now.stream().dropWhile(word -> !word.endsWith(MAIN)).skip(1).toList());
     return line;
   }
 
-  private static void execute(List<String> line) {
+  private static void execute(List<String> line) throws IOException {
+    // Files that the JVM opened would stay open for ever. close_range(2) can mark them all only
+    // from Linux 5.11 on.
+    CFunction fcntl = new CFunction("fcntl");
+    for (int each = OpenFiles.tableSize() - 1; each >= FIRST_DESCRIPTOR; each--) {
+      fcntl.call(each, F_SETFD, FD_CLOEXEC);
+    }
     try (Arena arena = Arena.ofConfined()) {
-      // Files that the JVM opened; they would stay open for ever.
-      new CFunction("close_range").call(FIRST_DESCRIPTOR, Integer.MAX_VALUE, CLOSE_RANGE_CLOEXEC);
       CFunction execv = new CFunction("execv");
       execv.call(arena.allocateFrom(line.getFirst()).address(), CFunction.strings(arena, line));
       throw new IllegalStateException(line.getFirst() + ": errno " + execv.errno());

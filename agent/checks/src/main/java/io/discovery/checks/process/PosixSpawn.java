@@ -1,12 +1,14 @@
 package io.discovery.checks.process;
 
 import io.discovery.os.CFunction;
+import io.discovery.os.OpenFiles;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts programs with posix_spawn(3). The JDK would either copy the page tables of this process
@@ -15,6 +17,11 @@ import java.util.Map;
  *
  * <p>A program starts with an empty standard input, one descriptor for output and errors, no other
  * descriptors, and no signal ignored or blocked. Used by one thread.
+ *
+ * <p>The JDK opens most descriptors without close-on-exec, so the child closes all but three. From
+ * version 2.34 on, glibc has one action for that, which also works without close_range(2). An older
+ * one gets an action for each number. A list of the open descriptors would not do, because other
+ * threads open more at any time.
  */
 final class PosixSpawn {
   // From spawn.h of glibc, like the sizes below, which leave room for future fields.
@@ -27,8 +34,10 @@ final class PosixSpawn {
 
   private static final int O_RDONLY = 0;
   private static final int FIRST_TO_CLOSE = 3;
+  private static final int SIGKILL = 9;
 
   private static final int ENOENT = 2;
+  private static final int EBADF = 9;
   private static final int EACCES = 13;
 
   /** The file is not a program, but may be a script without a first line that names its shell. */
@@ -39,7 +48,9 @@ final class PosixSpawn {
   private final CFunction endActions = new CFunction("posix_spawn_file_actions_destroy");
   private final CFunction open = new CFunction("posix_spawn_file_actions_addopen");
   private final CFunction duplicate = new CFunction("posix_spawn_file_actions_adddup2");
-  private final CFunction closeFrom = new CFunction("posix_spawn_file_actions_addclosefrom_np");
+  private final CFunction close = new CFunction("posix_spawn_file_actions_addclose");
+  private final @Nullable CFunction closeFrom;
+  private final DescriptorTable table;
 
   // A process has one instance of this class.
   private final long attributes = attributes();
@@ -47,11 +58,31 @@ final class PosixSpawn {
   private final long nothing = Arena.global().allocateFrom("/dev/null").address();
   private final MemorySegment pid = Arena.global().allocate(Integer.BYTES, Integer.BYTES);
 
+  /** The source of {@link OpenFiles#tableSize}. */
+  interface DescriptorTable {
+    int size() throws IOException;
+  }
+
+  /** Uses what the C library of this host offers. */
+  PosixSpawn() {
+    this(CFunction.find("posix_spawn_file_actions_addclosefrom_np"), OpenFiles::tableSize);
+  }
+
+  PosixSpawn(@Nullable CFunction closeFrom, DescriptorTable table) {
+    this.closeFrom = closeFrom;
+    this.table = table;
+  }
+
   private static long attributes() {
     long made = Arena.global().allocate(ATTRIBUTES_BYTES, Long.BYTES).address();
     long signals = Arena.global().allocate(SIGNALS_BYTES, Long.BYTES).address();
     new CFunction("posix_spawnattr_init").call(made);
-    new CFunction("posix_spawnattr_setflags").call(made, SETSID | SETSIGMASK | SETSIGDEF);
+    CFunction setFlags = new CFunction("posix_spawnattr_setflags");
+    if (setFlags.call(made, SETSID | SETSIGMASK | SETSIGDEF) != 0) {
+      // Without its own session, a program could not be killed at its timeout.
+      throw new UnsupportedOperationException(
+          "the C library has no POSIX_SPAWN_SETSID; use a host with glibc 2.28 or newer");
+    }
     new CFunction("posix_spawnattr_setsigmask").call(made, signals);
     new CFunction("sigfillset").call(signals);
     new CFunction("posix_spawnattr_setsigdefault").call(made, signals);
@@ -88,16 +119,53 @@ final class PosixSpawn {
     };
   }
 
+  /** Returns 0, or the number of the error. */
   private int spawn(
-      String file, List<String> arguments, Map<String, String> environment, int output) {
+      String file, List<String> arguments, Map<String, String> environment, int output)
+      throws IOException {
+    if (closeFrom != null) {
+      return spawn(file, arguments, environment, output, Integer.MAX_VALUE);
+    }
+    // Each repetition needs a table of four times the size, so there can only be a few.
+    while (true) {
+      // The table grows by doubling, which it may do once until the child has its copy.
+      int closedBelow = 2 * table.size();
+      int error = spawn(file, arguments, environment, output, closedBelow);
+      if (error != 0 || hasClosedAll(closedBelow)) {
+        return error;
+      }
+    }
+  }
+
+  /** Kills the new program unless it is certain that it has no descriptor of this process. */
+  private boolean hasClosedAll(int closedBelow) throws IOException {
+    boolean certain = false;
+    try {
+      certain = table.size() <= closedBelow;
+      return certain;
+    } finally {
+      if (!certain) {
+        // The runner collects it like an orphan.
+        new CFunction("kill").call(-CFunction.fields(pid).getInt(0), SIGKILL);
+      }
+    }
+  }
+
+  private int spawn(
+      String file,
+      List<String> arguments,
+      Map<String, String> environment,
+      int output,
+      int closedBelow)
+      throws IOException {
     List<String> variables =
         environment.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).toList();
     beginActions.call(actions);
     try (Arena arena = Arena.ofConfined()) {
-      open.call(actions, 0, nothing, O_RDONLY, 0);
-      duplicate.call(actions, output, 1);
-      duplicate.call(actions, output, 2);
-      closeFrom.call(actions, FIRST_TO_CLOSE);
+      require(open.call(actions, 0, nothing, O_RDONLY, 0));
+      require(duplicate.call(actions, output, 1));
+      require(duplicate.call(actions, output, 2));
+      require(closeFrom != null ? closeFrom.call(actions, FIRST_TO_CLOSE) : closeEach(closedBelow));
       return spawn.call(
           pid.address(),
           arena.allocateFrom(file).address(),
@@ -107,6 +175,22 @@ final class PosixSpawn {
           CFunction.strings(arena, variables));
     } finally {
       endActions.call(actions);
+    }
+  }
+
+  /** The child ignores a number that is not open. */
+  private int closeEach(int below) {
+    int error = 0;
+    for (int each = FIRST_TO_CLOSE; each < below && error == 0; each++) {
+      error = close.call(actions, each);
+    }
+    // EBADF: the numbers have reached RLIMIT_NOFILE, which no descriptor does.
+    return error == EBADF ? 0 : error;
+  }
+
+  private static void require(int error) throws IOException {
+    if (error != 0) {
+      throw new IOException("cannot set up the descriptors of the program: errno " + error);
     }
   }
 }

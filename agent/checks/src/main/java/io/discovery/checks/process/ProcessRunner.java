@@ -1,6 +1,7 @@
 package io.discovery.checks.process;
 
 import io.discovery.localstate.CheckOutput;
+import io.discovery.os.Failures;
 import io.discovery.runtime.SerialExecutor;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,7 @@ public final class ProcessRunner {
   private static final int BUSY_READS = 4;
 
   private final SerialExecutor thread = new SerialExecutor("check-programs");
+  private final Supplier<PosixSpawn> newSpawn;
   private volatile boolean used;
   private @Nullable Libc libc;
   private @Nullable PosixSpawn spawn;
@@ -62,6 +65,15 @@ public final class ProcessRunner {
 
   /** Completes at the end of a stop. */
   private final CompletableFuture<@Nullable Void> stopResult = new CompletableFuture<>();
+
+  /** Starts nothing yet. */
+  public ProcessRunner() {
+    this(PosixSpawn::new);
+  }
+
+  ProcessRunner(Supplier<PosixSpawn> newSpawn) {
+    this.newSpawn = newSpawn;
+  }
 
   /**
    * Runs a program. Callable from any thread; returns at once.
@@ -139,17 +151,22 @@ public final class ProcessRunner {
     if (stopped) {
       return null;
     }
+    RunningProgram program;
     try {
-      RunningProgram program = start(libc(), args, new OutputTail(maxOutput), timeout, done);
-      running.put(program.pid, program);
-      program.timeoutTask = thread.after(timeout, () -> onTimeout(program));
-      tickSoon();
-      return program;
+      program = start(libc(), args, new OutputTail(maxOutput), timeout, done);
     } catch (IOException e) {
-      String why = e.getMessage();
-      done.accept(new ProcessResult.NotStarted(why == null ? e.toString() : why));
+      done.accept(new ProcessResult.NotStarted(Failures.reason(e)));
+      return null;
+    } catch (RuntimeException | LinkageError e) {
+      // Without a result, the check would never run again, and nothing would say why.
+      String why = Failures.reason(Failures.rootCause(e));
+      done.accept(new ProcessResult.NotStarted("programs cannot be run on this host: " + why));
       return null;
     }
+    running.put(program.pid, program);
+    program.timeoutTask = thread.after(timeout, () -> onTimeout(program));
+    tickSoon();
+    return program;
   }
 
   private RunningProgram start(
@@ -160,7 +177,7 @@ public final class ProcessRunner {
     try {
       long pid = spawn().start(file, args, ProgramEnvironment.environment(), pipe.writeEnd());
       return new RunningProgram(pid, pipe.readEnd(), tail, timeout, done);
-    } catch (IOException e) {
+    } catch (IOException | RuntimeException | LinkageError e) {
       c.close(pipe.readEnd());
       throw e;
     } finally {
@@ -168,13 +185,9 @@ public final class ProcessRunner {
     }
   }
 
-  private Libc libc() throws IOException {
+  private Libc libc() {
     if (libc == null) {
-      try {
-        libc = new Libc();
-      } catch (IllegalCallerException | UnsupportedOperationException | LinkageError e) {
-        throw new IOException("programs cannot be run on this platform: " + e.getMessage(), e);
-      }
+      libc = new Libc();
       libc.adoptOrphans();
     }
     return libc;
@@ -183,7 +196,7 @@ public final class ProcessRunner {
   private PosixSpawn spawn() {
     PosixSpawn made = spawn;
     if (made == null) {
-      made = new PosixSpawn();
+      made = newSpawn.get();
       spawn = made;
     }
     return made;
