@@ -8,7 +8,22 @@ import java.lang.reflect.Proxy;
  * is named, and warnings are errors in this project.
  */
 public final class Signals {
+  private static final int SIGINT = 2;
+  private static final int SIG_DFL = 0;
+
+  /** The JDK's exit status after SIGINT. */
+  private static final int INTERRUPTED = 130;
+
   private Signals() {}
+
+  /**
+   * Lets SIGINT end the process, although the process was started with this signal ignored. The JDK
+   * installs no handler for it while it is ignored.
+   */
+  public static void restoreInterrupt() {
+    new CFunction("signal").callLong(SIGINT, SIG_DFL);
+    handle("INT", () -> System.exit(INTERRUPTED));
+  }
 
   /**
    * Calls {@code each} on a thread of the JDK whenever the signal arrives.
