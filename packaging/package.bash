@@ -88,6 +88,7 @@ package() {
     for each in "${distributions[@]}"; do
         package=$(agent/dist/src/main/deb/build "$each" "$version" agent/dist/target)
         say "Packaged: $package"
+        packaging/hosts "$package" >&2
     done
     spec/bin/build-modules target/puppet
     packaging/publish-modules "$published" target/puppet/modules

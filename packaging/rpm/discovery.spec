@@ -20,8 +20,8 @@ Version: %{package_version}
 Release: 1
 Summary: Service discovery for hosts managed by Puppet or OpenVox
 License: Apache-2.0 AND MIT AND BSD-3-Clause AND GPL-2.0-only WITH Classpath-exception-2.0
-# The agent calls posix_spawn_file_actions_addclosefrom_np, which no ELF file shows.
-Requires: libc.so.6(GLIBC_2.34)(64bit)
+# For the C functions that the agent finds at run time. rpm adds what the ELF files of the runtime need.
+Requires: libc.so.6(GLIBC_2.28)(64bit)
 Requires: coreutils, diffutils, findutils, gawk, grep, sed, /usr/bin/flock
 Requires(pre): /usr/sbin/groupadd, /usr/sbin/useradd
 # From version 4.19 on, rpm requires a package that provides the owners of files.

@@ -156,7 +156,7 @@ class PackagesTest {
             .toList());
     // In an empty database, everything that the package does not provide itself is missing.
     String missing = shell.refuse("rpm --dbpath $PWD/keys --install --test $1", rpm);
-    assertContains("libc.so.6(GLIBC_2.34)", missing);
+    assertContains("libc.so.6(GLIBC_2.28)", missing);
     assertFalse(missing.contains("(discovery)") || missing.contains("libj"), missing);
     Shell.changeOneByte(rpm);
     assertContains("BAD", shell.refuse(check, rpm));

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The Debian package, built from a minimal distribution. */
 class DebianPackageTest {
   private static final Path BUILD = Path.of("src/main/deb/build").toAbsolutePath();
+  private static final Path HOSTS = Path.of("../../packaging/hosts").toAbsolutePath();
   private static final Pattern ENTRY =
       Pattern.compile("(\\S{10}) (\\S+) +\\d+ (\\S+ \\S+) \\.(/\\S*)( -> (\\S+))?");
   @TempDir private Path dir;
@@ -97,6 +98,32 @@ class DebianPackageTest {
   void thePackageOnlyDependsOnTheLibraryOfC() throws Exception {
     String needs = field(build("1"), "Depends");
     assertTrue(needs.matches("libc6 \\(>= 2\\.\\d+\\)"), needs);
+  }
+
+  /** The versions of symbols are texts in an ELF file, so a text file can stand for a runtime. */
+  private Path buildForRuntime(String symbols) throws IOException, InterruptedException {
+    file("runtime/bin/java", symbols);
+    return build("1");
+  }
+
+  @Test
+  void aPortableRuntimeMakesAPackageForAllHosts() throws Exception {
+    Path deb = buildForRuntime("GLIBC_2.2.5 GLIBC_2.17 GLIBC_2.4");
+    assertEquals("libc6 (>= 2.28)", field(deb, "Depends"));
+    String hosts = Command.run(HOSTS.toString(), deb.toString()).text();
+    assertTrue(hosts.contains("Linux 4.18, glibc 2.28\n"), hosts);
+    assertTrue(hosts.contains("runs on:  RHEL 8.2+, RHEL 9, RHEL 10, Debian 12, "), hosts);
+    assertFalse(hosts.contains("not on:"), hosts);
+  }
+
+  @Test
+  void aRuntimeThatNeedsANewerLibraryIsReportedWithTheHostsThatRefuseIt() throws Exception {
+    Path deb = buildForRuntime("GLIBC_2.38 GLIBC_2.4");
+    assertEquals("libc6 (>= 2.38)", field(deb, "Depends"));
+    String hosts = Command.run(HOSTS.toString(), deb.toString()).text();
+    assertTrue(hosts.contains("runs on:  RHEL 10, Debian 13, Ubuntu 24.04 "), hosts);
+    assertTrue(hosts.contains("not on:   RHEL 8.2+, RHEL 9, Debian 12, Ubuntu 22.04, "), hosts);
+    assertTrue(hosts.contains("JAVA25_HOME"), hosts);
   }
 
   @Test
