@@ -182,11 +182,15 @@ class PackagesTest {
     published.packages("rpm", "1.0-SNAPSHOT", minimal).run().requireSuccess();
     published.packages("rpm", "1.0", minimal).run().requireSuccess();
     assertFalse(Files.exists(published.file("apt")));
-    String query = DNF + "--setopt=skip_if_unavailable=false repoquery --qf '%{version} '";
+    String query =
+        DNF + "--setopt=discovery.skip_if_unavailable=false repoquery --qf '%{version} '";
     String listed = shell.script(query).run().requireSuccess().out().strip();
     assertEquals(List.of("1.0", "1.0~snapshot1"), List.of(listed.split("\\s+")));
     shell.run("rm -r root; sed -i 's/<revision>1/<revision>2/' published/rpm/repodata/repomd.xml");
     assertContains("signature", shell.refuse(query));
+    // Without the option, this repository does not make all of dnf fail.
+    Command lenient = shell.script(DNF + "--setopt=skip_if_unavailable=false repoquery");
+    assertEquals("", lenient.run().requireSuccess().out());
   }
 
   @ParameterizedTest
