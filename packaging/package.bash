@@ -2,6 +2,9 @@
 # of the project.
 # shellcheck shell=bash
 
+# shellcheck source=agent/dist/src/main/deb/architecture.bash
+. agent/dist/src/main/deb/architecture.bash
+
 readonly JMODS_SUITE=trixie
 
 published=published formats='' version='' architecture='' jmods=''
@@ -24,13 +27,15 @@ read_package_options() { # directory of the user, option...
             --rpm) rpm=rpm && shift && continue ;;
             --help | -h) usage && exit ;;
         esac
-        [[ $name =~ ^--(to|url|key|version|arch|jmods)$ ]] || fail "--package has no option '$1'; see ./run --help."
+        [[ $name =~ ^--(to|url|source|project-page|key|version|arch|jmods)$ ]] || fail "--package has no option '$1'; see ./run --help."
         if [[ $1 = *=* ]]; then value=${1#*=}; else shift && value=${1:-}; fi
         [[ -n $value && $value != --* ]] || fail "$name needs a value; see ./run --help."
         shift
         case $name in
             --to) published=$(absolute "$from" "$value") ;;
             --url) export DISCOVERY_URL=$value ;;
+            --source) export DISCOVERY_SOURCE=$value ;;
+            --project-page) export DISCOVERY_PROJECT_PAGE=$value ;;
             --key) export DISCOVERY_KEY=$value ;;
             --version) version=$value ;;
             --arch) architecture=$value ;;
@@ -63,6 +68,22 @@ need_package_tools() {
         command -v "${tool%%:*}" >/dev/null || missing+=("${tool#*:}")
     done
     install_packages "the packages" "${missing[@]}"
+}
+
+is_portable() { # JDK or runtime
+    [ "$(required_glibc "$1"/lib/*.so "$1"/lib/server/*.so)" = "$OLDEST_GLIBC" ]
+}
+
+# A package contains the runtime of the JDK that builds it, and that of a distribution needs the C library
+# of that distribution. So this prefers an installed JDK that runs on all hosts, unless JAVA25_HOME is set.
+choose_portable_jdk() {
+    local home=${JAVA25_HOME:-$(jdk_home is_portable)}
+    [ -n "$home" ] && is_portable "$home" || return 0
+    export JAVA25_HOME=$home
+    if [ -e "$BUILT" ] && ! is_portable "$DISTRIBUTION/runtime"; then
+        say "Building again with $home, whose runtime runs on more hosts."
+        rm "$BUILT"
+    fi
 }
 
 cross_build() {

@@ -1,5 +1,15 @@
-# The architecture of a distribution, which may have been built on another one. Needs a function `fail`.
+# The architecture and the C library that a distribution needs; it may be for another machine. Needs a function `fail`.
 # shellcheck shell=bash
+
+# The agent finds its C functions at run time, so no ELF file shows that it needs this version.
+readonly OLDEST_GLIBC=2.28
+
+# Prints the version of glibc that the agent needs with these ELF files; nothing if none of them uses glibc.
+required_glibc() { # file...
+    local symbols
+    symbols=$(grep -saoh 'GLIBC_2\.[0-9]*' "$@") || :
+    [ -z "$symbols" ] || printf '%s\n' "${symbols//GLIBC_/}" "$OLDEST_GLIBC" | sort -uV | tail -n 1
+}
 
 # Prints Debian's name for the processor in the ELF header of the runtime.
 debian_architecture() { # distribution

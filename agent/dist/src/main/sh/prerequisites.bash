@@ -14,18 +14,20 @@ fail() {
     exit 1
 }
 
-# Prints the directory of a JDK of the required version, or nothing.
-jdk_home() {
-    local home
+# Prints the directory of a JDK of the required version, or nothing. A given function must accept it.
+# shellcheck disable=SC2120 # package.bash passes one
+jdk_home() { # [function]
+    local home accepts=${1:-true}
     for home in "${JAVA25_HOME:-}" "${JAVA_HOME:-}" /usr/lib/jvm/* "$HOME"/.sdkman/candidates/java/* \
         "$HOME"/.jdks/* /opt/*; do
-        if [ -x "$home/bin/javac" ] && grep -qs "^JAVA_VERSION=\"${JDK}[.\"]" "$home/release"; then
+        if [ -x "$home/bin/javac" ] && grep -qs "^JAVA_VERSION=\"${JDK}[.\"]" "$home/release" &&
+            "$accepts" "$home"; then
             printf '%s\n' "$home"
             return
         fi
     done
     home=$(command -v javac) && home=$(readlink -f "$home") && home=${home%/bin/javac} &&
-        grep -qs "^JAVA_VERSION=\"${JDK}[.\"]" "$home/release" && printf '%s\n' "$home"
+        grep -qs "^JAVA_VERSION=\"${JDK}[.\"]" "$home/release" && "$accepts" "$home" && printf '%s\n' "$home"
     return 0
 }
 
