@@ -8,7 +8,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,16 +23,22 @@ class ModulesTest {
   @TempDir private Path home;
 
   private Path build(String name) throws IOException, InterruptedException {
+    return build(name, Map.of(), 0);
+  }
+
+  private Path build(String name, Map<String, String> environment, int status)
+      throws IOException, InterruptedException {
     Path out = home.resolve(name);
     Path output = home.resolve("output");
-    Process building =
+    ProcessBuilder builder =
         new ProcessBuilder(
                 SpecPaths.TARGET.resolveSibling("bin/build-modules").toString(), out.toString())
             .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
+            .redirectOutput(output.toFile());
+    builder.environment().putAll(environment);
+    Process building = builder.start();
     assertTrue(building.waitFor(1, TimeUnit.MINUTES));
-    assertEquals(0, building.exitValue(), Files.readString(output));
+    assertEquals(status, building.exitValue(), Files.readString(output));
     return out;
   }
 
@@ -49,6 +58,57 @@ class ModulesTest {
           module);
       assertTrue(Files.exists(again.resolve("modules").resolve(module).resolve("metadata.json")));
     }
+  }
+
+  @Test
+  void metadataAndLinksNameTheProject() throws IOException, InterruptedException {
+    String source = "https://git.example.lan/discovery.git";
+    String page = "https://git.example.lan/discovery/tree/main";
+    Map<String, String> urls =
+        Map.of("DISCOVERY_SOURCE", source, "DISCOVERY_PROJECT_PAGE", page + "/");
+    Path built = build("built", urls, 0).resolve("modules");
+    for (String module : MODULES) {
+      String text = Files.readString(built.resolve(module).resolve("metadata.json"));
+      Map<?, ?> metadata = (Map<?, ?>) Objects.requireNonNull(Json.read(text));
+      assertEquals(source, metadata.get("source"));
+      assertEquals(page, metadata.get("project_page"));
+      for (String target : links(built.resolve(module))) {
+        Path file =
+            target.startsWith(page)
+                ? SpecPaths.MODULE.resolveSibling(target.substring(page.length() + 1))
+                : built.resolve(module).resolve(target);
+        assertTrue(Files.exists(file), module + " links to " + target);
+      }
+    }
+    assertTrue(links(built.resolve("discovery")).contains(page + "/docs/install.md"));
+  }
+
+  @Test
+  void withoutAProjectPageNoLinkLeavesAModule() throws IOException, InterruptedException {
+    Path built = build("built").resolve("modules");
+    for (String module : MODULES) {
+      assertEquals(
+          List.of(),
+          links(built.resolve(module)).stream().filter(link -> link.contains("..")).toList());
+    }
+    String readme = Files.readString(built.resolve("discovery/README.md"));
+    assertTrue(readme.contains(" docs/backups.md of the project describes"), readme);
+  }
+
+  @Test
+  void aUrlWithAPasswordIsRefused() throws IOException, InterruptedException {
+    build("built", Map.of("DISCOVERY_SOURCE", "https://a:s3cr3t@git.example.lan/d.git"), 1);
+    String output = Files.readString(home.resolve("output"));
+    assertTrue(output.contains("--source") && !output.contains("s3cr3t"), output);
+  }
+
+  /** Returns the files to which the README of a module links. */
+  private static List<String> links(Path module) throws IOException {
+    return Pattern.compile("]\\(([^)#]+)")
+        .matcher(Files.readString(module.resolve("README.md")))
+        .results()
+        .map(link -> link.group(1))
+        .toList();
   }
 
   @OnEachPuppet
