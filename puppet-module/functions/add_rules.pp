@@ -1,5 +1,7 @@
 # @summary Adds rules to those of a policy.
 #
+# @api private
+#
 # @param rules
 #   The rules of the policy, as HCL or as a hash. In a hash, a rule replaces an added one of the same
 #   name.

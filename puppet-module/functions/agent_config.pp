@@ -4,6 +4,8 @@
 # would refuse to start with them. These and the keys of ACLs are left out if they are disabled or
 # empty.
 #
+# @api private
+#
 # @param given
 #   The configuration, with the keys of `Discovery::Agent_config`.
 #

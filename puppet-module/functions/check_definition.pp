@@ -2,6 +2,8 @@
 #
 # A check that the agent would refuse fails the catalog, with a message that contains the remedy.
 #
+# @api private
+#
 # @param given
 #   The check with the keys of the Puppet code.
 #

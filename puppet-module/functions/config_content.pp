@@ -1,5 +1,7 @@
 # @summary Returns the text of the agent's configuration file.
 #
+# @api private
+#
 # @param config
 #   The agent's configuration.
 #
@@ -9,8 +11,8 @@
 # @param mode
 #   The mode of the file. ACL tokens in a file that all users may read fail the catalog.
 #
-# @return [Variant[String, Sensitive[String]]]
-#   JSON; Sensitive if it contains a token or a Sensitive value.
+# @return [Variant[String, Sensitive[String], Sensitive[Deferred]]]
+#   JSON; Sensitive if it contains a token, or a Sensitive or Deferred value.
 #
 # @example
 #   discovery::config_content({ 'acl' => { 'tokens' => { 'agent' => 's3cr3t' } } }, false, '0640') =~ Sensitive # => true
@@ -18,7 +20,7 @@ function discovery::config_content(
   Hash[String[1], Any] $config,
   Boolean              $sensitive,
   Discovery::Mode      $mode,
-) >> Variant[String, Sensitive[String]] {
+) >> Variant[String, Sensitive[String], Sensitive[Deferred]] {
   $acl_tokens = [$config.get('acl.tokens'), $config.filter |$key, $_value| { $key =~ /\Aacl(_.*)?_token\z/ }]
   if $acl_tokens !~ Discovery::Nothing and $mode =~ /[4-7]\z/ {
     fail("discovery: the configuration has ACL tokens, and with config_mode ${mode} all users could read them: use 0640")
@@ -35,7 +37,7 @@ function discovery::config_content(
   $git_secrets = $config.get('git_sync', []).map |$source| { [$source['password'], $source['webhook_secret']] }
   $hidden = $sensitive or [$acl_tokens, $watch_tokens, $git_secrets, $transfer_keys, $mirror_token, $config['notify']] !~ Discovery::Nothing
   $hidden ? {
-    true  => discovery::json(Sensitive($config)),
-    false => discovery::json($config),
+    true  => discovery::content(Sensitive($config)),
+    false => discovery::content($config),
   }
 }

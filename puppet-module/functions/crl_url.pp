@@ -1,5 +1,7 @@
 # @summary Returns where a node's Puppet gets its revocation lists, as a value for the agent's key `crl_url`.
 #
+# @api private
+#
 # @param host
 #   The fact `discovery_host`.
 #

@@ -1,5 +1,7 @@
 # @summary Returns the resolver that programs of a node use.
 #
+# @api private
+#
 # @param fact
 #   The fact `discovery_resolvers`.
 #

@@ -1,5 +1,7 @@
 # @summary Returns the address and the port at which the agent answers DNS on its own host.
 #
+# @api private
+#
 # @param config
 #   The agent's configuration.
 #

@@ -1,5 +1,7 @@
 # @summary Converts a duration to the form of the agent's files, with a unit.
 #
+# @api private
+#
 # @param length
 #   The duration; a number without a unit is in seconds.
 #

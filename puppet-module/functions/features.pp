@@ -2,6 +2,8 @@
 #
 # An older package refuses their keys; it gets them in the run after its upgrade.
 #
+# @api private
+#
 # @param host
 #   The fact `discovery_host`.
 #

@@ -3,6 +3,8 @@
 # The agent's zones are not signed, and the root zone proves that they do not exist. So every
 # resolver must except them from DNSSEC validation; dnsmasq does that by itself.
 #
+# @api private
+#
 # @param kind
 #   The way in which the resolver forwards.
 #
@@ -18,6 +20,9 @@
 # @param unbound
 #   The version of unbound. It gets only the options that it knows; if it is undef, those that all know.
 #
+# @param validate_except
+#   Whether BIND knows that option, as it does from 9.14 on.
+#
 # @return [Hash[String[1], String[1]]]
 #   The texts by path. The first file is the one that names the agent.
 #
@@ -28,7 +33,8 @@ function discovery::forwarding_files(
   Array[Discovery::Zone]     $zones,
   String[1]                  $host,
   Integer                    $port,
-  Optional[String[1]]        $unbound = undef,
+  Optional[String[1]]        $unbound         = undef,
+  Boolean                    $validate_except = true,
 ) >> Hash[String[1], String[1]] {
   $server = $host ? {
     /:/     => "[${host}]:${port}",
@@ -36,9 +42,10 @@ function discovery::forwarding_files(
   }
   $routes = $zones.map |$zone| { "~${zone}" }.join(' ')
   $files = case $kind {
-    'dnsmasq': {
+    'dnsmasq', 'networkmanager': {
       $lines = $zones.map |$zone| { ["server=/${zone}/${host}#${port}", "rebind-domain-ok=/${zone}/"] }
-      Hash(['/etc/dnsmasq.d/discovery.conf', $lines])
+      $dir = if $kind == 'dnsmasq' { '/etc/dnsmasq.d' } else { '/etc/NetworkManager/dnsmasq.d' }
+      Hash(["${dir}/discovery.conf", $lines])
     }
     'unbound': {
       $exceptions = $zones.map |$zone| {
@@ -52,12 +59,15 @@ function discovery::forwarding_files(
       $first_versions = { '  infra-cache-max-rtt: 3000' => '1.16.2', '  infra-keep-probing: yes' => '1.13.0' }
       $known = $first_versions.filter |$_line, $first| { $unbound and versioncmp($unbound, $first) >= 0 }.keys
       $settings = ['server:', '  do-not-query-localhost: no', $known]
-      Hash(['/etc/unbound/unbound.conf.d/discovery.conf', [$settings, $exceptions, $forwards]])
+      $dir = lookup('discovery::forwarding::unbound_dir')
+      Hash(["${dir}/discovery.conf", [$settings, $exceptions, $forwards]])
     }
     'bind': {
       $forwards = $zones.map |$zone| { "zone \"${zone}\" { type forward; forward only; forwarders { ${host} port ${port}; }; };" }
       $names = $zones.map |$zone| { "\"${zone}\";" }.join(' ')
-      Hash(['/etc/bind/discovery.zones', $forwards, '/etc/bind/discovery.options', ["validate-except { ${names} };"]])
+      $options = if $validate_except { ["validate-except { ${names} };"] } else { [] }
+      $dir = lookup('discovery::forwarding::bind_dir')
+      Hash(["${dir}/discovery.zones", $forwards, "${dir}/discovery.options", $options])
     }
     'resolved-delegate': {
       $delegate = ['[Delegate]', "DNS=${server}", "Domains=${routes}", 'DefaultRoute=no']

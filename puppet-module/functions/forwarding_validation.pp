@@ -4,6 +4,8 @@
 # also be valid with it. For this test the new file is mounted over the old one in a private mount namespace;
 # a machine that permits none leaves the test out. A machine without the checker accepts the file.
 #
+# @api private
+#
 # @param kind
 #   The way in which the resolver forwards.
 #
@@ -28,7 +30,7 @@ function discovery::forwarding_validation(
     ['bind', default]: {
       ['named-checkconf', "named-checkconf '%'"]
     }
-    ['dnsmasq', default]: {
+    ['dnsmasq', default], ['networkmanager', default]: {
       ['dnsmasq', "dnsmasq --test --conf-file='%'"]
     }
     ['unbound', default]: {

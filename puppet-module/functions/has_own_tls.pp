@@ -1,5 +1,7 @@
 # @summary Returns whether a configuration has its own certificates or TLS requirements.
 #
+# @api private
+#
 # @param config
 #   The agent's configuration.
 #

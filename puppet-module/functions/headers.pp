@@ -1,5 +1,7 @@
 # @summary Converts request headers to the form of a definition file: a list of values for each name.
 #
+# @api private
+#
 # @param headers
 #   One value or several by name; the whole hash may be Sensitive.
 #

@@ -1,5 +1,7 @@
 # @summary Returns the address at which the agent answers HTTP on its own host.
 #
+# @api private
+#
 # @param config
 #   The agent's configuration.
 #

@@ -1,5 +1,7 @@
 # @summary Returns the defaults of owners, modes and managed resources for an installation method.
 #
+# @api private
+#
 # @param packaged
 #   Whether Puppet installs the package.
 #

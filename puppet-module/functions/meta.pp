@@ -1,5 +1,7 @@
 # @summary Converts metadata to the form of the agent's files, in which every value is a string.
 #
+# @api private
+#
 # @param values
 #   The values by name; undef values are left out.
 #

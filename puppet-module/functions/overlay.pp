@@ -2,6 +2,8 @@
 #
 # Nested hashes, such as `ports`, are merged at any depth; lists are replaced.
 #
+# @api private
+#
 # @param layers
 #   The configurations, in ascending priority.
 #

@@ -1,5 +1,7 @@
 # @summary Returns the version to install from a package file.
 #
+# @api private
+#
 # @param source
 #   The location of the file, which is named `NAME_VERSION_ARCH.deb` or `NAME-VERSION-RELEASE.ARCH.rpm`.
 #

@@ -1,5 +1,7 @@
 # @summary Returns the drop-in that adapts the package's unit to other directories.
 #
+# @api private
+#
 # @param config_dir
 #   The directory of the configuration and the definitions.
 #

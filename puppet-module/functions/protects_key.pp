@@ -1,5 +1,7 @@
 # @summary Returns whether the copy of Puppet's key is kept from the programs of checks and watches.
 #
+# @api private
+#
 # @param wanted
 #   Whether there is such a copy, and `protect_tls_key` is true.
 #

@@ -1,5 +1,7 @@
 # @summary Converts the requirements of a check of the type `puppet` to the form of its definition file.
 #
+# @api private
+#
 # @param given
 #   The requirements with the keys of the Puppet code.
 #

@@ -5,6 +5,8 @@
 # certificate of Puppet, so a certificate alone does not identify a server: it must contain one of
 # the certnames of the servers, by default that of this node and the host names in `retry_join`.
 #
+# @api private
+#
 # @param directory
 #   The directory of the copies.
 #

@@ -1,5 +1,7 @@
 # @summary Returns whether the server that compiles the catalog has the report processor `discovery_expected`.
 #
+# @api private
+#
 # @return [Boolean]
 #   Whether the reports of the node must list its services.
 #

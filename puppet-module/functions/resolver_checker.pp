@@ -1,5 +1,7 @@
 # @summary Returns the shell command that checks the whole configuration of a resolver.
 #
+# @api private
+#
 # @param kind
 #   The way in which the resolver forwards.
 #
@@ -12,9 +14,10 @@ function discovery::resolver_checker(Discovery::Forwarding_kind $kind) >> Option
   # dnsmasq.conf does not include /etc/dnsmasq.d on Debian; the unit passes it as an option.
   $directory = '[ ! -r /etc/default/dnsmasq ] || . /etc/default/dnsmasq'
   $kind ? {
-    'bind'    => 'named-checkconf',
-    'dnsmasq' => "(${directory}; dnsmasq --test \${CONFIG_DIR:+--conf-dir=\$CONFIG_DIR})",
-    'unbound' => 'unbound-checkconf',
-    default   => undef,
+    'bind'           => 'named-checkconf',
+    'dnsmasq'        => "(${directory}; dnsmasq --test \${CONFIG_DIR:+--conf-dir=\$CONFIG_DIR})",
+    'networkmanager' => 'dnsmasq --test --conf-file=/dev/null --conf-dir=/etc/NetworkManager/dnsmasq.d',
+    'unbound'        => 'unbound-checkconf',
+    default          => undef,
   }
 }

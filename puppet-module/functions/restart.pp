@@ -1,5 +1,7 @@
 # @summary Returns the command that restarts the agent once the other servers have a quorum without it.
 #
+# @api private
+#
 # @param command
 #   The path of the agent's command.
 #

@@ -2,6 +2,8 @@
 #
 # A service that the agent would refuse fails the catalog, with a message that contains the remedy.
 #
+# @api private
+#
 # @param given
 #   The service with the keys of the Puppet code.
 #

@@ -1,5 +1,7 @@
 # @summary Returns the directory in which a server keeps its automatic snapshots.
 #
+# @api private
+#
 # @param config
 #   The agent's configuration.
 #

@@ -1,10 +1,12 @@
 # @summary Converts a command and its arguments to strings.
 #
+# @api private
+#
 # @param words
 #   Strings and numbers; single ones, or the whole list, may be Sensitive.
 #
 # @return [Variant[Array[Discovery::Text], Sensitive[Array[Discovery::Text]]]]
-#   The words as strings; what is Sensitive in `words` stays Sensitive.
+#   The words as strings; what is Sensitive or Deferred in `words` stays so.
 #
 # @example
 #   discovery::strings(['-w', 5]) # => ['-w', '5']
@@ -13,8 +15,8 @@ function discovery::strings(
 ) >> Variant[Array[Discovery::Text], Sensitive[Array[Discovery::Text]]] {
   $strings = $words.unwrap.map |$word| {
     $word ? {
-      Sensitive => $word,
-      default   => String($word),
+      Variant[Sensitive, Deferred] => $word,
+      default                      => String($word),
     }
   }
   $words ? {

@@ -1,5 +1,7 @@
 # @summary Converts the additional addresses of a service to the form of its definition file.
 #
+# @api private
+#
 # @param addresses
 #   The addresses by role.
 #

@@ -1,5 +1,7 @@
 # @summary Adds the keys with which agents negotiate TLS and servers fetch Puppet's revocation lists.
 #
+# @api private
+#
 # @param directory
 #   The directory of the copies of Puppet's certificates.
 #

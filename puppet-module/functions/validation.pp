@@ -1,10 +1,11 @@
-# @summary Returns the attributes with which the agent's command validates a file before it replaces the
-#   present one.
+# @summary Returns the attributes with which the agent's command validates a file before it is replaced.
 #
 # Puppet writes the new text to a temporary file and runs the command, which reports errors in it.
 # The node looks for the command at that moment, so this works in the run that installs the package
 # and with `--noop`. Only exit status 1 refuses the file: any other failure, such as that of a
 # version that cannot check single files, accepts it.
+#
+# @api private
 #
 # @param wanted
 #   Whether to validate the file.

@@ -69,7 +69,7 @@ class discovery::config {
         }
       }
     }
-  } elsif $discovery::packaged and !("${discovery::certificates}/" in $discovery::content.unwrap) {
+  } elsif $discovery::has_unused_certificates {
     # Only after the configuration no longer refers to it. Puppet's backup keeps files that others put there.
     file { $discovery::certificates:
       ensure  => absent,

@@ -2,7 +2,7 @@
 #
 # Before Puppet's service provider starts or restarts a unit, it reloads systemd if systemd reports
 # that the unit changed. systemd of Debian 12 does not report a new directory of drop-ins, so an
-# `exec` reloads systemd when that directory is created.
+# `exec` reloads systemd, too.
 #
 # @api private
 class discovery::daemon {
@@ -42,18 +42,14 @@ class discovery::daemon {
       default => { 'ensure' => 'file', 'content' => $text, 'mode' => '0644' },
     }
     if $discovery::hardened or $discovery::protects_key or $text =~ NotUndef {
-      file { $drop_ins:
-        ensure => directory,
-        owner  => 'root',
-        group  => 'root',
-        mode   => '0755',
-        notify => Exec['discovery: systemd reads new units'],
+      discovery::directory { $drop_ins:
+        before => File[$hardened, $protected_key, $places],
       }
       exec { 'discovery: systemd reads new units':
         command     => '/usr/bin/systemctl daemon-reload',
         onlyif      => '/usr/bin/test -d /run/systemd/system',
         refreshonly => true,
-        require     => File[$hardened, $protected_key, $places],
+        subscribe   => File[$hardened, $protected_key, $places],
       }
       if $discovery::chosen['manage_service'] {
         Exec['discovery: systemd reads new units'] -> Service[$discovery::service_name]
@@ -95,6 +91,9 @@ class discovery::daemon {
       File[$config_file] ~> Service[$discovery::service_name]
       if $discovery::packaged {
         Package[$discovery::package_name] ~> Service[$discovery::service_name]
+      }
+      if $discovery::extra_groups {
+        User['discovery'] ~> Service[$discovery::service_name]
       }
       if $discovery::packaged or $discovery::hardened {
         File[$hardened, $protected_key, $places] ~> Service[$discovery::service_name]

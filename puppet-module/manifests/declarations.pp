@@ -10,7 +10,7 @@ class discovery::declarations {
     discovery::definition { 'notify settings':
       kind    => 'notify',
       id      => 'settings',
-      content => discovery::json(Sensitive({ 'notify' => $discovery::notifications })),
+      content => discovery::content(Sensitive({ 'notify' => $discovery::notifications })),
     }
   }
 

@@ -12,12 +12,18 @@
 define discovery::definition (
   Enum['service', 'check', 'watch', 'policy', 'git_sync', 'notify', 'query', 'datacenter'] $kind,
   Discovery::Id                                                                            $id,
-  Optional[Variant[String, Sensitive[String]]]                                             $content = undef,
+  Optional[Variant[String, Sensitive[String], Sensitive[Deferred]]]                        $content = undef,
 ) {
   $escaped_id = discovery::file_name($id)
   $path = "${discovery::config_dir}/puppet.d/${kind}_${escaped_id}.json"
 
-  if $content =~ Undef {
+  if $discovery::ensure == 'absent' {
+    # A server that may not leave keeps its definitions.
+    file { $path:
+      ensure  => absent,
+      require => Class['discovery::removal'],
+    }
+  } elsif $content =~ Undef {
     file { $path:
       ensure => absent,
     }

@@ -1,9 +1,9 @@
 # @summary Makes the machine's resolver forward the agent's domains, so that all programs can use the names.
 #
-# The class adds files to the configuration of dnsmasq, unbound, BIND or systemd-resolved, and restarts
-# the resolver if they change. The resolver's own checker must accept a file first. The class installs no
-# resolver and does not change `/etc/resolv.conf`. A check of the service `discovery-resolver` tests the
-# result.
+# The class adds files to the configuration of dnsmasq, NetworkManager's dnsmasq, unbound, BIND or
+# systemd-resolved, and restarts the resolver if they change. The resolver's own checker must accept a file
+# first. The class installs no resolver and does not change `/etc/resolv.conf`. A check of the service
+# `discovery-resolver` tests the result.
 #
 # @example A resolver that the same run installs
 #   package { 'dnsmasq': }
@@ -14,7 +14,7 @@
 #   }
 #
 # @param ensure
-#   `absent` removes everything that the class has added.
+#   `absent` removes everything that the class has added; so does `ensure => absent` of the class `discovery`.
 # @param resolver
 #   The resolver. Default: the one whose unit is enabled or running before the run.
 # @param domains
@@ -27,22 +27,24 @@
 #   The time between two tests.
 # @param bind_options_file
 #   The file with BIND's `options`, to which two `include` statements are added, because BIND has no
-#   directory for drop-in files. `false`: you include `/etc/bind/discovery.zones` at the top level or
-#   in a view, and `/etc/bind/discovery.options` in `options`.
+#   directory for drop-in files; on the RedHat family `/etc/named.conf`. `false`: you include
+#   `discovery.zones` at the top level or in a view, and `discovery.options` in `options`. Both are in
+#   `/etc/bind`, on the RedHat family in `/etc/named`.
 #
 class discovery::forwarder (
-  Enum['present', 'absent']                                        $ensure             = 'present',
-  Optional[Enum['bind', 'dnsmasq', 'systemd-resolved', 'unbound']] $resolver           = undef,
-  Optional[Array[Discovery::Zone, 1]]                              $domains            = undef,
-  Array[Discovery::Zone]                                           $reverse_zones      = [],
-  Boolean                                                          $self_test          = true,
-  Discovery::Interval                                              $self_test_interval = '30s',
-  Variant[Boolean[false], Discovery::Quotable_path]                $bind_options_file  = '/etc/bind/named.conf.options',
+  Enum['present', 'absent']                                                          $ensure             = 'present',
+  Optional[Enum['bind', 'dnsmasq', 'networkmanager', 'systemd-resolved', 'unbound']] $resolver           = undef,
+  Optional[Array[Discovery::Zone, 1]]                                                $domains            = undef,
+  Array[Discovery::Zone]                                                             $reverse_zones      = [],
+  Boolean                                                                            $self_test          = true,
+  Discovery::Interval                                                                $self_test_interval = '30s',
+  Variant[Boolean[false], Discovery::Quotable_path]                                  $bind_options_file  = '/etc/bind/named.conf.options',
 ) {
   include discovery
 
   $fact = $facts.get('discovery_resolvers', {})
-  $chosen = if $ensure == 'present' { $resolver.lest || { discovery::detect_resolver($fact) } }
+  $present = $ensure == 'present' and $discovery::ensure == 'present'
+  $chosen = if $present { $resolver.lest || { discovery::detect_resolver($fact) } }
   # A version that is not known yet gets the way that works on all of them.
   $systemd = Integer($fact.get('systemd', 246))
   $kind = $chosen ? {
@@ -77,7 +79,14 @@ class discovery::forwarder (
       fail("discovery: systemd-resolved ${systemd} cannot forward to a port: upgrade to systemd 246, or use another resolver")
     }
 
-    $files = discovery::forwarding_files($kind, ($forwarded + $reverse_zones).unique, $host, $port, $fact['unbound'])
+    $bind = if $kind == 'bind' { $fact['bind'].lest || { lookup('discovery::forwarding::bind_version') } }
+    $old_bind = $bind and versioncmp($bind, '9.14') < 0
+    if $old_bind and $fact['bind_validates'] != false {
+      $remedy = 'install BIND 9.16 (the package bind9.16), or set dnssec-validation to no'
+      warning("discovery: BIND ${bind} cannot exempt the agent's domains from DNSSEC validation, so they do not resolve: ${remedy}")
+    }
+
+    $files = discovery::forwarding_files($kind, ($forwarded + $reverse_zones).unique, $host, $port, $fact['unbound'], ! $old_bind)
     discovery::forwarding { $kind:
       files   => $files,
       require => Discovery::Forwarding[$obsolete],
@@ -88,7 +97,7 @@ class discovery::forwarder (
         'domain' => $forwarded[0],
         'file'   => $files.keys[0],
         'sha256' => sha256($files.values[0]),
-        'unit'   => $kind ? { 'bind' => 'named', /\Aresolved/ => 'systemd-resolved', default => $kind },
+        'unit'   => $chosen ? { 'bind' => 'named', 'networkmanager' => 'NetworkManager', default => $chosen },
       }
       # The check has its own service, because one without a service applies to all services of the machine.
       discovery::service { $service:
@@ -96,7 +105,7 @@ class discovery::forwarder (
         require => Discovery::Forwarding[$kind],
       }
     }
-  } elsif $ensure == 'present' {
+  } elsif $present {
     warning('discovery: discovery::forwarder finds no resolver: install dnsmasq, unbound, BIND or systemd-resolved')
   }
 

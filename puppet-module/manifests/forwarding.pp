@@ -37,6 +37,7 @@ define discovery::forwarding (
   $restart = $title ? {
     'bind'              => "if systemctl -q is-active named; then ${check} && systemctl try-restart named; fi",
     'dnsmasq'           => "if systemctl -q is-active dnsmasq; then ${check} && systemctl try-restart dnsmasq; fi",
+    'networkmanager'    => "if systemctl -q is-active NetworkManager; then ${check} && nmcli general reload dns-full; fi",
     'unbound'           => "if systemctl -q is-active unbound; then ${check} && systemctl try-restart unbound; fi",
     'resolved-delegate' => 'systemctl try-restart systemd-resolved',
     'resolved-link'     => "systemctl daemon-reload && if systemctl -q is-active ${link}; then systemctl restart ${link}; fi",
@@ -107,11 +108,8 @@ define discovery::forwarding (
       $directories = $paths.map |$path| { $path.regsubst(/\/[^\/]+\z/, '') }
       $directories.each |$index, $directory| {
         if $present {
-          exec { "discovery: ${directory} exists":
-            command => "mkdir -m 0755 ${directory}",
-            creates => $directory,
-            before  => File[$paths[$index]],
-            *       => $shell,
+          discovery::directory { $directory:
+            before => File[$paths[$index]],
           }
         } else {
           exec { "discovery: ${directory} is removed if it is empty":

@@ -101,7 +101,7 @@ define discovery::git_sync (
       'known_hosts_file'   => $known_hosts_file,
       'username'           => $username,
     }.filter |$_key, $value| { $value =~ NotUndef }
-    $content = discovery::json({ 'git_sync' => [$settings + $secrets] })
+    $content = discovery::content({ 'git_sync' => [$settings + $secrets] })
   }
 
   discovery::definition { "git_sync ${title}":

@@ -52,6 +52,17 @@
 #     },
 #   }
 #
+# @example A machine that no longer has the agent
+#   class { 'discovery':
+#     ensure => absent,
+#   }
+#
+# @param ensure
+#   With `absent`, the agent leaves its cluster, and the package, the files of this module and the
+#   forwarding are removed. The run fails and keeps the agent if the other servers need it for a quorum.
+#   Keep the other parameters, which tell the agent's address and directories.
+# @param purge_data
+#   Whether `ensure => absent` also deletes `data_dir`. Snapshots outside of it and files in `conf.d` always stay.
 # @param install_method
 #   The source of the agent: `package`, the repositories of the node; `file`, the file at
 #   `package_source`; `none`, the agent is installed by other means. The defaults of owner, group,
@@ -70,6 +81,9 @@
 #   `discovery-VERSION-RELEASE.ARCH.rpm`, unless `package_ensure` is a version.
 # @param package_checksum
 #   The SHA-256 digest of that package; required with `install_method => file`.
+# @param extra_groups
+#   All supplementary groups of the agent's user, such as `docker` for checks of containers. They must
+#   exist. A change restarts the agent. Default: the groups are not managed.
 # @param command
 #   The path of the agent's command, which validates files.
 # @param validate
@@ -235,12 +249,15 @@
 #   run programs.
 #
 class discovery (
+  Enum['present', 'absent']                                      $ensure                     = 'present',
+  Boolean                                                        $purge_data                 = false,
   Enum['package', 'file', 'none']                                $install_method             = 'package',
   Optional[Discovery::Package_repository]                        $repository                 = undef,
   String[1]                                                      $package_name               = 'discovery',
   Optional[Discovery::Package_version]                           $package_ensure             = undef,
   Optional[Discovery::Package_source]                            $package_source             = undef,
   Optional[Discovery::Sha256]                                    $package_checksum           = undef,
+  Optional[Array[String[1]]]                                     $extra_groups               = undef,
   Discovery::Quotable_path                                       $command                    = '/usr/bin/discovery',
   Boolean                                                        $validate                   = true,
   Discovery::Announce                                            $announce                   = 'after_run',
@@ -369,6 +386,7 @@ class discovery (
   $verifying = if $tls == 'puppet' { discovery::puppet_tls($certificates, $certname, $merged, $tls_stage) } else { $merged }
   $config = discovery::agent_config(discovery::tls_defaults($certificates, $verifying, $negotiates, $revocations))
   $content = discovery::config_content($config, [$config_hash, $of_consul, $acl].any |$one| { $one =~ Sensitive }, $config_mode)
+  $has_unused_certificates = $packaged and !("${certificates}/" in String($content.unwrap))
   # An agent that is installed by other means may be a server by its options.
   $may_be_server = $config.get('server', ! $packaged)
 
@@ -390,10 +408,14 @@ class discovery (
   # The settings that the private classes and defines use.
   $chosen = discovery::install_defaults($packaged, $config['data_dir'], $config_owner, $group) + $given
 
-  contain discovery::install
-  contain discovery::config
-  contain discovery::daemon
-  contain discovery::declarations
+  if $ensure == 'present' {
+    contain discovery::install
+    contain discovery::config
+    contain discovery::daemon
 
-  Class['discovery::install'] -> Class['discovery::config'] -> Class['discovery::daemon']
+    Class['discovery::install'] -> Class['discovery::config'] -> Class['discovery::daemon']
+  } else {
+    contain discovery::removal
+  }
+  contain discovery::declarations
 }

@@ -1,4 +1,4 @@
-# @summary Installs the agent's package.
+# @summary Installs the agent's package, and manages the groups of its user.
 #
 # A package file is installed by apt, or on the RedHat family by rpm. They open the file only if another
 # version is installed. The file keeps its name for all versions, so that old files do not
@@ -66,5 +66,17 @@ class discovery::install {
       }
     }
     default: {}
+  }
+
+  if $discovery::extra_groups {
+    unless $discovery::packaged {
+      fail('discovery: extra_groups is for the user of the package, and install_method is none: declare that user yourself')
+    }
+    # The package creates the user.
+    user { 'discovery':
+      groups     => $discovery::extra_groups,
+      membership => inclusive,
+      require    => Package[$discovery::package_name],
+    }
   }
 }

@@ -30,10 +30,8 @@ class discovery::puppet_files {
     *       => $file,
   }
   $watched.each |$unit, $dirs| {
-    file { "/etc/systemd/system/${unit}.path.d":
-      * => $file + { 'ensure' => 'directory', 'mode' => '0755' },
-    }
-    file { "/etc/systemd/system/${unit}.path.d/puppet.conf":
+    discovery::directory { "/etc/systemd/system/${unit}.path.d": }
+    -> file { "/etc/systemd/system/${unit}.path.d/puppet.conf":
       content => ([$header, "[Path]\n"] + $dirs.map |$dir| { "PathChanged=${dir}\n" }).join,
       *       => $file,
     }

@@ -45,13 +45,14 @@ class discovery::puppet_srv (
 ) {
   include discovery
 
+  $present = $ensure == 'present' and $discovery::ensure == 'present'
   # Puppet looks up _x-puppet._tcp.SRV_DOMAIN.
   $service = 'x-puppet'
   $domain = $discovery::config.get('domain', 'discovery').regsubst(/\A\.+|\.+\z/, '', 'G').downcase
   $srv_domain = "query.${domain}"
   $fact = $facts.get('discovery_puppet', {})
 
-  if $server and $ensure == 'present' {
+  if $server and $present {
     $certname = $trusted['certname'].lest || { $facts['networking']['fqdn'] }
     $host = $hostname.lest || { $certname }.downcase
     $covered = $fact.get('names', [$certname])
@@ -90,7 +91,7 @@ class discovery::puppet_srv (
 
   # The fact tells what must change, so a usual run starts no second Puppet.
   $current = $fact.get('settings', {})
-  $wanted = if $ensure == 'present' {
+  $wanted = if $present {
     {
       'ca_server'       => $ca_server.lest || { $fact['authority'] },
       'srv_domain'      => $srv_domain,

@@ -50,23 +50,23 @@
 #   The ACL token whose permissions select the instances, instead of those of the client.
 #
 define discovery::query (
-  Enum['present', 'absent']                          $ensure            = 'present',
-  Pattern[/\A[^[:cntrl:]]{0,255}\z/]                 $query_name        = $title,
-  Discovery::Id                                      $service           = $title,
-  Array[Discovery::Tag, 0, 256]                      $tags              = [],
-  Boolean                                            $only_passing      = false,
-  Array[Discovery::Id]                               $ignore_check_ids  = [],
-  Hash[String[1], Variant[String, Numeric]]          $node_meta         = {},
-  Hash[String[1], Variant[String, Numeric]]          $service_meta      = {},
-  Optional[Discovery::Id]                            $near              = undef,
-  Optional[Integer[0, 1024]]                         $nearest_n         = undef,
-  Array[Discovery::Id]                               $datacenters       = [],
-  Boolean                                            $merge             = false,
-  Optional[Discovery::Duration]                      $ttl               = undef,
-  Boolean                                            $template          = false,
-  Optional[String[1]]                                $regexp            = undef,
-  Boolean                                            $remove_empty_tags = false,
-  Optional[Variant[String[1], Sensitive[String[1]]]] $token             = undef,
+  Enum['present', 'absent']                 $ensure            = 'present',
+  Pattern[/\A[^[:cntrl:]]{0,255}\z/]        $query_name        = $title,
+  Discovery::Id                             $service           = $title,
+  Array[Discovery::Tag, 0, 256]             $tags              = [],
+  Boolean                                   $only_passing      = false,
+  Array[Discovery::Id]                      $ignore_check_ids  = [],
+  Hash[String[1], Variant[String, Numeric]] $node_meta         = {},
+  Hash[String[1], Variant[String, Numeric]] $service_meta      = {},
+  Optional[Discovery::Id]                   $near              = undef,
+  Optional[Integer[0, 1024]]                $nearest_n         = undef,
+  Array[Discovery::Id]                      $datacenters       = [],
+  Boolean                                   $merge             = false,
+  Optional[Discovery::Duration]             $ttl               = undef,
+  Boolean                                   $template          = false,
+  Optional[String[1]]                       $regexp            = undef,
+  Boolean                                   $remove_empty_tags = false,
+  Optional[Discovery::Secret_string]        $token             = undef,
 ) {
   include discovery
 
@@ -109,7 +109,7 @@ define discovery::query (
       'service'  => $selection,
       'dns'      => $given['dns'],
     }.filter |$_key, $value| { $value !~ Discovery::Nothing }
-    $content = discovery::json({ 'queries' => [$query + { 'name' => $query_name }] })
+    $content = discovery::content({ 'queries' => [$query + { 'name' => $query_name }] })
   }
 
   discovery::definition { "query ${title}":

@@ -59,11 +59,12 @@ define discovery::remote_datacenter (
     $ca_file = $ca.then |$text| {
       $path = "${discovery::config_dir}/puppet.d/datacenter_${title}.pem"
       file { $path:
-        ensure  => file,
+        ensure  => if $discovery::ensure == 'present' { 'file' } else { 'absent' },
         owner   => $discovery::chosen['owner'],
         group   => $discovery::chosen['group'],
         mode    => $discovery::chosen['definition_mode'],
         content => $text,
+        require => if $discovery::ensure == 'absent' { Class['discovery::removal'] },
         before  => Discovery::Definition["datacenter ${title}"],
       }
       $path

@@ -1,4 +1,4 @@
-# @summary Adds the repository of the agent's package to apt, or on the RedHat family to dnf.
+# @summary Manages the repository of the agent's package in apt, or on the RedHat family in dnf.
 #
 # The key comes with the catalog, so the web server of the repository need not be trusted.
 #
@@ -6,7 +6,8 @@
 class discovery::repository {
   $url = $discovery::repository['url'].regsubst(/\/\z/, '')
   $key = $discovery::repository['key'].strip
-  $file = { 'ensure' => 'file', 'owner' => 'root', 'group' => 'root', 'mode' => '0644' }
+  $present = $discovery::ensure == 'present'
+  $file = { 'ensure' => if $present { 'file' } else { 'absent' }, 'owner' => 'root', 'group' => 'root', 'mode' => '0644' }
 
   case $facts.get('os.family') {
     'Debian': {
@@ -26,26 +27,50 @@ class discovery::repository {
         default => '|',
       }
       $name_in_shell = $discovery::package_name.regsubst(/'/, "'\\\\''", 'G')
-      exec { 'discovery: apt reads the repository':
-        command => "apt-get update --quiet --error-on=any --no-list-cleanup ${alone}",
-        unless  => "apt-cache ${alone} madison '${name_in_shell}' | grep -qF '${wanted}'",
-        path    => ['/usr/bin', '/bin'],
-        require => File[$source],
+      if $present {
+        exec { 'discovery: apt reads the repository':
+          command => "apt-get update --quiet --error-on=any --no-list-cleanup ${alone}",
+          unless  => "apt-cache ${alone} madison '${name_in_shell}' | grep -qF '${wanted}'",
+          path    => ['/usr/bin', '/bin'],
+          require => File[$source],
+        }
       }
     }
     'RedHat': {
       $key_file = '/etc/pki/rpm-gpg/RPM-GPG-KEY-discovery'
-      $settings = ["baseurl=${url}/rpm", "gpgkey=file://${key_file}", 'gpgcheck=1', 'repo_gpgcheck=1', 'metadata_expire=5m']
-      file {
-        default:
+      $repo_file = '/etc/yum.repos.d/discovery.repo'
+      $settings = {
+        'baseurl'             => "${url}/rpm",
+        'gpgkey'              => "file://${key_file}",
+        'enabled'             => '1',
+        'gpgcheck'            => '1',
+        'repo_gpgcheck'       => '1',
+        'metadata_expire'     => '5m',
+        # Otherwise every command of dnf fails while the web server is down.
+        'skip_if_unavailable' => '1',
+      }
+      file { $key_file:
+        *       => $file,
+        content => "${key}\n",
+      }
+      # Not every package of Puppet contains yumrepo_core, and both the server and the node need it.
+      if defined('yumrepo') and $discovery::host['yumrepo'] != false {
+        yumrepo { 'discovery':
+          ensure  => $discovery::ensure,
+          descr   => 'discovery',
+          require => File[$key_file],
+          *       => $settings,
+        }
+        # A purge of the directory keeps only declared files.
+        -> file { $repo_file:
           * => $file,
-          ;
-        $key_file:
-          content => "${key}\n",
-          ;
-        '/etc/yum.repos.d/discovery.repo':
-          content => "[discovery]\nname=discovery\n${settings.join("\n")}\n",
-          ;
+        }
+      } else {
+        $lines = $settings.map |$setting, $value| { "${setting}=${value}\n" }
+        file { $repo_file:
+          *       => $file,
+          content => "[discovery]\nname=discovery\n${lines.join}",
+        }
       }
     }
     default: {

@@ -106,8 +106,8 @@ define discovery::service (
     }.filter |$_key, $value| { $value =~ NotUndef }
     $service = discovery::service_definition($parameters + $given, "Discovery::Service['${title}']")
     $content = $service_config_hash ? {
-      Sensitive => discovery::json(Sensitive({ 'service' => $service })),
-      default   => discovery::json({ 'service' => $service }),
+      Sensitive => discovery::content(Sensitive({ 'service' => $service })),
+      default   => discovery::content({ 'service' => $service }),
     }
   } else {
     $content = undef

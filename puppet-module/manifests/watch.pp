@@ -80,8 +80,8 @@ define discovery::watch (
   Optional[Boolean]                                                                     $stale           = undef,
   Optional[Enum['agent', 'cluster']]                                                    $scope           = undef,
   Optional[Variant[Discovery::Args, Sensitive[Discovery::Args]]]                        $args            = undef,
-  Optional[Variant[String[1], Sensitive[String[1]]]]                                    $handler         = undef,
-  Optional[Variant[Discovery::Http_url, Sensitive[Discovery::Http_url]]]                $http            = undef,
+  Optional[Discovery::Secret_string]                                                    $handler         = undef,
+  Optional[Discovery::Secret_url]                                                       $http            = undef,
   Optional[Enum['POST', 'PUT']]                                                         $method          = undef,
   Optional[Variant[Discovery::Header, Sensitive[Discovery::Header]]]                    $header          = undef,
   Optional[Boolean]                                                                     $tls_skip_verify = undef,
@@ -170,7 +170,7 @@ define discovery::watch (
       'scope'      => $scope,
       'token'      => $secret,
     }.filter |$_key, $value| { $value =~ NotUndef }
-    $content = discovery::json({ 'watches' => [$common + $viewed + $handling] })
+    $content = discovery::content({ 'watches' => [$common + $viewed + $handling] })
   } else {
     $content = undef
   }

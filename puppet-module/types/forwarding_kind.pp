@@ -1,2 +1,2 @@
 # @summary The way in which a resolver forwards. systemd-resolved has two, by its version.
-type Discovery::Forwarding_kind = Enum['bind', 'dnsmasq', 'resolved-delegate', 'resolved-link', 'unbound']
+type Discovery::Forwarding_kind = Enum['bind', 'dnsmasq', 'networkmanager', 'resolved-delegate', 'resolved-link', 'unbound']

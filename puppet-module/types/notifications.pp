@@ -18,7 +18,7 @@ type Discovery::Notifications = Struct[
         {
           Optional['url']         => Discovery::Text,
           Optional['header']      => Hash[String[1], Discovery::Text],
-          Optional['args']        => Array[Variant[String, Sensitive[String]], 1],
+          Optional['args']        => Array[Variant[String, Sensitive[String], Discovery::Deferred_secret], 1],
           Optional['format']      => Enum['json', 'slack', 'alertmanager', 'pagerduty', 'teams'],
           Optional['routing_key'] => Discovery::Text,
           Optional['timeout']     => Discovery::Interval,

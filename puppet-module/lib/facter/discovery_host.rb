@@ -12,6 +12,7 @@ require 'openssl'
 #   crl_urls    that address and its alternatives from server_list; absent if it has none
 #   own_tls     whether a file in conf.d configures certificates
 #   features    the features of the installed package; absent if it is not installed
+#   yumrepo     whether Puppet has that resource type; absent without dnf's directory of repositories
 Facter.add(:discovery_host) do
   confine kernel: 'Linux'
 
@@ -82,6 +83,7 @@ Facter.add(:discovery_host) do
       'crl_url' => urls.first,
       'crl_urls' => (urls if urls.size > 1),
       'own_tls' => own_tls.call,
+      'yumrepo' => (!Puppet::Type.type(:yumrepo).nil? if File.directory?('/etc/yum.repos.d')),
       'features' => features,
     }.compact
   end

@@ -10,6 +10,8 @@ require 'digest'
 # longer name is therefore cut and ends with `~` and the SHA-256 digest of the id; no short name
 # contains a `~`.
 #
+# @api private
+#
 # @example
 #   discovery::file_name('web/eu') # => 'web%2Feu'
 Puppet::Functions.create_function(:'discovery::file_name') do

@@ -6,6 +6,8 @@
 # corrected, with a warning that contains both. Any other unknown key fails the catalog, so that the
 # error appears before it stops an agent.
 #
+# @api private
+#
 # @example corrected to `recursors`, with a warning
 #   discovery::known_keys({ 'recusors' => ['192.0.2.1'] }, Discovery::Agent_config)
 Puppet::Functions.create_function(:'discovery::known_keys') do

@@ -109,6 +109,22 @@ class DocumentationTest {
   }
 
   @Test
+  void onlyTheFunctionsForUsersArePublic() {
+    List<String> open =
+        SpecPaths.read(SpecPaths.MODULE.resolve("REFERENCE.md"))
+            .lines()
+            .dropWhile(line -> !line.equals("#### Public Functions"))
+            .takeWhile(line -> !line.equals("#### Private Functions"))
+            .filter(line -> line.startsWith("* "))
+            .map(line -> line.split("`", -1)[1])
+            .toList();
+    assertEquals(
+        List.of("discovery::endpoints", "discovery::json", "discovery::reload"),
+        open,
+        "mark a function that only the module calls with @api private");
+  }
+
+  @Test
   @Tag("lint")
   void puppetLintReportsNoProblem() {
     Path module = SpecPaths.modulePath().resolve("discovery");

@@ -107,6 +107,7 @@ class InstallTest {
             + " and package_checksum is missing: set it to the SHA-256 digest of the package",
         "install_method => 'file', package_checksum => 'a' | parameter 'package_checksum' expects",
         "package_ensure => 'absent' | parameter 'package_ensure' expects",
+        "install_method => 'none', extra_groups => ['adm'] | declare that user yourself",
         "install_method => 'tarball' | parameter 'install_method' expects",
         "command => 'discovery' | parameter 'command' expects",
         "announce => 'later' | parameter 'announce' expects",
@@ -283,7 +284,7 @@ class InstallTest {
     Catalog without = agent("");
     assertEquals(
         "absent", without.resource("File", DROP_INS + "/hardened.conf").parameters().get("ensure"));
-    assertFalse(without.titles("File").contains(DROP_INS), "no directory without a file");
+    assertEquals(List.of(), without.titles("Discovery::Directory"), "no directory without a file");
   }
 
   @Test
@@ -314,16 +315,33 @@ class InstallTest {
   }
 
   @Test
-  void theOnlyExecReloadsSystemdForANewDirectory() {
+  void systemdIsReloadedOnlyForDropIns() {
     assertEquals(List.of(), agent("").titles("Exec"));
     assertEquals(List.of(), agent(fromFile("/srv/discovery_1_all.deb")).titles("Exec"));
     for (String parameters : List.of("hardened => true", "config_dir => '/srv'")) {
       Catalog catalog = agent(parameters);
       String reload = "discovery: systemd reads new units";
-      assertEquals(List.of(reload), catalog.titles("Exec"));
+      assertEquals(List.of(reload, "discovery: " + DROP_INS + " exists"), catalog.titles("Exec"));
       assertEquals(true, catalog.resource("Exec", reload).parameters().get("refreshonly"));
-      assertEquals("Exec[" + reload + "]", notified(catalog, "File", DROP_INS));
+      String causes = "" + catalog.resource("Exec", reload).parameters().get("subscribe");
+      assertTrue(causes.contains("hardened.conf") && causes.contains("places.conf"), causes);
     }
+  }
+
+  @Test
+  void extraGroupsAreSetAfterThePackageAndRestartTheAgent() {
+    assertEquals(List.of(), agent("").titles("User"));
+    assertEquals(
+        Map.of(
+            "groups",
+            List.of("docker"),
+            "membership",
+            "inclusive",
+            "require",
+            "Package[discovery]",
+            "notify",
+            List.of("Service[discovery]")),
+        agent("extra_groups => ['docker']").resource("User", "discovery").parameters());
   }
 
   @Test

@@ -46,6 +46,7 @@ final class Json {
         }
         out.writeEndArray();
       }
+      case Boolean flag -> out.writeBoolean(flag);
       default -> out.writeString(value.toString());
     }
   }

@@ -68,10 +68,12 @@ final class Puppet {
   Catalog catalog(String manifest, String fact, Object value) {
     Map<String, Object> facts = version.facts();
     facts.put(fact, value);
-    Outcome outcome = outcome(call("compile", manifest, facts));
-    return outcome instanceof Outcome.Compiled compiled
-        ? compiled.catalog()
-        : fail(outcome.toString());
+    return catalog(manifest, facts);
+  }
+
+  /** Returns the catalog of a manifest for a node with these facts. */
+  Catalog catalog(String manifest, Map<String, Object> facts) {
+    return compile(manifest, facts).catalog();
   }
 
   /** Sets the configuration of Hiera for all further catalogs; null removes it. */
@@ -81,7 +83,12 @@ final class Puppet {
 
   /** Compiles a manifest, and fails the test if Puppet refuses it. */
   Outcome.Compiled compile(String manifest) {
-    return switch (run(manifest)) {
+    return compile(manifest, version.facts());
+  }
+
+  /** The same for a node with these facts. */
+  Outcome.Compiled compile(String manifest, Map<String, Object> facts) {
+    return switch (outcome(call("compile", manifest, facts))) {
       case Outcome.Compiled compiled -> compiled;
       case Outcome.Refused(String message, List<String> warnings) ->
           fail("refused: " + message + "\n" + warnings + "\n" + manifest);

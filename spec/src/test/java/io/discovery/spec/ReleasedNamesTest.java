@@ -49,6 +49,11 @@ class ReleasedNamesTest {
       } else if (line.startsWith("### <a ")) {
         name = section + ": " + quoted(line);
         names.add(name);
+      } else if (line.startsWith("#### Private ")) {
+        section = line.substring("#### Private ".length());
+      } else if (line.startsWith("* `discovery::") && name.isEmpty()) {
+        // The table of contents is the only place that lists a private name.
+        names.add(section + ": " + line.split("`", -1)[1]);
       } else if (line.startsWith("##### <a ")) {
         names.add(name + " " + quoted(line));
       }

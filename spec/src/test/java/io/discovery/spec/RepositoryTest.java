@@ -1,5 +1,7 @@
 package io.discovery.spec;
 
+import static io.discovery.spec.Host.KEY;
+import static io.discovery.spec.Host.REPOSITORY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,10 +13,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The class {@code discovery}: its parameter {@code repository}, and packages for rpm. */
 class RepositoryTest {
-  private static final String KEY =
-      "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nbWFu\n-----END PGP PUBLIC KEY BLOCK-----\n";
-  private static final String REPOSITORY =
-      "repository => { url => 'https://example.lan/discovery/', key => '" + KEY + "' },";
   private static final String UPDATE = "discovery: apt reads the repository";
 
   private static Catalog agent(PuppetVersion version, String family, String parameters) {
@@ -57,6 +55,7 @@ class RepositoryTest {
             });
   }
 
+  /** This Puppet has no yumrepo_core; {@link OtherModulesTest} has it. */
   @OnEachPuppet
   void dnfVerifiesIndexAndPackagesWithTheKeyOfTheCatalog(PuppetVersion version) {
     Catalog catalog = agent(version, "RedHat", REPOSITORY);
@@ -68,9 +67,11 @@ class RepositoryTest {
         name=discovery
         baseurl=https://example.lan/discovery/rpm
         gpgkey=file:///etc/pki/rpm-gpg/RPM-GPG-KEY-discovery
+        enabled=1
         gpgcheck=1
         repo_gpgcheck=1
         metadata_expire=5m
+        skip_if_unavailable=1
         """);
     assertEquals(List.of(), catalog.titles("Exec"));
   }

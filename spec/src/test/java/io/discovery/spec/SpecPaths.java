@@ -94,7 +94,7 @@ final class SpecPaths {
   }
 
   /** Creates a link, and replaces one to another checkout, from which this one was copied. */
-  private static void link(Path name, Path module) throws IOException {
+  static void link(Path name, Path module) throws IOException {
     if (Files.isSymbolicLink(name) && Files.readSymbolicLink(name).equals(module)) {
       return;
     }

@@ -1,0 +1,2 @@
+---
+discovery::forwarding::bind_version: '9.11'

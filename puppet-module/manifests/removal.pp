@@ -1,0 +1,68 @@
+# @summary Takes the agent out of its cluster, and removes what the class `discovery` has added.
+#
+# Everything depends on the agent's leave, so a server that the others need for a quorum stays complete.
+#
+# @api private
+class discovery::removal {
+  $dir = $discovery::config_dir
+  $unit = $discovery::service_name
+  $leave = 'discovery: the agent leaves its cluster'
+
+  $stopped = if $discovery::chosen['manage_service'] {
+    exec { $leave:
+      command  => discovery::leave($discovery::command, $unit, $discovery::config),
+      onlyif   => "systemctl --quiet is-active '${unit}'",
+      provider => 'shell',
+      path     => ['/usr/bin', '/bin'],
+    }
+    # The package disables its units itself.
+    service { $unit:
+      ensure  => stopped,
+      enable  => unless $discovery::packaged { false },
+      require => Exec[$leave],
+    }
+    [Service[$unit]]
+  } else {
+    []
+  }
+
+  $removed = if $discovery::packaged {
+    # Debian's package deletes /var/lib/discovery when it is purged.
+    package { $discovery::package_name:
+      ensure  => if $discovery::purge_data and $facts.get('os.family') == 'Debian' { 'purged' } else { 'absent' },
+      require => $stopped,
+    }
+    [Package[$discovery::package_name]]
+  } else {
+    $stopped
+  }
+
+  if $discovery::repository {
+    contain discovery::repository
+    $removed -> Class['discovery::repository']
+  }
+
+  $drop_ins = ['hardened', 'places', 'protected-key'].map |$file| { "/etc/systemd/system/${unit}.service.d/${file}.conf" }
+  $of_package = [
+    '/etc/default/discovery-puppet',
+    '/etc/systemd/system/discovery-puppet.path.d/puppet.conf',
+    '/etc/systemd/system/discovery-tls.path.d/puppet.conf',
+    '/var/cache/discovery',
+  ]
+  $paths = [
+    "${dir}/${discovery::config_name}",
+    if $discovery::purge_config_dir { "${dir}/puppet.d" },
+    if $discovery::packaged or $dir == '/etc/discovery' { '/etc/discovery/status-fact' },
+    if $discovery::packaged or $discovery::hardened { $drop_ins },
+    if $discovery::packaged { $of_package },
+    # The copy of Puppet's key must not stay. Certificates that others have put there do.
+    if $discovery::uses_puppet_certificate or $discovery::has_unused_certificates { $discovery::certificates },
+    if $discovery::purge_data { $discovery::config['data_dir'] },
+  ]
+  file { $paths.flatten.filter |$path| { $path =~ NotUndef }:
+    ensure  => absent,
+    force   => true,
+    backup  => false,
+    require => $removed,
+  }
+}

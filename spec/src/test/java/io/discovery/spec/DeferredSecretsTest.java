@@ -1,0 +1,107 @@
+package io.discovery.spec;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Secrets that a function returns on the node, in every place that may be Sensitive. */
+class DeferredSecretsTest {
+  private static final String SECRET = "https://s3cr3t.example.lan";
+
+  /** The function is in Puppet itself; the secret exists only as its result. */
+  private static final String SITE =
+      """
+      $plain = Deferred('join', [['https://s3c', 'r3t.example.lan']])
+      $hidden = Sensitive($plain)
+      class { 'discovery':
+        install_method => 'none',
+        config_dir     => '%s',
+        validate       => false,
+        config_hash    => { encrypt => $plain, consul_mirror => { token => $hidden } },
+        acl            => { enabled => true, tokens => { agent => $plain } },
+        notifications  => {
+          smtp     => { password => $plain },
+          channels => { a => { url => $hidden, header => { 'X' => $plain } }, b => { args => ['/x', $plain] } },
+        },
+      }
+      discovery::check { 'http': http => $plain, header => { 'X' => $plain }, body => $hidden, interval => 1 }
+      discovery::check { 'args': args => ['/x', 1, $plain, Sensitive('y')], interval => 1 }
+      discovery::service { 'web': checks => [{ script => $plain, interval => 1 }, { http => $hidden, interval => 1 }] }
+      discovery::watch { 'http': type => nodes, http => $plain, token => $plain }
+      discovery::watch { 'shell': type => nodes, handler => $hidden }
+      discovery::git_sync { 'git': source => '/git', password => $plain, webhook_secret => $hidden }
+      discovery::query { 'db': token => $plain }
+      """;
+
+  /** How often each file contains the secret. */
+  private static final Map<String, Integer> SECRETS =
+      Map.of(
+          "agent.json", 3,
+          "puppet.d/notify_settings.json", 4,
+          "puppet.d/check_http.json", 3,
+          "puppet.d/check_args.json", 1,
+          "puppet.d/service_web.json", 2,
+          "puppet.d/watch_http.json", 2,
+          "puppet.d/watch_shell.json", 1,
+          "puppet.d/git_sync_git.json", 2,
+          "puppet.d/query_db.json", 1);
+
+  @TempDir private Path home;
+
+  @OnEachPuppet
+  void theNodeWritesTheSecretsAndDoesNotLogThem(PuppetVersion version) throws IOException {
+    for (String preprocess : List.of("true", "false")) {
+      Path config = home.resolve(preprocess);
+      String output =
+          Ruby.script(
+                  version,
+                  home,
+                  "agent.rb",
+                  home.toString(),
+                  SpecPaths.modulePath().toString(),
+                  preprocess)
+              .reading(SITE.formatted(config))
+              .run()
+              .expectSuccess()
+              .output();
+      assertFalse(output.contains("s3cr3t"), output);
+      for (Map.Entry<String, Integer> each : SECRETS.entrySet()) {
+        Path file = config.resolve(each.getKey());
+        String text = Files.readString(file);
+        assertTrue(Json.read(text) instanceof Map, text);
+        assertEquals(each.getValue(), text.split('"' + SECRET + '"', -1).length - 1, text);
+        assertEquals(
+            "rw-r-----", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+      }
+    }
+  }
+
+  @OnEachPuppet
+  void theCatalogHasNoSecretAndHidesTheFiles(PuppetVersion version) {
+    Catalog catalog = Puppet.of(version).compile(SITE.formatted("/etc/discovery")).catalog();
+    assertFalse(catalog.toString().contains("s3cr3t"));
+    for (String file : SECRETS.keySet()) {
+      assertTrue(catalog.resource("File", "/etc/discovery/" + file).isHidden(), file);
+    }
+  }
+
+  @Test
+  void certificatesStayIfAConfigurationWithADeferredValueNamesThem() {
+    String directory = "/etc/discovery/tls";
+    for (String own : List.of("", "ca_file => '" + directory + "/own.pem'")) {
+      String keys = "encrypt => Deferred('join', [[]]), " + own;
+      Catalog catalog =
+          Puppet.any().compile("class { 'discovery': config_hash => { " + keys + " } }").catalog();
+      assertEquals(own.isEmpty(), catalog.titles("File").contains(directory));
+    }
+  }
+}

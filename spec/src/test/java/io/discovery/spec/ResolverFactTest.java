@@ -1,0 +1,76 @@
+package io.discovery.spec;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The fact {@code discovery_resolvers} on the RedHat family; scripts replace its programs. */
+class ResolverFactTest {
+  private static final String FACT = "discovery_resolvers";
+
+  @TempDir private Path home;
+
+  private void program(String path, String output) throws IOException {
+    Path file = home.resolve(path);
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, "#!/bin/sh\nprintf '" + output + "'\n");
+    assertTrue(file.toFile().setExecutable(true));
+  }
+
+  private Map<?, ?> fact() throws IOException {
+    program("bin/systemctl", "active\\nenabled\\n");
+    Files.writeString(
+        home.resolve("fact.rb"),
+        SpecPaths.read(SpecPaths.MODULE.resolve("lib/facter/" + FACT + ".rb"))
+            .replaceAll("'/(etc|usr)/", "'" + home + "/$1/"));
+    String output =
+        Ruby.script(PuppetVersion.PUPPET_8, home, "host_fact.rb", home.toString(), "missing", FACT)
+            .with("PATH", home.resolve("bin") + ":" + System.getenv("PATH"))
+            .run()
+            .expectSuccess()
+            .output();
+    return (Map<?, ?>) Objects.requireNonNull(Json.read(output.lines().toList().getLast()), output);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"dns=dnsmasq, true", "dns=systemd-resolved, false", "'# dns=dnsmasq', false"})
+  void networkManagerIsAResolverOnlyWithItsDnsmasq(String line, boolean active) throws IOException {
+    program("usr/sbin/NetworkManager", "[main]\\n" + line + "\\n");
+    assertEquals(active ? List.of("networkmanager") : List.of(), fact().get("active"));
+  }
+
+  @Test
+  void theFactTellsWhetherAnOldBindValidates() throws IOException {
+    program("usr/sbin/named", "BIND 9.11.36-RedHat-9.11.36-16.el8_10 (Extended Support Version)");
+    for (String setting : List.of("yes", "no")) {
+      program("usr/sbin/named-checkconf", "options {\\n\\tdnssec-validation " + setting + ";\\n};");
+      Map<?, ?> fact = fact();
+      assertEquals("9.11.36", fact.get("bind"));
+      assertEquals(setting.equals("yes"), fact.get("bind_validates"));
+    }
+  }
+
+  @Test
+  void theFactFindsTheFilesOfTheCatalog() throws IOException {
+    List<String> kinds = List.of("bind", "dnsmasq", "networkmanager", "unbound");
+    Map<String, Object> facts = Host.facts("Rocky 9");
+    facts.put(FACT, Map.of("forwarding", kinds));
+    String manifest = "class { 'discovery::forwarder': ensure => absent }";
+    for (String path : Puppet.any().catalog(manifest, facts).titles("File")) {
+      if (path.contains("/discovery.") && !path.startsWith("/etc/systemd/")) {
+        program(path.substring(1), "");
+      }
+    }
+    assertEquals(kinds, fact().get("forwarding"));
+  }
+}
