@@ -90,7 +90,13 @@ class discovery::config {
     }
   }
 
-  if $discovery::manage_snapshots_dir {
+  $manage_snapshots_dir = $discovery::snapshots_dir ? {
+    undef                                   => false,
+    # The package's unit creates this directory.
+    /\A\/var\/lib\/discovery-snapshots\z/ => false,
+    default                                 => $discovery::packaged and $discovery::manage_data_dir != false,
+  }
+  if $manage_snapshots_dir {
     file { $discovery::snapshots_dir:
       ensure => directory,
       owner  => $chosen['data_owner'],

@@ -24,21 +24,6 @@
 #     config_hash => { datacenter => 'home', server => true, bootstrap_expect => 3, domain => 'discovery' },
 #   }
 #
-# @example A package from the file server of Puppet, without a repository
-#   class { 'discovery':
-#     install_method   => 'file',
-#     package_source   => 'puppet:///modules/profile/discovery_0.3.0_amd64.deb',
-#     package_checksum => '9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08',
-#   }
-#
-# @example Servers that authenticate each other with Puppet's certificates
-#   class { 'discovery':
-#     server           => true,
-#     bootstrap_expect => 3,
-#     retry_join       => ['a.example.test', 'b.example.test', 'c.example.test'],
-#     tls              => 'puppet',
-#   }
-#
 # @example Only definitions, as an unprivileged user, for an agent that is installed by other means
 #   class { 'discovery':
 #     install_method => 'none',
@@ -50,11 +35,6 @@
 #     services => {
 #       'puppetmaster' => { 'port' => 8140 },
 #     },
-#   }
-#
-# @example A machine that no longer has the agent
-#   class { 'discovery':
-#     ensure => absent,
 #   }
 #
 # @param ensure
@@ -399,12 +379,6 @@ class discovery (
     'manage_service'  => $manage_service,
   }.filter |$_key, $value| { $value =~ NotUndef }
   $snapshots_dir = discovery::snapshots_dir($config)
-  $manage_snapshots_dir = $snapshots_dir ? {
-    undef                                   => false,
-    # The package's unit creates this directory.
-    /\A\/var\/lib\/discovery-snapshots\z/ => false,
-    default                                 => $packaged and $manage_data_dir != false,
-  }
   # The settings that the private classes and defines use.
   $chosen = discovery::install_defaults($packaged, $config['data_dir'], $config_owner, $group) + $given
 
