@@ -34,6 +34,12 @@ require 'yaml'
 # * `address` and `port` of the agent, an IP address and a number; default `127.0.0.1` and `8500`
 # * `token`, or `token_file`, the path of a file with it: the ACL token, if the agent has `acl.enabled`;
 #   with `local`, the permissions of the local user apply instead
+# * `tls`: `true` for HTTPS, by default on port 8501; `puppet` for HTTPS with the authority, revocation
+#   lists, certificate and key of Puppet
+# * `ca_file`, `crl_file`, `cert_file`, `key_file`: PEM files for `tls`; without `ca_file`, `true` trusts
+#   the authorities of the system
+# * `tls_server_name`: the name in the agent's certificate; default `address`, or with `puppet` the certname
+# * `nested`: whether the folders in a `kv:FOLDER/` are hashes; default `false`
 #
 # @example hiera.yaml
 #   version: 5
@@ -103,7 +109,10 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
     compiler = scope.compiler
     all = compiler.instance_variable_get(:@discovery_hiera_requests) ||
           compiler.instance_variable_set(:@discovery_hiera_requests, {})
-    all[agent(options)] ||= { answers: {}, denials: {}, waited: 0.0, failure: nil, warned: {} }
+    # A certificate that the agent refuses or accepts says nothing about those of other levels.
+    tls = options.slice('tls', 'tls_server_name', 'ca_file', 'crl_file', 'cert_file', 'key_file').select { |_name, value| value }
+    all[[agent(options), tls]] ||= { answers: {}, denials: {}, waited: 0.0, failure: nil, warned: {},
+                                     tls: (call_function('discovery_hiera::tls', tls) unless tls.empty?) }
   end
 
   # Returns the agent's answer for a path; nil if the path does not exist.
@@ -137,8 +146,8 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
 
   def request(requests, id, headers, options)
     begun = now
-    request = { 'address' => options.fetch('address', '127.0.0.1'), 'port' => options.fetch('port', 8500),
-                'path' => id.first, 'headers' => headers }
+    request = { 'address' => options.fetch('address', '127.0.0.1'), 'port' => port(options),
+                'path' => id.first, 'headers' => headers, 'tls' => requests[:tls] }
     # The default covers a restart of the agent on a saturated host, and an election.
     result = call_function('discovery_hiera::get', request, options.fetch('timeout', 30), requests[:waited])
     requests[:waited] += now - begun
@@ -233,6 +242,7 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
       text = ask(scope, "the document #{uri}", "/v1/kv/#{name}?#{folder ? 'recurse' : 'raw'}", options, context)
       context.explain { "The document #{uri} does not exist" } if text.nil?
       values = folder ? entries(name, text) : parsed(uri, text) if text
+      values = call_function('discovery_hiera::nested', uri, values) if values && folder && options['nested']
       context.cache(uri, values || {})
     end
     context.cached_value(uri)
@@ -315,6 +325,7 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
   end
 
   def forms
+    path = ['an absolute path', ->(value) { value.is_a?(String) && value.start_with?('/') }]
     {
       'uri' => ['a string', ->(value) { value.is_a?(String) }],
       'services' => ['a hash with service: NAME for each Hiera key',
@@ -325,7 +336,11 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
       'address' => ['an IP address, because host names are not resolved', ->(value) { literal?(value) }],
       'port' => ['a number from 1 to 65535', ->(value) { value.is_a?(Integer) && value.between?(1, 65_535) }],
       'token' => ['a string', ->(_value) { true }], # token_header checks it without showing it.
-      'token_file' => ['an absolute path', ->(value) { value.is_a?(String) && value.start_with?('/') }]
+      'token_file' => path,
+      'tls' => ["true, false or 'puppet'", ->(value) { [true, false, 'puppet'].include?(value) }],
+      'tls_server_name' => ['a host name', ->(value) { value.is_a?(String) && !value.empty? }],
+      'ca_file' => path, 'crl_file' => path, 'cert_file' => path, 'key_file' => path,
+      'nested' => ['true or false', ->(value) { [true, false].include?(value) }]
     }
   end
 
@@ -347,7 +362,11 @@ Puppet::Functions.create_function(:discovery_hiera, Puppet::Functions::InternalF
   end
 
   def agent(options)
-    "#{options.fetch('address', '127.0.0.1')}:#{options.fetch('port', 8500)}"
+    "#{options.fetch('address', '127.0.0.1')}:#{port(options)}"
+  end
+
+  def port(options)
+    options.fetch('port', options['tls'] ? 8501 : 8500)
   end
 
   def escape(text)

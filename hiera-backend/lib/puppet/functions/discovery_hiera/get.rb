@@ -10,7 +10,7 @@ require 'timeout'
 #
 # @api private
 Puppet::Functions.create_function(:'discovery_hiera::get') do
-  # @param request `address`, `port`, `path` and `headers`
+  # @param request `address`, `port`, `path`, `headers`, and for HTTPS `tls`, the result of `discovery_hiera::tls`
   # @param timeout the waiting time of a whole catalog, in seconds
   # @param waited how much of it the catalog has used
   # @return [Hash] one of `answer`, which is undefined if the path does not exist, `denial` and `failure`
@@ -95,16 +95,33 @@ Puppet::Functions.create_function(:'discovery_hiera::get') do
     { 'failure' => "did not answer (#{e.message})" }
   rescue Puppet::Error => e
     { 'failure' => e.message }
+  rescue OpenSSL::SSL::SSLError => e
+    # A connection also breaks when the agent stops.
+    { 'failure' => "failed the TLS handshake (#{e.message}; check port, tls_server_name, ca_file and cert_file)",
+      'transient' => e.message.match?(/\beof\b|SYSCALL|reset|closed/i) }
   end
 
   # There is no proxy and no compression, which could expand without limit.
   def exchange(request, seconds)
-    http = Net::HTTP.new(request['address'].delete('[]'), request['port'], nil)
+    http = connection(request['address'].delete('[]'), request['port'], request['tls'])
     http.open_timeout = http.read_timeout = seconds + 1
     http.max_retries = 0
     get = Net::HTTP::Get.new(request['path'], request['headers'].merge('Accept-Encoding' => 'identity'))
     body = nil
     [http.start { http.request(get) { |answer| body = text(answer) } }, body]
+  end
+
+  # The server name is verified, and never resolved.
+  def connection(address, port, tls)
+    return Net::HTTP.new(address, port, nil) unless tls
+
+    http = Net::HTTP.new(tls['server_name'] || address, port, nil)
+    http.ipaddr = address
+    http.use_ssl = true
+    http.verify_mode = OpenSSL::SSL::VERIFY_PEER
+    http.cert_store, http.cert, http.key = tls.values_at('store', 'certificate', 'key')
+    http.extra_chain_cert = tls['chain'] if tls['chain']&.any? && http.respond_to?(:extra_chain_cert=)
+    http
   end
 
   def text(answer)

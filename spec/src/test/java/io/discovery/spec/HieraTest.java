@@ -170,7 +170,8 @@ class HieraTest extends HieraSpec {
       delimiter = '|',
       value = {
         "'options: { services: { x: { service: a } }, documents: [b] }' | the option 'documents' is"
-            + " unknown: use one of services, timeout, on_error, address, port, token, token_file;"
+            + " unknown: use one of services, timeout, on_error, address, port, token, token_file,"
+            + " tls, tls_server_name, ca_file, crl_file, cert_file, key_file, nested;"
             + " documents belong in"
             + " uris: ['kv:KEY'], outside of options",
         "'uri: \"http://127.0.0.1/x\"' | the uri 'http://127.0.0.1/x' is not supported: write"
