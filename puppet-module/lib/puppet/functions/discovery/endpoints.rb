@@ -35,6 +35,34 @@ require 'timeout'
 # * `address` and `port` of the agent, an IP address and a number; default `127.0.0.1` and `8500`
 # * `token`, or `token_file`, the path of a file with it: the ACL token, if the agent has `acl.enabled`;
 #   with `local`, the permissions of the local user apply instead
+# * `tls`: `true` for HTTPS, by default on port 8501; `'puppet'` for HTTPS with the authority, revocation
+#   lists, certificate and key of Puppet
+# * `ca_file`, `crl_file`, `cert_file`, `key_file`: PEM files for `tls`; without `ca_file`, `true` trusts
+#   the authorities of the system
+# * `tls_server_name`: the name in the agent's certificate; default `address`, or with `'puppet'` the certname
+#
+# In rspec-puppet tests of your own classes, replace the function, so that they need no agent:
+#
+# ```ruby
+# describe 'profile::balancer' do
+#   let(:pre_condition) do
+#     <<~PUPPET
+#       function discovery::endpoints(String $name, Hash $options = {}) {
+#         $name ? {
+#           'web'   => [{ 'node' => 'web1', 'address' => '192.0.2.1', 'port' => 80,
+#                         'id' => 'web', 'tags' => [], 'datacenter' => 'home' }],
+#           default => [],
+#         }
+#       }
+#     PUPPET
+#   end
+#
+#   # Only if the class also has a Deferred call, which then stays in the catalog as it is.
+#   before { allow(Puppet::Pops::Evaluator::DeferredResolver).to receive(:resolve_and_replace) }
+#
+#   it { is_expected.to contain_file('/etc/balancer/backends').with_content("192.0.2.1:80\n") }
+# end
+# ```
 #
 # @example on the server
 #   discovery::endpoints('db', { 'tag' => 'primary', 'default' => [] })
@@ -89,7 +117,22 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
     end
     # The timeout covers a restart of the agent on a saturated host, and an election.
     { 'passing' => true, 'on_error' => given.key?('default') ? 'default' : 'fail',
-      'timeout' => 30, 'address' => '127.0.0.1', 'port' => 8500, 'headers' => token_header(given) }.merge(given)
+      'timeout' => 30, 'address' => '127.0.0.1', 'port' => given['tls'] ? 8501 : 8500, 'headers' => token_header(given),
+      'certificates' => certificates(given) }.merge(given)
+  end
+
+  # Returns nil for plain HTTP.
+  def certificates(options)
+    unless options['tls']
+      unused = (options.keys & %w[tls_server_name ca_file crl_file cert_file key_file]).first
+      raise ArgumentError, "the option '#{unused}' has no effect without HTTPS: set tls => true" if unused
+
+      return
+    end
+    require_relative '../../../puppet_x/discovery/tls'
+    PuppetX::Discovery::Tls.new(options)
+  rescue ArgumentError => e
+    raise ArgumentError, "discovery::endpoints: #{e.message}"
   end
 
   # Returns the header with the token of the options, if there is one. No message contains the token.
@@ -110,6 +153,7 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
 
   def forms
     string = ['a non-empty string', ->(value) { value.is_a?(String) && !value.empty? }]
+    path = ['an absolute path', ->(value) { value.is_a?(String) && value.start_with?('/') }]
     {
       'passing' => ['true or false', ->(value) { [true, false].include?(value) }],
       'tag' => string,
@@ -123,7 +167,9 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
       'address' => ['an IP address, because host names are not resolved', ->(value) { literal?(value) }],
       'port' => ['a number from 1 to 65535', ->(value) { value.is_a?(Integer) && value.between?(1, 65_535) }],
       'token' => ['a string', ->(_value) { true }], # token_header checks it without showing it.
-      'token_file' => ['an absolute path', ->(value) { value.is_a?(String) && value.start_with?('/') }]
+      'token_file' => path,
+      'tls' => ["true, false or 'puppet'", ->(value) { [true, false, 'puppet'].include?(value) }],
+      'tls_server_name' => string, 'ca_file' => path, 'crl_file' => path, 'cert_file' => path, 'key_file' => path
     }
   end
 
@@ -222,6 +268,8 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
     { failure: "did not answer (#{e.message})", transient: true }
   rescue Net::ProtocolError, Net::HTTPBadResponse, Net::HTTPHeaderSyntaxError => e
     { failure: "did not answer (#{e.message})" }
+  rescue OpenSSL::SSL::SSLError => e
+    { failure: PuppetX::Discovery::Tls.failure(e), transient: PuppetX::Discovery::Tls.transient?(e) }
   end
 
   def path(name, settings)
@@ -238,7 +286,8 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
 
   # There is no proxy and no compression, which could expand without limit.
   def exchange(settings, path, seconds)
-    http = Net::HTTP.new(settings['address'].delete('[]'), settings['port'], nil)
+    address = settings['address'].delete('[]')
+    http = settings['certificates']&.connection(address, settings['port']) || Net::HTTP.new(address, settings['port'], nil)
     http.open_timeout = http.read_timeout = seconds + 1
     http.max_retries = 0
     get = Net::HTTP::Get.new(path, settings['headers'].merge('Accept-Encoding' => 'identity'))

@@ -5,9 +5,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * Runs this machine's real {@code puppet apply} with this project's module and private settings.
+ * Runs this machine's real {@code puppet apply} with this project's modules and private settings.
  */
 public final class Puppet {
   /** A run needs ten seconds of CPU time, and may get a small share of a busy machine. */
@@ -23,10 +25,12 @@ public final class Puppet {
   public Puppet(Path directory) {
     this.directory = directory;
     this.modules = directory.resolve("modules");
-    Path module = Distribution.BUILT.home().resolve("../../../../puppet-module").normalize();
+    Path module = Path.of("../puppet-module").toAbsolutePath().normalize();
     try {
       Files.createDirectories(modules);
       Files.createSymbolicLink(modules.resolve("discovery"), module);
+      Files.createSymbolicLink(
+          modules.resolve("discovery_hiera"), module.resolveSibling("hiera-backend"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -38,24 +42,27 @@ public final class Puppet {
    * @return whether anything was changed
    */
   public boolean apply(String manifest) {
-    Command.Finished run =
-        Command.of(
-                "puppet",
-                "apply",
-                "--detailed-exitcodes",
-                "--certname=puppetmaster",
-                "--confdir=" + directory.resolve("conf"),
-                "--vardir=" + directory.resolve("var"),
-                "--modulepath=" + modules,
-                "--execute",
-                manifest)
-            .with("FACTER_fqdn", "puppetmaster.example.lan")
-            .with("LC_ALL", "C.UTF-8")
-            .within(TIMEOUT)
-            .run();
+    Command.Finished run = run(manifest);
     if (run.status() != 0 && run.status() != CHANGED) {
       throw new AssertionError("puppet apply ended with " + run.status() + ": " + run.output());
     }
     return run.status() == CHANGED;
+  }
+
+  /** Like {@link #apply}, with further options; the status is that of the detailed exit codes. */
+  public Command.Finished run(String manifest, String... options) {
+    List<String> line = new ArrayList<>(List.of("puppet", "apply", "--detailed-exitcodes"));
+    line.add("--certname=puppetmaster");
+    line.add("--confdir=" + directory.resolve("conf"));
+    line.add("--vardir=" + directory.resolve("var"));
+    line.add("--publicdir=" + directory.resolve("var/public"));
+    line.add("--modulepath=" + modules);
+    line.addAll(List.of(options));
+    line.addAll(List.of("--execute", manifest));
+    return Command.of(line.toArray(String[]::new))
+        .with("FACTER_fqdn", "puppetmaster.example.lan")
+        .with("LC_ALL", "C.UTF-8")
+        .within(TIMEOUT)
+        .run();
   }
 }

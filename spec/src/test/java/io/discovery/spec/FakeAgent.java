@@ -20,6 +20,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import javax.net.ServerSocketFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLServerSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +53,7 @@ final class FakeAgent implements AutoCloseable {
   static final int NO_RESPONSE = 0;
 
   private static final String TOKEN = "X-Consul-Token: ";
+  private static final String LENGTH = "Content-Length: ";
   private static final String FILTERED = "\r\nX-Consul-Results-Filtered-By-ACLs: true\r\n";
   private static final int BYTE_INTERVAL_MILLIS = 20;
   private static final int TOO_LONG_BYTES = 5 * 1024 * 1024;
@@ -61,14 +65,18 @@ final class FakeAgent implements AutoCloseable {
   private final Map<String, Reply> replies = new ConcurrentHashMap<>();
   private final Queue<Reply> firstReplies = new ConcurrentLinkedQueue<>();
   private final List<String> tokens = new CopyOnWriteArrayList<>();
+  private final List<String> bodies = new CopyOnWriteArrayList<>();
   private final List<String> filtered = new CopyOnWriteArrayList<>();
   private final Behavior behavior;
   private volatile @Nullable String leaderPath;
 
-  private FakeAgent(Behavior behavior) {
+  private FakeAgent(Behavior behavior, ServerSocketFactory sockets) {
     this.behavior = behavior;
     try {
-      listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+      listener = sockets.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
+      if (listener instanceof SSLServerSocket secure) {
+        secure.setNeedClientAuth(true);
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -77,11 +85,16 @@ final class FakeAgent implements AutoCloseable {
 
   /** Starts a server that answers, with status 404 for unknown paths. */
   static FakeAgent answering() {
-    return new FakeAgent(Behavior.ANSWERS);
+    return of(Behavior.ANSWERS);
+  }
+
+  /** Starts a server that answers over HTTPS, and only clients with a certificate. */
+  static FakeAgent answering(SSLContext tls) {
+    return new FakeAgent(Behavior.ANSWERS, tls.getServerSocketFactory());
   }
 
   static FakeAgent of(Behavior behavior) {
-    return new FakeAgent(behavior);
+    return new FakeAgent(behavior, ServerSocketFactory.getDefault());
   }
 
   /** Returns a port of the loopback interface on which no process listens. */
@@ -122,6 +135,11 @@ final class FakeAgent implements AutoCloseable {
     return tokens.stream().distinct().toList();
   }
 
+  /** Returns the bodies of all requests that have one, in order; each character is a byte. */
+  List<String> bodies() {
+    return new ArrayList<>(bodies);
+  }
+
   int port() {
     return listener.getLocalPort();
   }
@@ -147,7 +165,7 @@ final class FakeAgent implements AutoCloseable {
     try {
       BufferedReader lines =
           new BufferedReader(
-              new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
+              new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
       for (String path = request(lines); path != null; path = request(lines)) {
         requests.add(path);
         respond(path, socket.getOutputStream());
@@ -163,11 +181,21 @@ final class FakeAgent implements AutoCloseable {
   /** Returns the path of the next request; null at the end of the connection. */
   private @Nullable String request(BufferedReader lines) throws IOException {
     String first = lines.readLine();
+    int length = 0;
     for (String line = first; line != null && !line.isEmpty(); ) {
       if (line.startsWith(TOKEN)) {
         tokens.add(line.substring(TOKEN.length()));
+      } else if (line.startsWith(LENGTH)) {
+        length = Integer.parseInt(line.substring(LENGTH.length()));
       }
       line = lines.readLine();
+    }
+    if (length > 0) {
+      StringBuilder body = new StringBuilder();
+      while (body.length() < length) {
+        body.append((char) lines.read());
+      }
+      bodies.add(body.toString());
     }
     return first == null ? null : first.split(" ", 3)[1];
   }
