@@ -4,6 +4,7 @@ import io.discovery.gossip.GossipCore;
 import io.discovery.gossip.GossipSnapshot;
 import io.discovery.gossip.Input;
 import io.discovery.gossip.Member;
+import io.discovery.gossip.Output;
 import io.discovery.gossip.Settings;
 import io.discovery.gossip.keys.Key;
 import io.discovery.gossip.keys.KeyRequest;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,9 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
 
   private static final String OFF =
       "this agent takes no part in gossip: see the reason in its log, or ports.serf_lan is -1";
+
+  /** Longer than the core takes for {@link #probePaths}. */
+  private static final long PROBE_SECONDS = 4;
 
   private final GossipSettings settings;
   private final GossipAccess access;
@@ -204,6 +209,16 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
           found.put(settings.node(), core.coordinate());
           return found;
         });
+  }
+
+  /** Tests whether UDP and TCP reach a member. Takes up to two seconds, and changes no status. */
+  public CompletionStage<Output.Event.PathsProbed> probePaths(String node) {
+    long id = events.nextId();
+    CompletableFuture<Output.Event.PathsProbed> result = events.probed(id);
+    return done(new Input.ProbePaths(id, node))
+        // A core that is restarted or stopped meanwhile reports no result.
+        .thenCompose(_ -> result.orTimeout(PROBE_SECONDS, TimeUnit.SECONDS))
+        .whenComplete((_, _) -> events.forget(id));
   }
 
   /** The coordinate of this member. */

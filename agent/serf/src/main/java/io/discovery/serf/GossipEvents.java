@@ -49,6 +49,8 @@ final class GossipEvents implements GossipThread.Events {
   private final AtomicLong ids = new AtomicLong();
   private final Map<Long, CompletableFuture<Output.Event.JoinEnded>> joins =
       new ConcurrentHashMap<>();
+  private final Map<Long, CompletableFuture<Output.Event.PathsProbed>> probes =
+      new ConcurrentHashMap<>();
   private final Map<Long, KeyAnswers> keyQueries = new ConcurrentHashMap<>();
   private final CompletableFuture<@Nullable Void> left = new CompletableFuture<>();
   private volatile GossipSnapshot snapshot = GossipSnapshot.NOTHING;
@@ -108,6 +110,11 @@ final class GossipEvents implements GossipThread.Events {
     return joins.computeIfAbsent(id, _ -> new CompletableFuture<>());
   }
 
+  /** Completes with the result of the probe with that identifier. */
+  CompletableFuture<Output.Event.PathsProbed> probed(long id) {
+    return probes.computeIfAbsent(id, _ -> new CompletableFuture<>());
+  }
+
   /** Completes with the answers to the key request with that identifier. */
   CompletableFuture<KeyReport> answered(long id) {
     return keyQueries.computeIfAbsent(id, _ -> new KeyAnswers(alive())).report();
@@ -116,6 +123,7 @@ final class GossipEvents implements GossipThread.Events {
   /** Forgets the request with that identifier, because it was not sent or has failed. */
   void forget(long id) {
     joins.remove(id);
+    probes.remove(id);
     keyQueries.remove(id);
   }
 
@@ -150,12 +158,8 @@ final class GossipEvents implements GossipThread.Events {
           question.end();
         }
       }
-      case Output.Event.JoinEnded ended -> {
-        CompletableFuture<Output.Event.JoinEnded> join = joins.remove(ended.id());
-        if (join != null) {
-          join.complete(ended);
-        }
-      }
+      case Output.Event.JoinEnded ended -> end(joins.remove(ended.id()), ended);
+      case Output.Event.PathsProbed probed -> end(probes.remove(probed.id()), probed);
       case Output.Event.Rekeyed rekeyed -> {
         LOG.log(System.Logger.Level.INFO, "keys changed number=" + rekeyed.keyring().keys().size());
         if (settings.encryption().kept()) {
@@ -174,6 +178,12 @@ final class GossipEvents implements GossipThread.Events {
           LOG.log(
               noticed.warning() ? System.Logger.Level.WARNING : System.Logger.Level.INFO,
               noticed.text());
+    }
+  }
+
+  private static <T> void end(@Nullable CompletableFuture<T> request, T result) {
+    if (request != null) {
+      request.complete(result);
     }
   }
 

@@ -7,6 +7,7 @@ import io.discovery.gossip.message.Endpoint;
 import io.discovery.gossip.message.Message;
 import io.discovery.gossip.message.SerfMessage;
 import io.discovery.gossip.swim.MemberTable;
+import io.discovery.gossip.swim.Swim;
 import io.discovery.gossip.wire.MalformedMessage;
 import io.discovery.gossip.wire.Overhead;
 import io.discovery.gossip.wire.Payloads;
@@ -86,6 +87,7 @@ public final class GossipCore {
         serf.swim.reserve(rekey.keyring().encrypts() ? Overhead.ENCRYPTION : 0);
       }
 
+      case Input.ProbePaths probe -> probePaths(probe);
       case Input.ConnectionLost lost -> {
         int member = serf.swim.members().find(lost.node());
         if (member >= 0) {
@@ -114,6 +116,16 @@ public final class GossipCore {
         serf.swim.received(packet.from(), message);
       }
       probed |= probe;
+    }
+  }
+
+  private void probePaths(Input.ProbePaths probe) {
+    int member = serf.swim.members().find(probe.node());
+    Swim.Paths result =
+        (packet, stream) ->
+            serf.effects.report(new Output.Event.PathsProbed(probe.id(), true, packet, stream));
+    if (member < 0 || !serf.swim.probePaths(member, result)) {
+      serf.effects.report(new Output.Event.PathsProbed(probe.id(), false, false, false));
     }
   }
 

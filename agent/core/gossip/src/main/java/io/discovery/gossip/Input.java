@@ -115,4 +115,10 @@ public sealed interface Input {
    * cut off, so each of the two may consider the other dead.
    */
   record ConnectionRestored(String node) implements Input {}
+
+  /**
+   * Tests whether packets and streams reach that member, at the address that it has published. The
+   * result is an {@link Output.Event.PathsProbed} with this id.
+   */
+  record ProbePaths(long id, String node) implements Input {}
 }

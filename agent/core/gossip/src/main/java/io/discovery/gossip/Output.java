@@ -98,6 +98,15 @@ public record Output(
     record JoinEnded(long id, int contacted, List<String> errors) implements Event {}
 
     /**
+     * An {@link Input.ProbePaths} has ended.
+     *
+     * @param sent false if the member is unknown, or too many such probes are running
+     * @param packet whether it has answered over UDP
+     * @param stream whether it has answered over TCP
+     */
+    record PathsProbed(long id, boolean sent, boolean packet, boolean stream) implements Event {}
+
+    /**
      * A request changed the keys of the pool: the caller has to use and store these from now on.
      */
     record Rekeyed(Keyring keyring) implements Event {}

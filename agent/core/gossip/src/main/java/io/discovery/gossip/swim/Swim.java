@@ -28,6 +28,14 @@ public final class Swim {
   private final PushPull pushPull;
   private boolean begun;
 
+  /** Created for the first {@link #probePaths}, which most members never get. */
+  private @Nullable PathProbes pathProbes;
+
+  /** Receives the result of {@link #probePaths}. */
+  public interface Paths {
+    void probed(boolean packet, boolean stream);
+  }
+
   /**
    * Creates a member that knows no other one.
    *
@@ -107,7 +115,8 @@ public final class Swim {
                 || indirectProbes.acked(ack)
                 || unscheduledProbes.acked(ack)
                 || conflicts.acked(ack)
-                || updates.pendingJoins().acked(ack);
+                || updates.pendingJoins().acked(ack)
+                || (pathProbes != null && pathProbes.acked(ack));
       }
       case Message.Nack nack -> {
         prober.nacked(nack.sequence());
@@ -166,6 +175,16 @@ public final class Swim {
     if (member != MemberTable.SELF) {
       new ProbeAttempt(context, member).probe(dissemination);
     }
+  }
+
+  /**
+   * Tests whether packets and streams reach a member. Returns false if too many tests are running.
+   */
+  public boolean probePaths(int member, Paths result) {
+    if (pathProbes == null) {
+      pathProbes = new PathProbes(context, dissemination, calls);
+    }
+    return pathProbes.begin(member, result);
   }
 
   /** Publishes new tags of this member. Returns null and does nothing after a leave. */
