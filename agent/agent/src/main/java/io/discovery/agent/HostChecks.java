@@ -50,9 +50,18 @@ public final class HostChecks {
   public static List<String> failures(AgentConfig config) {
     HostChecks checks = new HostChecks(config);
     checks.certificates();
-    checks.files();
-    checks.listeners();
-    return List.copyOf(checks.failures);
+    return checks.others();
+  }
+
+  /** The same for a caller that may have no permission to read the key. */
+  public static List<String> failuresWithoutCertificates(AgentConfig config) {
+    return new HostChecks(config).others();
+  }
+
+  private List<String> others() {
+    files();
+    listeners();
+    return List.copyOf(failures);
   }
 
   private void certificates() {

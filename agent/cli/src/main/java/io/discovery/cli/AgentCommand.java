@@ -154,6 +154,11 @@ final class AgentCommand extends Verb {
 
   @Override
   protected void run() {
+    setExitStatus(Agent.run(options(), err()));
+  }
+
+  /** The options, once the arguments are parsed. */
+  AgentOptions options() {
     AgentOptions options = new AgentOptions();
     Iterator<Path> files = configFiles.iterator();
     Iterator<Path> directories = configDirectories.iterator();
@@ -186,6 +191,6 @@ final class AgentCommand extends Verb {
     options.set(NetworkKeys.GOSSIP_PORT, serfLanPort);
     options.set(MemberKeys.ENCRYPT, encrypt == null ? null : Secret.of(encrypt));
     options.set(MemberKeys.REJOIN_AFTER_LEAVE, rejoin);
-    setExitStatus(Agent.run(options, err()));
+    return options;
   }
 }

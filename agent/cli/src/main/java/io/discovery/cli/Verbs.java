@@ -91,6 +91,7 @@ final class Verbs {
     Features.ALL.forEach(each -> verbs.putAll(each.verbs()));
     // Only the verb that is named: reading the options of all takes longer than most run.
     Class<?> named = verbs.get(first);
-    return RootCommand.execute(named == null ? verbs.values() : List.of(named), out, err, args);
+    return RootCommand.execute(
+        named == null ? verbs.values() : List.of(named), new InstalledAgent(), out, err, args);
   }
 }

@@ -79,6 +79,13 @@ public final class ApiClient {
     return new ApiClient(this, another, readTimeout);
   }
 
+  /** Returns a client of another address, which is written as for {@code -http-addr}. */
+  public ApiClient withAddress(String address) {
+    ApiClient other = new ApiClient(this, token, readTimeout);
+    other.url = AgentUrl.of(address, tls != null);
+    return other;
+  }
+
   /** Address of the agent, {@code http://host:port}. */
   public String address() {
     return url.base();

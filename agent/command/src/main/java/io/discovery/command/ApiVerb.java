@@ -16,6 +16,11 @@ public abstract class ApiVerb extends Verb {
     return client;
   }
 
+  /** Whether an option or the environment has the address of the agent. */
+  protected final boolean namesAddress() {
+    return http.namesAddress();
+  }
+
   /** The token that is sent if the user gives none; empty for none. */
   protected String defaultToken() {
     return "";

@@ -96,6 +96,10 @@ public final class HttpOptions {
       })
   private @Nullable String serverName;
 
+  boolean namesAddress() {
+    return !value(address, "HTTP_ADDR").isEmpty() || isTrue(value(null, "HTTP_SSL"));
+  }
+
   /** Creates a client for the agent that these options name; the default token may be empty. */
   ApiClient client(String defaultToken) {
     String target = first(value(address, "HTTP_ADDR"), DEFAULT_ADDRESS);

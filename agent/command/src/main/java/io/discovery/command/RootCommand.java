@@ -4,6 +4,7 @@ import io.discovery.document.Durations;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,6 +30,41 @@ public final class RootCommand extends Verb {
   /** Runs the one of the verbs that the arguments name, and returns the exit status. */
   public static int execute(
       Collection<Class<?>> verbs, PrintWriter out, PrintWriter err, String... args) {
+    return execute(parser(verbs), out, err, args);
+  }
+
+  /** The same for verbs that may need the rules of the agent. */
+  public static int execute(
+      Collection<Class<?>> verbs,
+      AgentProgram program,
+      PrintWriter out,
+      PrintWriter err,
+      String... args) {
+    CommandLine line = parser(verbs);
+    for (CommandLine each : line.getSubcommands().values()) {
+      if (each.getCommand() instanceof AgentProgram.Receiver verb) {
+        verb.use(program);
+      }
+    }
+    return execute(line, out, err, args);
+  }
+
+  /**
+   * Sets the options of a verb without running it. Returns whether the arguments are valid.
+   *
+   * @param args begin with the name of the verb
+   */
+  public static boolean parse(Verb verb, List<String> args) {
+    CommandLine line = parser(List.of(verb));
+    try {
+      line.parseArgs(Arguments.normalized(line, args.toArray(String[]::new)));
+      return true;
+    } catch (CommandLine.ParameterException e) {
+      return false;
+    }
+  }
+
+  private static CommandLine parser(Collection<?> verbs) {
     CommandLine line = new CommandLine(new RootCommand());
     verbs.forEach(line::addSubcommand);
     line.setHelpFactory(Usage::new);
@@ -44,6 +80,10 @@ public final class RootCommand extends Verb {
       }
     }
     line.registerConverter(Duration.class, RootCommand::duration);
+    return line;
+  }
+
+  private static int execute(CommandLine line, PrintWriter out, PrintWriter err, String... args) {
     line.setOut(out);
     line.setErr(err);
     line.setExecutionExceptionHandler(

@@ -115,6 +115,18 @@ public final class ConfigReader {
     return reader.findings("");
   }
 
+  /**
+   * Reads files and options as a start does.
+   *
+   * @throws ConfigException if a file that the options name cannot be read
+   */
+  public static ConfigFindings inspect(ConfigSchema schema, AgentOptions options)
+      throws ConfigException {
+    ConfigReader reader = new ConfigReader(schema, options);
+    reader.readFiles();
+    return reader.findings("");
+  }
+
   /** Reads one file with any name, and its followed keys, too. Definitions are ignored. */
   public static ConfigFindings inspectFile(ConfigSchema schema, Path file) {
     ConfigReader reader = new ConfigReader(schema, new AgentOptions());

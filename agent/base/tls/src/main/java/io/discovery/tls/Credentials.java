@@ -50,6 +50,7 @@ public final class Credentials {
 
   private final TlsSettings settings;
   private final SSLContext context;
+  private final List<X509Certificate> own;
   private final KeyManager[] keys;
   private final @Nullable PeerVerifier verifier;
   private final String description;
@@ -63,7 +64,7 @@ public final class Credentials {
     this.settings = settings;
     TlsFiles files = settings.files();
     try {
-      List<X509Certificate> own =
+      own =
           files.certificate().isEmpty()
               ? List.of()
               : certificates("cert_file", files.certificate(), contents.certificate());
@@ -293,8 +294,8 @@ public final class Credentials {
    */
   SSLEngine engineForAnyName(boolean client) {
     try {
-      SSLContext own = context(keys, verifier == null ? null : verifier.withoutNames());
-      SSLEngine engine = engine(own, client);
+      SSLContext separate = context(keys, verifier == null ? null : verifier.withoutNames());
+      SSLEngine engine = engine(separate, client);
       engine.setNeedClientAuth(true);
       return engine;
     } catch (GeneralSecurityException e) {
@@ -321,6 +322,10 @@ public final class Credentials {
     }
     engine.setSSLParameters(parameters);
     return engine;
+  }
+
+  List<X509Certificate> own() {
+    return own;
   }
 
   List<X509Certificate> authorities() {
