@@ -44,6 +44,7 @@
     <module>features/snapshots</module>
     <module>features/datacenters</module>
     <module>features/migration</module>
+    <module>features/doctor</module>
     <module>features/queries</module>
     <module>features/web</module>
     <module>agent</module>

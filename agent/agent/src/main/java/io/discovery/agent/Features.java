@@ -2,6 +2,7 @@ package io.discovery.agent;
 
 import io.discovery.api.parts.Feature;
 import io.discovery.config.schema.FollowedValues;
+import io.discovery.doctor.DoctorFeature;
 import io.discovery.git.GitFeature;
 import io.discovery.migration.MigrationFeature;
 import io.discovery.notify.NotifyFeature;
@@ -19,6 +20,7 @@ public final class Features {
   /** A new feature needs a line here, and no other outside its folder. */
   public static final List<Feature> ALL =
       List.of(
+          new DoctorFeature(),
           new GitFeature(),
           new MigrationFeature(),
           new NotifyFeature(),

@@ -1,0 +1,104 @@
+package io.discovery.doctor;
+
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.config.AgentConfig;
+import io.discovery.config.keys.DnsKeys;
+import io.discovery.config.keys.MemberKeys;
+import io.discovery.os.PortHolder;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Whether the agent runs and has a leader; if it does not run, whether its ports are free. */
+final class AgentProbe {
+  private AgentProbe() {}
+
+  static List<Finding> examine(Machine machine, LocalInstallation agent, String version)
+      throws NotExamined {
+    if (agent.self() == null && agent.answer() != LocalInstallation.FORBIDDEN) {
+      return absent(machine, agent);
+    }
+    ApiClient client = agent.running();
+    Node node = agent.node();
+    String running = agent.stat("build", "version");
+    String name =
+        "%s %s at %s"
+            .formatted(node.server() ? "server" : "client agent", node.name(), node.address());
+    List<Finding> found = new ArrayList<>();
+    String lack = lackOfLeader(client);
+    if (!lack.isEmpty()) {
+      found.add(
+          Finding.problem(
+              name + " runs, but " + lack,
+              "see the probes servers and certificate; most servers must run and reach each"
+                  + " other"));
+    }
+    if (!agent.stat("config", "refused").isEmpty()) {
+      found.add(
+          Finding.warning(
+              "the agent has refused its files, and runs with its last good configuration",
+              "correct the configuration, then run discovery restart -safe"));
+    }
+    if (!running.equals(version)) {
+      found.add(
+          Finding.warning(
+              "version " + running + " runs, but " + version + " is installed",
+              "run discovery restart -safe"));
+    }
+    return found.isEmpty() ? List.of(Finding.ok(name + " runs and has a leader")) : found;
+  }
+
+  /** Empty if there is a leader. */
+  private static String lackOfLeader(ApiClient client) {
+    try {
+      return client.get("/v1/status/leader").text().contains(":")
+          ? ""
+          : "its cluster has no leader";
+    } catch (ApiException e) {
+      return "no server answers it";
+    }
+  }
+
+  private static List<Finding> absent(Machine machine, LocalInstallation agent) {
+    String address = agent.client().address();
+    if (!agent.addressKnown() && agent.answer() == 0) {
+      return List.of(
+          Finding.unknown(
+              "no agent answers at the default address " + address + ", and its own is unknown",
+              "see the probe configuration, or name the address with -http-addr"));
+    }
+    List<Finding> found = new ArrayList<>();
+    found.add(
+        agent.answer() == 0
+            ? Finding.problem(
+                "no agent answers at " + address,
+                "run systemctl start discovery, or name its address with -http-addr")
+            : Finding.problem(
+                "the answer at %s, with status %d, is not that of a running agent"
+                    .formatted(address, agent.answer()),
+                "if Consul or another program has the port, stop it or change ports.http"));
+    AgentConfig config = agent.configuration().config();
+    if (config != null) {
+      Node node = Node.of(config);
+      config
+          .get(DnsKeys.ADDRESSES)
+          .forEach(host -> used(machine, "dns", host, node.dnsPort(), found));
+      used(machine, "serf_lan", config.get(MemberKeys.BIND), node.gossipPort(), found);
+      used(machine, "server", config.bindAddress(), node.server() ? node.serverPort() : -1, found);
+    }
+    return found.stream().distinct().toList();
+  }
+
+  /** Connects, because listening there could make an agent fail that is just starting. */
+  private static void used(
+      Machine machine, String key, String host, int port, List<Finding> found) {
+    if (port > 0
+        && ServersProbe.connect(LocalInstallation.reachable(host), port, machine.timeout())
+            .isEmpty()) {
+      found.add(
+          Finding.problem(
+              "port " + port + " is in use by " + PortHolder.of(port),
+              "unless that is the agent, stop it or change ports." + key));
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package io.discovery.doctor;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.discovery.catalog.CheckStatus;
+import io.discovery.checks.CheckResult;
+import io.discovery.checks.ResolverSelfTest;
+import io.discovery.command.Response;
+import io.discovery.localstate.definition.CheckKind;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** Whether programs of this host resolve the agent's names. */
+final class ResolverProbe {
+  private static final int OK = 200;
+  private static final String FORWARD =
+      "forward the domain, for instance with the class discovery::forwarder";
+
+  /** The members of {@code /v1/agent/checks} that are needed here. */
+  record Check(String type, String status, String output) {}
+
+  private ResolverProbe() {}
+
+  /** A declared self-test knows the resolver's files, and shows that the forwarding is wanted. */
+  static List<Finding> examine(Machine machine, LocalInstallation agent) throws NotExamined {
+    Response checks = agent.running().send("GET", "/v1/agent/checks");
+    Node node = agent.node();
+    if (node.dnsPort() < 0) {
+      return List.of(Finding.unused("the agent's DNS is turned off"));
+    }
+    if (checks.status() == OK) {
+      List<Finding> declared =
+          checks.as(new TypeReference<Map<String, Check>>() {}).values().stream()
+              .filter(
+                  each -> each.type().equals(CheckKind.Resolver.TYPE) && !each.output().isEmpty())
+              .map(ResolverProbe::finding)
+              .toList();
+      if (!declared.isEmpty()) {
+        return declared;
+      }
+    }
+    List<CompletableFuture<CheckResult>> lookups =
+        node.domains().stream()
+            .map(
+                domain ->
+                    ResolverSelfTest.run(
+                        machine.processes(), domain, node.address(), machine.timeout()))
+            .toList();
+    for (CompletableFuture<CheckResult> lookup : lookups) {
+      if (lookup.join().status() == CheckStatus.PASSING) {
+        return List.of(Finding.ok(lookup.join().output()));
+      }
+    }
+    CheckResult first = lookups.getFirst().join();
+    return List.of(
+        first.status() == CheckStatus.WARNING
+            ? Finding.unknown(first.output(), "install getent")
+            : Finding.of(Finding.Status.WARNING, first.output(), FORWARD));
+  }
+
+  private static Finding finding(Check check) {
+    return switch (check.status()) {
+      case "passing" -> Finding.ok(check.output());
+      case "warning" -> Finding.of(Finding.Status.WARNING, check.output(), FORWARD);
+      default -> Finding.of(Finding.Status.PROBLEM, check.output(), FORWARD);
+    };
+  }
+}

@@ -1,0 +1,93 @@
+package io.discovery.doctor;
+
+import io.discovery.command.ApiException;
+import io.discovery.command.Response;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What the other servers see of this host.
+ *
+ * @param asked when the request was sent, in ms since the epoch by this host's clock
+ * @param answered when its answer arrived
+ */
+record ServerReports(List<ProbeJson> servers, long asked, long answered) {
+  private static final int OK = 200;
+  private static final int NOT_FOUND = 404;
+  private static final String NO_SERVER = "see the probes agent and servers";
+
+  /** Has the servers probe this agent. Blocks. */
+  static ServerReports ask(LocalInstallation agent) throws NotExamined {
+    long asked = System.currentTimeMillis();
+    Response response;
+    try {
+      response = agent.running().send("GET", ProbeEndpoint.PATH);
+    } catch (ApiException e) {
+      throw new NotExamined("no server answers the agent", NO_SERVER);
+    }
+    return switch (response.status()) {
+      case OK ->
+          new ServerReports(response.list(ProbeJson.class), asked, System.currentTimeMillis());
+      case NOT_FOUND ->
+          throw new NotExamined(
+              "the agent or its server has an older version", "upgrade and restart them");
+      case LocalInstallation.FORBIDDEN ->
+          throw new NotExamined(
+              "the request for a probe by the servers is denied", LocalInstallation.WITH_TOKEN);
+      default ->
+          throw new NotExamined(
+              "no server answers the agent (status " + response.status() + ")", NO_SERVER);
+    };
+  }
+
+  /** Whether the servers reach the ports of this host. */
+  List<Finding> ports(Node node) {
+    if (servers.isEmpty()) {
+      return List.of(Finding.unused("the cluster has no other server"));
+    }
+    List<Finding> found = new ArrayList<>();
+    List<String> reaching = new ArrayList<>();
+    for (ProbeJson server : servers) {
+      List<String> closed =
+          node.ports().stream()
+              .filter(port -> !reaches(server, port, node))
+              .map(Node.Port::toString)
+              .toList();
+      if (!server.error().isEmpty()) {
+        found.add(
+            Finding.unknown(
+                server.server() + " has not probed: " + server.error(),
+                "run discovery doctor on that server"));
+      } else if (!server.member() && node.gossipPort() >= 0) {
+        found.add(
+            Finding.problem(
+                server.server() + " does not have this node in its member list",
+                "see the agent's log for why it cannot join, and compare the gossip keys"));
+      } else if (!closed.isEmpty()) {
+        found.add(
+            Finding.problem(
+                "%s does not reach %s on %s"
+                    .formatted(server.server(), node.address(), String.join(", ", closed)),
+                "allow that in the firewalls of this host and on the way, or correct"
+                    + " advertise_addr"));
+      } else {
+        reaching.add(server.server());
+      }
+    }
+    if (!reaching.isEmpty()) {
+      found.addFirst(
+          node.ports().isEmpty()
+              ? Finding.unused("this agent has no port for other agents")
+              : Finding.ok(
+                  Node.Port.list(node.ports()) + " reached from " + String.join(", ", reaching)));
+    }
+    return found;
+  }
+
+  private static boolean reaches(ProbeJson server, Node.Port port, Node node) {
+    if (port.number() != node.gossipPort()) {
+      return server.serverTcp();
+    }
+    return port.protocol().equals("udp") ? server.gossipUdp() : server.gossipTcp();
+  }
+}
