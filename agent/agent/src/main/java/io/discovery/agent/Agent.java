@@ -43,10 +43,6 @@ public final class Agent {
    */
   public static int run(AgentOptions options, PrintWriter err) {
     RecordWarmUp.start();
-    // Set by the launcher where it cannot reset the signal itself.
-    if (Boolean.getBoolean("discovery.sigint.ignored")) {
-      Signals.restoreInterrupt();
-    }
     AgentConfig config;
     try {
       config = read(options);

@@ -3,6 +3,7 @@ package io.discovery.cli;
 import io.discovery.agent.Agent;
 import io.discovery.command.Output;
 import io.discovery.config.AgentOptions;
+import io.discovery.os.Signals;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
@@ -16,6 +17,10 @@ public final class Main {
    * Runs one command and exits with its status: 0 for success, 1 for a failure, 2 for wrong usage.
    */
   public static void main(String[] args) {
+    // Set by the launcher where it cannot reset the signal itself.
+    if (Boolean.getBoolean("discovery.sigint.ignored")) {
+      Signals.restoreInterrupt(System::exit);
+    }
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     AgentOptions agent = FileArguments.read(args);
     System.exit(

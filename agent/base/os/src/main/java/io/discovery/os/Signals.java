@@ -1,6 +1,7 @@
 package io.discovery.os;
 
 import java.lang.reflect.Proxy;
+import java.util.function.IntConsumer;
 
 /**
  * Handles signals on which the JDK would otherwise end the process. Without native code this needs
@@ -19,10 +20,12 @@ public final class Signals {
   /**
    * Lets SIGINT end the process, although the process was started with this signal ignored. The JDK
    * installs no handler for it while it is ignored.
+   *
+   * @param exit ends the process with a status
    */
-  public static void restoreInterrupt() {
+  public static void restoreInterrupt(IntConsumer exit) {
     new CFunction("signal").callLong(SIGINT, SIG_DFL);
-    handle("INT", () -> System.exit(INTERRUPTED));
+    handle("INT", () -> exit.accept(INTERRUPTED));
   }
 
   /**
