@@ -51,14 +51,20 @@ final class AgentControl implements Lifecycle {
 
   @Override
   public CompletionStage<Reloaded> reload() {
-    return local.reloaded().thenCompose(_ -> reloadFiles());
-  }
-
-  private CompletionStage<Reloaded> reloadFiles() {
     return reloading
         .reload()
         .thenCombine(members.readKeys().thenApply(Reloaded::refusing), Reloaded::and)
-        .thenCombine(definitions.rescan().thenApply(AgentControl::describe), Reloaded::and);
+        .thenCombine(reloadDefinitions(), Reloaded::and);
+  }
+
+  /**
+   * The local state takes its inputs in order, so it has the files of the scan when it has taken
+   * the reload. A client that reads right after the answer sees them.
+   */
+  private CompletionStage<Reloaded> reloadDefinitions() {
+    return definitions
+        .rescan()
+        .thenCompose(quarantined -> local.reloaded().thenApply(_ -> describe(quarantined)));
   }
 
   /** An empty file is named but is no failure, as in Consul: tools create it and fill it later. */
