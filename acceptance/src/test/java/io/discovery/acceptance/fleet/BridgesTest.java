@@ -68,7 +68,7 @@ class BridgesTest {
     Environment web = fleet.server().environment("backends_stay");
     web.data("strict", "role: role::web\n");
     try (Node node = fleet.node("strict", level)) {
-      node.puppet().requireSuccess();
+      knows(node);
       stall(true);
       refused(node.puppet(), "did not answer within");
       refused(node.puppet("--environment", function.name()), "did not answer within");
@@ -224,12 +224,16 @@ class BridgesTest {
     assertTrue(taken.getLast() < seconds, () -> taken + " s, none within " + seconds);
   }
 
-  /** On a busy machine the agent may miss the deadline; then the next catalog has the data. */
+  /** On a busy machine the agent may miss the deadline, and the catalog lacks the data or fails. */
   private static void knows(Node node) {
     Eventually.await(
         "the catalog has the agent's data",
         () -> {
-          node.puppet().requireSuccess();
+          PuppetRun run = node.puppet();
+          if (run.status() == 1 && run.output().contains("did not answer within")) {
+            return run.output();
+          }
+          run.requireSuccess();
           return node.read("/etc/probe");
         },
         "stored [8140] [8140]"::equals);
