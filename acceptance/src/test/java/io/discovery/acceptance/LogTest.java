@@ -48,6 +48,16 @@ class LogTest {
   }
 
   @Test
+  void theLogHasTheEndOfTheAgentAndGoesOnAfterARestartInTheSameProcess() {
+    try (Agent agent = Agent.server("log")) {
+      agent.command("restart").run().requireSuccess();
+      assertEquals(1, lines(agent, "agent stopped").size());
+      Eventually.awaitTrue(
+          "the second start is logged", () -> lines(agent, "agent started").size() == 2);
+    }
+  }
+
+  @Test
   void aServiceFromTheCatalogApiStaysUntilTheAgentsNextFullSync() throws IOException {
     try (Agent agent = Agent.server("log")) {
       agent.drop("web.json", WEB.formatted(80));

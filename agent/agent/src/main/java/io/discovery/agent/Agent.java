@@ -23,19 +23,15 @@ import org.jspecify.annotations.Nullable;
  * starts its parts.
  */
 public final class Agent {
-  static {
-    Logging.outliveShutdown();
-  }
-
   private static final System.Logger LOG = System.getLogger("io.discovery.agent");
 
-  /** Signal of the service manager before it restarts the agent, see {@code RestartKillSignal}. */
+  /** Signal of the service manager before it restarts the agent. */
   private static final String RESTART = "USR1";
 
   private Agent() {}
 
   /**
-   * Runs the agent until it stops.
+   * Runs the agent until it stops. The process must have called {@link Logging#outliveShutdown}.
    *
    * @param err gets the reason if the agent cannot start
    * @return exit status if the agent could not start or stopped by itself; SIGINT and SIGTERM end

@@ -5,6 +5,7 @@ import io.discovery.config.keys.DnsKeys;
 import io.discovery.config.keys.ListenerKeys;
 import io.discovery.config.keys.NetworkKeys;
 import io.discovery.freeports.Ports;
+import io.discovery.telemetry.log.Logging;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,6 +48,7 @@ final class AgentProcess implements AutoCloseable {
 
   /** Runs the agent. Arguments: directory of definitions, HTTP port, DNS port. */
   public static void main(String[] args) {
+    Logging.outliveShutdown();
     AgentOptions options = new AgentOptions();
     options.dev = true;
     options.configFiles.add(Path.of(args[0]));

@@ -4,6 +4,7 @@ import io.discovery.agent.Agent;
 import io.discovery.command.Output;
 import io.discovery.config.AgentOptions;
 import io.discovery.os.Signals;
+import io.discovery.telemetry.log.Logging;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
@@ -17,6 +18,7 @@ public final class Main {
    * Runs one command and exits with its status: 0 for success, 1 for a failure, 2 for wrong usage.
    */
   public static void main(String[] args) {
+    Logging.outliveShutdown();
     // Set by the launcher where it cannot reset the signal itself.
     if (Boolean.getBoolean("discovery.sigint.ignored")) {
       Signals.restoreInterrupt(System::exit);
