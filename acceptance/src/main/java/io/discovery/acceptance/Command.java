@@ -24,6 +24,10 @@ public final class Command {
 
   private Command(List<String> line) {
     this.line = line;
+    // Facter would ask the metadata service of a cloud. Ruby uses no proxy for loopback addresses.
+    if (List.of("puppet", "facter").contains(line.getFirst())) {
+      environment.putAll(Map.of("http_proxy", "http://127.0.0.1:1", "no_proxy", ""));
+    }
   }
 
   /** A program and its arguments. */
