@@ -1,6 +1,7 @@
 # The files are those of the Debian package, which `build` unpacks. The scripts do what its scripts do.
 
-%global _binary_payload w9.zstdio
+# RHEL 8.0 and 8.1 cannot unpack zstd.
+%global _binary_payload w6.gzdio
 # SHA-256
 %global _binary_filedigest_algorithm 8
 %global _buildhost localhost
@@ -22,7 +23,7 @@ Summary: Service discovery for hosts managed by Puppet or OpenVox
 License: Apache-2.0 AND MIT AND BSD-3-Clause AND GPL-2.0-only WITH Classpath-exception-2.0
 # For the C functions that the agent finds at run time. rpm adds what the ELF files of the runtime need.
 Requires: libc.so.6(GLIBC_2.28)(64bit)
-Requires: coreutils, diffutils, findutils, gawk, grep, sed, /usr/bin/flock
+Requires: coreutils, diffutils, findutils, gawk, grep, gzip, sed, /usr/bin/flock
 Requires(pre): /usr/sbin/groupadd, /usr/sbin/useradd
 # From version 4.19 on, rpm requires a package that provides the owners of files.
 Provides: user(discovery), group(discovery)
@@ -45,6 +46,11 @@ getent passwd discovery >/dev/null ||
         --shell /usr/sbin/nologin --comment "discovery agent" discovery
 
 %post
+# rpm has labelled the files before the policy had this module.
+if command -v selinuxenabled >/dev/null && selinuxenabled; then
+    { semodule --priority=200 --install=/usr/share/selinux/packages/discovery.cil && restorecon -R /usr/lib/discovery; } ||
+        echo "discovery: its SELinux module is not in effect; run discovery doctor." >&2
+fi
 # The argument is the number of installed versions: 1 for a first installation, 2 during an upgrade.
 if [ "$1" = 1 ] && command -v systemctl >/dev/null; then
     systemctl --quiet --no-reload enable %{units} || :
@@ -55,7 +61,7 @@ if [ -d /run/systemd/system ]; then
         ! systemctl --quiet is-enabled "$unit" || systemctl restart "$unit" || :
     done
     # The path unit only sees later changes, but Puppet often runs already.
-    /usr/lib/discovery/libexec/puppet-state || :
+    /usr/libexec/discovery/puppet-state || :
     if [ "$1" != 1 ]; then
         ! systemctl --quiet is-active discovery.service ||
             echo "discovery: the running agent still has the old version; run systemctl restart discovery to upgrade it."
@@ -74,7 +80,8 @@ fi
 %postun
 # Configuration, data and the user are kept.
 if [ "$1" = 0 ]; then
-    rm -rf /run/discovery/puppet
+    ! command -v semodule >/dev/null || semodule --priority=200 --remove=discovery 2>/dev/null || :
+    rm -rf /run/discovery/puppet /var/cache/discovery/start
     rmdir /run/discovery 2>/dev/null || :
     [ ! -d /run/systemd/system ] || systemctl daemon-reload || :
 fi
@@ -89,7 +96,10 @@ fi
 %dir %attr(0750,discovery,discovery) /var/lib/discovery-snapshots
 /usr/bin/discovery
 /usr/lib/discovery
+/usr/lib/firewalld/services/*
 /usr/lib/systemd/system/*
+/usr/libexec/discovery
 /usr/share/discovery
 /usr/share/doc/discovery
 /usr/share/man/man1/discovery.1.gz
+/usr/share/selinux/packages/discovery.cil

@@ -36,7 +36,6 @@ final class RuntimeImage {
           "--no-header-files",
           "--no-man-pages",
           "--compress=zip-6",
-          "--generate-cds-archive",
           "--vm=server");
 
   private final Path image;

@@ -48,7 +48,8 @@ class DebianPackageTest {
     entries.forEach((path, entry) -> assertEquals("root/root", entry.owner, path));
     Map<String, String> modes = new TreeMap<>();
     entries.forEach((path, entry) -> modes.put(path, entry.mode));
-    modes.keySet().removeIf(path -> path.matches("/|/(etc|usr)/|/usr/(bin|lib|share)/"));
+    modes.keySet().removeIf(path -> path.matches("/|/(etc|usr)/|/usr/(bin|lib|libexec|share)/"));
+    modes.keySet().removeIf(path -> path.matches(".*/(firewalld|selinux)/(.*/)?"));
     Map<String, String> expected = new TreeMap<>();
     String directory = "drwxr-xr-x";
     String closed = "drwxr-x---";
@@ -65,10 +66,15 @@ class DebianPackageTest {
     expected.put("/usr/lib/discovery/bin/", directory);
     expected.put("/usr/lib/discovery/bin/discovery", program);
     expected.put("/usr/lib/discovery/lib/", directory);
-    expected.put("/usr/lib/discovery/lib/agent.aot", plain);
-    expected.put("/usr/lib/discovery/libexec/", directory);
-    expected.put("/usr/lib/discovery/libexec/puppet-state", program);
-    expected.put("/usr/lib/discovery/libexec/puppet-certificates", program);
+    expected.put("/usr/lib/discovery/lib/agent.aot", "lrwxrwxrwx");
+    expected.put("/usr/lib/discovery/lib/agent.aot.gz", plain);
+    expected.put("/usr/lib/firewalld/services/discovery.xml", plain);
+    expected.put("/usr/lib/firewalld/services/discovery-server.xml", plain);
+    expected.put("/usr/share/selinux/packages/discovery.cil", plain);
+    expected.put("/usr/libexec/discovery/announce-restart", program);
+    expected.put("/usr/libexec/discovery/", directory);
+    expected.put("/usr/libexec/discovery/puppet-state", program);
+    expected.put("/usr/libexec/discovery/puppet-certificates", program);
     expected.put("/usr/lib/discovery/runtime/", directory);
     expected.put("/usr/lib/discovery/runtime/bin/", directory);
     expected.put("/usr/lib/discovery/runtime/bin/java", program);
@@ -95,6 +101,29 @@ class DebianPackageTest {
   }
 
   @Test
+  void onlyAServerUnpacksItsStartCacheAndRemovesThatOfAnEarlierVersion() throws Exception {
+    file("bin/discovery", Files.readString(Path.of("src/main/sh/discovery")));
+    Path root = dir.resolve("root");
+    Command.run("dpkg-deb", "--extract", build("1").toString(), root.toString()).text();
+    Path link = root.resolve("usr/lib/discovery/lib/agent.aot");
+    Path target = Path.of(root + Files.readSymbolicLink(link).toString());
+    Files.delete(link);
+    Files.createSymbolicLink(link, target);
+    Path earlier = Files.createFile(Files.createDirectories(target.getParent()).resolve("0.aot"));
+    Path config = dir.resolve("agent.json");
+    String[] unpack = {"sh", root + "/usr/bin/discovery", "unpack-cache", config.toString()};
+
+    Files.writeString(config, "{\"server\": false}");
+    Command.run(unpack).text();
+    assertFalse(Files.exists(link));
+
+    Files.writeString(config, "{\"server\": true}");
+    Command.run(unpack).text();
+    assertEquals("cache", Files.readString(link));
+    assertFalse(Files.exists(earlier));
+  }
+
+  @Test
   void thePackageOnlyDependsOnTheLibraryOfC() throws Exception {
     String needs = field(build("1"), "Depends");
     assertTrue(needs.matches("libc6 \\(>= 2\\.\\d+\\)"), needs);
@@ -112,7 +141,7 @@ class DebianPackageTest {
     assertEquals("libc6 (>= 2.28)", field(deb, "Depends"));
     String hosts = Command.run(HOSTS.toString(), deb.toString()).text();
     assertTrue(hosts.contains("Linux 4.18, glibc 2.28\n"), hosts);
-    assertTrue(hosts.contains("runs on:  RHEL 8.2+, RHEL 9, RHEL 10, Debian 12, "), hosts);
+    assertTrue(hosts.contains("runs on:  RHEL 8, RHEL 9, RHEL 10, Debian 11, "), hosts);
     assertFalse(hosts.contains("not on:"), hosts);
   }
 
@@ -122,7 +151,8 @@ class DebianPackageTest {
     assertEquals("libc6 (>= 2.38)", field(deb, "Depends"));
     String hosts = Command.run(HOSTS.toString(), deb.toString()).text();
     assertTrue(hosts.contains("runs on:  RHEL 10, Debian 13, Ubuntu 24.04 "), hosts);
-    assertTrue(hosts.contains("not on:   RHEL 8.2+, RHEL 9, Debian 12, Ubuntu 22.04, "), hosts);
+    assertTrue(
+        hosts.contains("not on:   RHEL 8, RHEL 9, Debian 11, Debian 12, Ubuntu 22.04, "), hosts);
     assertTrue(hosts.contains("JAVA25_HOME"), hosts);
   }
 

@@ -95,8 +95,9 @@ final class SelinuxProbe {
         ? Stream.of(
             Finding.problem(
                 denied + ", for a file of the agent",
-                "run restorecon -R /usr/lib/discovery /etc/discovery /var/lib/discovery; if it"
-                    + " happens again, see ausearch -m avc -ts recent"))
+                "run semodule -X 200 -i /usr/share/selinux/packages/discovery.cil && restorecon -R"
+                    + " /usr/lib/discovery /usr/libexec/discovery /etc/discovery"
+                    + " /var/lib/discovery; if it happens again, see ausearch -m avc -ts recent"))
         : Stream.of();
   }
 }

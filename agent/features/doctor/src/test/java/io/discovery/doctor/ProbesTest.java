@@ -190,7 +190,7 @@ class ProbesTest {
         PROBLEM,
         "name_connect to unbound (named_t)",
         "semanage port -a -t dns_port_t -p tcp 8600");
-    host.write(log, denial(9, "execute", "path=\"/usr/lib/discovery/libexec/puppet-state\"", 0));
+    host.write(log, denial(9, "execute", "path=\"/usr/libexec/discovery/puppet-state\"", 0));
     assertFinding(selinux(), PROBLEM, "a file of the agent", "restorecon");
   }
 
