@@ -12,11 +12,22 @@ class discovery::repository {
   case $facts.get('os.family') {
     'Debian': {
       $source = '/etc/apt/sources.list.d/discovery.sources'
-      # In a field of several lines, each begins with a blank, and an empty one is a dot.
-      $signed_by = $key.split("\n").map |$line| { if $line.strip == '' { ' .' } else { " ${line}" } }.join("\n")
+      # apt of Debian 11 reads a key only from a file of its own.
+      if $facts.get('os.name') == 'Debian' and $facts.get('os.release.major') == '11' {
+        $key_file = '/etc/apt/discovery.asc'
+        file { $key_file:
+          *       => $file,
+          content => "${key}\n",
+          before  => File[$source],
+        }
+        $signed_by = " ${key_file}"
+      } else {
+        # In a field of several lines, each begins with a blank, and an empty one is a dot.
+        $signed_by = $key.split("\n").map |$line| { if $line.strip == '' { "\n ." } else { "\n ${line}" } }.join
+      }
       file { $source:
         *       => $file,
-        content => "Types: deb\nURIs: ${url}/apt\nSuites: stable\nComponents: main\nSigned-By:\n${signed_by}\n",
+        content => "Types: deb\nURIs: ${url}/apt\nSuites: stable\nComponents: main\nSigned-By:${signed_by}\n",
       }
 
       # The list is read whenever it lacks the wanted version. A refresh by the file would not be repeated after

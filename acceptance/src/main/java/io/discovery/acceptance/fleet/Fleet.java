@@ -1,7 +1,9 @@
 package io.discovery.acceptance.fleet;
 
 import com.github.dockerjava.api.model.Capability;
+import io.discovery.acceptance.Command;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.testcontainers.containers.Network;
 
 /**
@@ -62,6 +64,26 @@ public final class Fleet {
   public Node resolverNode(String name, Environment environment) {
     Machine machine = Machine.of(network, images.resolver(), name, Capability.NET_ADMIN);
     return Node.booted(machine, products, environment);
+  }
+
+  /** Boots Debian 11 with the Puppet 7 of the specs and without any package source. */
+  public Node debian11Node(String name, Environment environment) {
+    Command.of("spec/bin/fetch-puppet", "bookworm").in(Products.PROJECT).run().requireSuccess();
+    String cache =
+        Objects.requireNonNullElse(
+            System.getenv("XDG_CACHE_HOME"), System.getenv("HOME") + "/.cache");
+    Machine machine = Machine.of(network, images.bullseye(), name);
+    machine.copy(Path.of(cache, "discovery/puppet/bookworm/usr"), "/srv/puppet7");
+    machine
+        .shell(
+            """
+            cd /srv/puppet7
+            cp -r --parents bin lib/ruby share/rubygems-integration /usr
+            chmod +x /usr/bin/{puppet,facter}
+            mkdir /var/lib/puppet
+            """)
+        .requireSuccess();
+    return Node.managed(machine, environment);
   }
 
   /** The package of the agent, on this machine. */

@@ -14,8 +14,9 @@ import java.util.Properties;
  * @param node a bare machine
  * @param server the machine that compiles catalogs
  * @param resolver a bare machine with name servers, none of which is enabled
+ * @param bullseye Debian 11 without Puppet
  */
-record Images(String node, String server, String resolver) {
+record Images(String node, String server, String resolver, String bullseye) {
   /** On a bare machine the images are still being built while the first tests run. */
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
 
@@ -35,7 +36,8 @@ record Images(String node, String server, String resolver) {
     return new Images(
         properties.getProperty("node"),
         properties.getProperty("server"),
-        properties.getProperty("resolver"));
+        properties.getProperty("resolver"),
+        properties.getProperty("bullseye"));
   }
 
   private static Properties read(Path names) throws IOException {

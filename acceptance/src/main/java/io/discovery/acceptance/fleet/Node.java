@@ -21,6 +21,11 @@ public final class Node implements AutoCloseable {
 
   static Node booted(Machine machine, Products products, Environment environment) {
     machine.offer(products.agent());
+    return managed(machine, environment);
+  }
+
+  /** Points the machine's Puppet to the server and the environment. */
+  static Node managed(Machine machine, Environment environment) {
     // After a certificate request, Debian's puppetserver 8.7 answers the next request on the same
     // connection only when the connection has been idle for half a minute; hence one request for
     // each connection.
@@ -76,6 +81,11 @@ public final class Node implements AutoCloseable {
   /** Writes a file that all users may read and only root may write. */
   public void write(String path, String text) {
     machine.write(path, text);
+  }
+
+  /** Copies a file or directory of this machine to the node. */
+  public void copy(Path from, String to) {
+    machine.copy(from, to);
   }
 
   /** Returns the text of a file. */
