@@ -11,8 +11,9 @@ RUN apt-get update -qq \
         apt-daily-upgrade.timer e2scrub_all.timer fstrim.timer unbound-resolvconf.service \
     && : > /etc/machine-id && rm -f /var/lib/dbus/machine-id \
     && rm -rf /etc/apt/sources.list /var/lib/apt/lists/* /var/cache/apt/*.bin /var/cache/apt/archives/*.deb
-# The network of the tests has no root servers.
+# The network of the tests has no root servers, and no ::1, without which unbound 1.13 does not start.
 RUN rm /etc/unbound/unbound.conf.d/root-auto-trust-anchor-file.conf \
+    && printf 'server:\n  do-ip6: no\n' > /etc/unbound/unbound.conf.d/ipv4.conf \
     && echo ROOT_TRUST_ANCHOR_UPDATE=false > /etc/default/unbound
 RUN mkdir -p /etc/facter \
     && echo 'facts: { blocklist: [EC2, az_metadata, gce, cloud] }' > /etc/facter/facter.conf
