@@ -40,6 +40,7 @@
     <module>features/git</module>
     <module>features/jgit</module>
     <module>features/notify</module>
+    <module>features/rolling</module>
     <module>features/watches</module>
     <module>features/snapshots</module>
     <module>features/datacenters</module>

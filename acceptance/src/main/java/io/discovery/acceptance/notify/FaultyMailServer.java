@@ -16,8 +16,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A mail server that offers a login, and answers recipients as the test says. */
-final class FaultyMailServer implements AutoCloseable {
-  final List<Mail> mails = new CopyOnWriteArrayList<>();
+public final class FaultyMailServer implements AutoCloseable {
+  public final List<Mail> mails = new CopyOnWriteArrayList<>();
   final List<String> logins = new CopyOnWriteArrayList<>();
   final AtomicInteger recipients = new AtomicInteger();
   volatile String recipientReply = "250 ok";
@@ -25,13 +25,19 @@ final class FaultyMailServer implements AutoCloseable {
   /** Each connection takes one of these, such as {@code AUTH 535 no}: a command and its reply. */
   final Queue<String> refusals = new ConcurrentLinkedQueue<>();
 
-  private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+  private final ServerSocket listener;
 
   FaultyMailServer() throws IOException {
+    this(InetAddress.getLoopbackAddress());
+  }
+
+  /** Listens on that address of this machine. */
+  public FaultyMailServer(InetAddress address) throws IOException {
+    listener = new ServerSocket(0, 0, address);
     Thread.ofPlatform().daemon().start(this::serve);
   }
 
-  int port() {
+  public int port() {
     return listener.getLocalPort();
   }
 

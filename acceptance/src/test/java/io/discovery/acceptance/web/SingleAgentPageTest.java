@@ -58,6 +58,31 @@ class SingleAgentPageTest {
     browser.await("[role=alert]", "The agent does not answer", "This page shows the state of");
   }
 
+  @Test
+  void aRollingRestartShowsItsProgressAndCanBeReleasedAndPaused() throws IOException {
+    try (Agent agent = Agent.server("web-rolling")) {
+      for (String id : List.of("web1", "web2")) {
+        String service = "{\"ID\": \"%s\", \"Name\": \"web\"}".formatted(id);
+        agent.http().put("/v1/agent/service/register", service).requireSuccess();
+      }
+      agent.command("rolling", "-service=web1", "-grace=0s", "true").run().requireSuccess();
+      agent
+          .command("rolling", "-reboot", "-grace=0s", "-reason=<b>new</b>", "true")
+          .run()
+          .requireSuccess();
+      browser.open(agent.httpPort(), "services/web");
+      browser.await("main", "restarted, waiting for nodea", "reboot in progress", "(<b>new</b>)");
+      for (String action : List.of("Pause", "Release")) {
+        browser.click(action);
+        browser.fill("[name=reason]", "freeze");
+        browser.fill("[name=author]", "kim");
+        browser.press("\n");
+        browser.await("main", "Restarts of web are paused", "by kim: freeze");
+      }
+      Eventually.awaitTrue("it is released", () -> !browser.text("main").contains("waiting for"));
+    }
+  }
+
   /** The server begins to record when the page asks first, or ten seconds after its start. */
   @Test
   void aFailureFromBeforeTheRecordingHasItsTrueDurationOrNone() throws IOException {

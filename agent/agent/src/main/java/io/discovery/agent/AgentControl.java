@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ final class AgentControl implements Lifecycle {
   private final Gossip members;
   private final ConfigReload reloading;
   private final ProcessExit exit;
+  private final BooleanSupplier needsNode;
   private volatile boolean signalled;
 
   AgentControl(
@@ -40,7 +42,9 @@ final class AgentControl implements Lifecycle {
       ConfigDirectories definitions,
       Gossip members,
       ConfigReload reloading,
-      ProcessExit exit) {
+      ProcessExit exit,
+      BooleanSupplier needsNode) {
+    this.needsNode = needsNode;
     this.backend = backend;
     this.local = local;
     this.definitions = definitions;
@@ -106,6 +110,10 @@ final class AgentControl implements Lifecycle {
    * @param force stop even if the servers would lose their quorum
    */
   void leaveBySignal(boolean force) {
+    if (needsNode.getAsBoolean()) {
+      exit.stoppedInTurn();
+      return;
+    }
     signalled = true;
     var _ =
         leave(force)

@@ -112,7 +112,8 @@ final class AgentStartup implements AutoCloseable {
 
     // The datacenter's members, and the ports for clients and other agents.
     Gossip members = gossip(backend, tls, node, data, local);
-    AgentControl control = new AgentControl(backend, local, definitions, members, reloading, exit);
+    AgentControl control =
+        new AgentControl(backend, local, definitions, members, reloading, exit, features::needNode);
     AgentParts agent = parts(backend, node, local, definitions, first, members, control);
     List<Feature.Running> running =
         features.open(

@@ -7,6 +7,7 @@ import io.discovery.git.GitFeature;
 import io.discovery.migration.MigrationFeature;
 import io.discovery.notify.NotifyFeature;
 import io.discovery.queries.QueriesFeature;
+import io.discovery.rolling.RollingFeature;
 import io.discovery.snapshots.SnapshotsFeature;
 import io.discovery.watches.WatchesFeature;
 import io.discovery.web.WebFeature;
@@ -25,6 +26,7 @@ public final class Features {
           new MigrationFeature(),
           new NotifyFeature(),
           new QueriesFeature(),
+          new RollingFeature(),
           new SnapshotsFeature(),
           new WatchesFeature(),
           new WebFeature());
@@ -38,6 +40,11 @@ public final class Features {
   synchronized void use(FollowedValues changed) {
     values = changed;
     running.forEach(each -> each.use(changed));
+  }
+
+  /** Whether the node must stay in the catalog when a signal stops the agent. */
+  synchronized boolean needNode() {
+    return running.stream().anyMatch(Feature.Running::needsNode);
   }
 
   synchronized List<Feature.Running> open(Feature.Host host, ShutdownStack parts)

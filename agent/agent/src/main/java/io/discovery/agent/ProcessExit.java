@@ -24,6 +24,12 @@ final class ProcessExit {
     status.complete(0);
   }
 
+  /** The agent stops without leaving, because the removal of its node would free its slots. */
+  void stoppedInTurn() {
+    LOG.log(System.Logger.Level.INFO, "agent stops; its node stays for a rolling restart");
+    status.complete(0);
+  }
+
   /** The process restarts itself. */
   void restart() {
     LOG.log(System.Logger.Level.INFO, "agent restarts");

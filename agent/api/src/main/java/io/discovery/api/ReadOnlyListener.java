@@ -45,6 +45,7 @@ public final class ReadOnlyListener {
           "/v1/health/node/",
           "/v1/health/service/",
           "/v1/notify/status",
+          "/v1/rolling/status",
           "/v1/operator/activity",
           "/v1/operator/autopilot/health",
           "/v1/overview",

@@ -32,6 +32,11 @@ final class FakeLocalAgent implements LocalAgent {
   }
 
   @Override
+  public CompletionStage<Void> runChecks(String serviceId, boolean discard) {
+    return CompletableFuture.completedStage(null);
+  }
+
+  @Override
   public LocalViews views() {
     return views;
   }

@@ -32,7 +32,17 @@ class UsageTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"ack", "compare", "doctor", "git", "import", "notify", "snapshot", "watch"})
+      strings = {
+        "ack",
+        "compare",
+        "doctor",
+        "git",
+        "import",
+        "notify",
+        "rolling",
+        "snapshot",
+        "watch"
+      })
   void theVerbsOfFeaturesAreFoundByName(String verb) {
     assertEquals(0, Verbs.run(new PrintWriter(out, true), new PrintWriter(err, true), verb, "-h"));
     assertTrue(out.toString().startsWith("Usage: discovery " + verb + " "), out.toString());

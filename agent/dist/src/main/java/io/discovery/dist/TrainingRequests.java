@@ -78,6 +78,8 @@ final class TrainingRequests {
           "/v1/snapshot/list",
           "/v1/git/status",
           "/v1/notify/status",
+          "/v1/rolling/status",
+          "/v1/agent/rolling",
           "/v1/no/such/path");
 
   private final TrainedAgent agent;

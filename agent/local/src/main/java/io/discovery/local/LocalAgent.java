@@ -59,6 +59,13 @@ public interface LocalAgent {
   CompletionStage<Void> report(String checkId, CheckStatus status, String output);
 
   /**
+   * Runs the checks of a service now; completes when they have been started.
+   *
+   * @param discard whether runs in progress are cancelled, so that no older result follows
+   */
+  CompletionStage<Void> runChecks(String serviceId, boolean discard);
+
+  /**
    * Puts an operator's intervention in effect, in place of an earlier one with the same key. It is
    * durable before the stage completes. Fails with {@link Refusal} if the service is unknown.
    */

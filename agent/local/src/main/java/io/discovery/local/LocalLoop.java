@@ -212,6 +212,11 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
     return call(ticket -> new Input.EndIntervention(ticket, key));
   }
 
+  @Override
+  public CompletionStage<Void> runChecks(String serviceId, boolean discard) {
+    return processed(new Input.RunChecks(serviceId, discard));
+  }
+
   /** Called at a reload: removed services and checks that files declare are in effect again. */
   public CompletionStage<@Nullable Void> reloaded() {
     return processed(new Input.Reloaded());

@@ -72,8 +72,8 @@ public record InterventionEndpoints(LocalAgent local) implements Endpoints {
     return new Intervention(
         key,
         key.kind() == Intervention.Kind.WEIGHT ? weight(query) : 0,
-        line(query, "reason"),
-        line(query, "author"),
+        query.line("reason", MAX_TEXT),
+        query.line("author", MAX_TEXT),
         now,
         until);
   }
@@ -100,15 +100,6 @@ public record InterventionEndpoints(LocalAgent local) implements Endpoints {
               + "; 0 removes the instance from DNS");
     }
     return weight.intValue();
-  }
-
-  private static String line(Query query, String name) {
-    String text = query.text(name);
-    if (text.length() > MAX_TEXT || text.chars().anyMatch(Character::isISOControl)) {
-      throw HttpProblem.bad(
-          "Invalid " + name + ": write one line of at most " + MAX_TEXT + " characters");
-    }
-    return text;
   }
 
   private void list(HttpExchange exchange) {

@@ -76,6 +76,16 @@ public final class Query {
     };
   }
 
+  /** Like {@link #text}; refuses control characters, and more than {@code longest} characters. */
+  public String line(String name, int longest) {
+    String text = text(name);
+    if (text.length() > longest || text.chars().anyMatch(Character::isISOControl)) {
+      throw HttpProblem.bad(
+          "Invalid " + name + ": write one line of at most " + longest + " characters");
+    }
+    return text;
+  }
+
   /** All values of the parameter, in the order given. */
   public List<String> all(String name) {
     List<String> values = new ArrayList<>();

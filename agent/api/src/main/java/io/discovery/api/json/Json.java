@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -132,6 +133,7 @@ public final class Json {
       case Long number -> out.writeNumber(number);
       case Integer number -> out.writeNumber(number);
       case Boolean flag -> out.writeBoolean(flag);
+      case Enum<?> word -> out.writeString(word.name().toLowerCase(Locale.ROOT));
       case Raw raw -> out.writeRawValue(raw.text());
       case Record record -> record(record, out);
       case Map<?, ?> members -> object(members, out);

@@ -106,6 +106,14 @@ final class JsonReader {
       expect(token.isScalarValue(), "a text");
       return type == String.class ? parser.getText() : parser.getBinaryValue();
     }
+    if (type.isEnum()) {
+      for (Object each : type.getEnumConstants()) {
+        if (((Enum<?>) each).name().equalsIgnoreCase(parser.getText())) {
+          return each;
+        }
+      }
+      expect(false, "a known word");
+    }
     if (type == boolean.class || type == Boolean.class) {
       expect(token.isBoolean(), "true or false");
       return parser.getBooleanValue();

@@ -83,6 +83,11 @@ public interface Feature {
     /** Adds notes, each with a remedy, to the explanation of a service for that client. */
     default void explain(HttpExchange exchange, String service, BiConsumer<String, String> note) {}
 
+    /** Whether the node must stay in the catalog when a signal stops the agent. */
+    default boolean needsNode() {
+      return false;
+    }
+
     @Override
     default void collect(MetricValues values) {}
 

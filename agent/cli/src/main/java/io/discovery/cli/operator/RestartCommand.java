@@ -5,6 +5,7 @@ import io.discovery.catalog.ShellWords;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Deadline;
+import io.discovery.command.RestartLock;
 import io.discovery.document.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -44,6 +44,9 @@ public final class DrainCommand extends ApiVerb {
     String path = "/v1/agent/service/weight/" + ApiClient.encode(service);
     String wanted =
         disable ? "?enable=false" : "?enable=true&weight=" + weight + intervention.query();
+    if (!disable && weight == 0) {
+      LastInstances.warnings(client(), service).forEach(this::warn);
+    }
     client().put(path + wanted);
     InterventionEffect effect =
         new InterventionEffect(client(), new Intervention.Key(Intervention.Kind.WEIGHT, service));

@@ -51,6 +51,9 @@ public final class MaintCommand extends ApiVerb {
         service.isEmpty()
             ? "/v1/agent/maintenance"
             : "/v1/agent/service/maintenance/" + ApiClient.encode(service);
+    if (enable) {
+      LastInstances.warnings(client(), service).forEach(this::warn);
+    }
     client().put(path + "?enable=" + enable + (enable ? intervention.query() : ""));
     String now = "maintenance is now " + (enable ? "enabled" : "disabled");
     println(service.isEmpty() ? "Node " + now : "Service " + now + " for \"" + service + '"');

@@ -9,11 +9,14 @@ import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.PreparedQuery;
 import io.discovery.catalog.QueryCommands;
+import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Turn;
 import io.discovery.catalog.Versioned;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -71,11 +74,37 @@ public record AuditedChange(String action, String object, long oldIndex) {
       case QueryCommands.Update c -> query("query.write", c.query().name(), c.query().id(), before);
       case QueryCommands.Delete c -> query("query.delete", "", c.id(), before);
       case QueryCommands.Declare c -> one("query.declare", c.server(), Optional.empty());
+      case Command.Rolling c -> rolling(c, before);
       case GitCommands.Reset c -> one("git.reset", c.source(), Optional.empty());
       case GitCommands.Forget c -> one("git.forget", c.source(), Optional.empty());
       case Command.RestoreBegin _, Command.RestorePart _, Command.SessionExpire _, Command.Git _ ->
           List.of();
     };
+  }
+
+  private static List<AuditedChange> rolling(Command.Rolling command, Snapshot before) {
+    return switch (command) {
+      case RollingCommands.Declare c ->
+          c.requests().stream()
+              .filter(
+                  it ->
+                      before.rolling().of(c.node()).turns().stream()
+                          .noneMatch(old -> old.request().equals(it)))
+              .map(it -> turn(c.node(), it))
+              .toList();
+      case RollingCommands.Pause c -> one("rolling.pause", "" + c.decision(), Optional.empty());
+      case RollingCommands.Resume c -> one("rolling.resume", "" + c.decision(), Optional.empty());
+      case RollingCommands.Release c ->
+          one("rolling.release", c.node() + "/" + c.decision(), Optional.empty());
+    };
+  }
+
+  private static AuditedChange turn(String node, Turn.Request of) {
+    String what = of.reboot() ? "" : String.join(",", of.serviceIds());
+    return new AuditedChange(
+        "rolling." + of.state().name().toLowerCase(Locale.ROOT),
+        node + "/" + new RollingCommands.Decision(what, of.author(), of.reason()),
+        0);
   }
 
   private static List<AuditedChange> acl(Command.Acl command, AclState before) {

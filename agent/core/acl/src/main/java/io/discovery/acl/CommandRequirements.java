@@ -8,6 +8,7 @@ import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.PreparedQuery;
 import io.discovery.catalog.QueryCommands;
+import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
@@ -81,6 +82,9 @@ public final class CommandRequirements {
               new Requirement.Prefix(
                   Resource.KEY, state.git().source(c.source()).revision().prefix(), Level.WRITE));
       case Command.Query c -> query(c);
+      case RollingCommands.Declare c -> write(Resource.NODE, c.node());
+      case RollingCommands.Release c -> write(Resource.NODE, c.node());
+      case RollingCommands.Pause _, RollingCommands.Resume _ -> write(Resource.OPERATOR, "");
       case Command.GossipKeysSet _ -> write(Resource.KEYRING, "");
       case Command.AutopilotSet _, Command.Alert _ -> write(Resource.OPERATOR, "");
       case Command.Transaction c -> c.operations().forEach(this::operation);

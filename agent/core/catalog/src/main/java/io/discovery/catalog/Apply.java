@@ -33,7 +33,8 @@ public final class Apply {
       Snapshot before, long index, long clusterTime, Command command, int sinceLevel) {
     Invariant.check(index > before.index(), "entries are applied in order");
     FeatureLevel.check(sinceLevel, before, index);
-    return withEdits(execute(before, index, Math.max(before.clusterTime(), clusterTime), command));
+    long time = Math.max(before.clusterTime(), clusterTime);
+    return withEdits(RollingChange.follow(before, execute(before, index, time, command)));
   }
 
   /** Notes the keys of Git sources that a command has edited, so that no scan has to find them. */
@@ -73,6 +74,7 @@ public final class Apply {
       case Command.Acl c -> AclChange.apply(at, c);
       case Command.Alert c -> AlertState.apply(at, c);
       case Command.Query c -> QueryChange.apply(at, c);
+      case Command.Rolling c -> RollingChange.apply(at, c);
       case Command.Git c -> GitChange.apply(at, c);
       case Command.Transaction c -> TransactionApplier.apply(at, c);
       case Command.RestoreBegin c -> Restore.begin(at, c);

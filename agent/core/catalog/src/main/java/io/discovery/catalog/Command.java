@@ -220,6 +220,13 @@ public sealed interface Command {
           QueryCommands.Delete,
           QueryCommands.Declare {}
 
+  /** A change of {@link RollingState}. */
+  sealed interface Rolling extends Command
+      permits RollingCommands.Declare,
+          RollingCommands.Pause,
+          RollingCommands.Resume,
+          RollingCommands.Release {}
+
   /** A change of {@link AclState}. No such command contains a secret. */
   sealed interface Acl extends Command {}
 

@@ -22,9 +22,10 @@ public final class FeatureLevel {
    * 8: checks keep their {@link Check#externalDefinition}, prepared queries ({@link
    * Command.Query}); 9: templated policies of tokens and roles; transactions with {@link
    * Operation.Expected.PresenceOrEmpty}, or with more than {@link
-   * Command.Transaction#BATCH_OPERATIONS} operations.
+   * Command.Transaction#BATCH_OPERATIONS} operations; 10: rolling restarts ({@link
+   * Command.Rolling}).
    */
-  public static final int SUPPORTED = 9;
+  public static final int SUPPORTED = 10;
 
   /** The first level with access control. */
   public static final int ACCESS_CONTROL = 5;
@@ -43,6 +44,9 @@ public final class FeatureLevel {
 
   /** The first level at which tokens and roles can have templated policies. */
   public static final int TEMPLATED_POLICIES = 9;
+
+  /** The first level with rolling restarts. */
+  public static final int ROLLING = 10;
 
   private FeatureLevel() {}
 
@@ -73,6 +77,7 @@ public final class FeatureLevel {
       case Command.Git _ -> GIT;
       case Command.Alert _ -> ALERTS;
       case Command.Query _ -> QUERIES;
+      case Command.Rolling _ -> ROLLING;
     };
   }
 

@@ -40,7 +40,8 @@ public record FilteredState(Snapshot snapshot, boolean filtered) {
       case Topic.SessionsOf t -> sessions(empty, state.sessions().onNode(t.node()), visible);
       case Topic.OfSession t ->
           sessions(empty, state.sessions().get(t.id()).stream().toList(), visible);
-      case Topic.Leader _, Topic.Acls _, Topic.Queries _ -> new FilteredState(empty, true);
+      case Topic.Leader _, Topic.Acls _, Topic.Queries _, Topic.TurnsOf _ ->
+          new FilteredState(empty, true);
     };
   }
 

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param git which keys come from Git, and from which commit
  * @param alerts open incidents and undelivered notifications
  * @param queries prepared queries; the same object until one of them changes
+ * @param rolling turns and pauses of rolling restarts; a restore leaves them as they are
  * @param upgraded whether the cluster reached {@link FeatureLevel#ACCESS_CONTROL} from an older
  *     level; see {@link #isUpgraded}
  * @param restoring a restore in progress; readers do not see it
@@ -39,6 +40,7 @@ public record Snapshot(
     GitState git,
     AlertState alerts,
     QueryState queries,
+    RollingState rolling,
     boolean upgraded,
     @Nullable PendingRestore restoring) {
   /** The state before the first entry. */
@@ -58,6 +60,7 @@ public record Snapshot(
           GitState.EMPTY,
           AlertState.EMPTY,
           QueryState.EMPTY,
+          RollingState.EMPTY,
           false,
           null);
 
@@ -125,6 +128,12 @@ public record Snapshot(
     return next.finish();
   }
 
+  Snapshot with(RollingState another) {
+    Copy next = new Copy(this);
+    next.rolling = another;
+    return next.finish();
+  }
+
   Snapshot with(GossipKeys keys) {
     Copy next = new Copy(this);
     next.gossipKeys = keys;
@@ -179,6 +188,7 @@ public record Snapshot(
           case Topic.Acls _ -> acl.index();
           case Topic.Queries _ -> queries.index();
           case Topic.OfQuery t -> QueryView.index(this, t);
+          case Topic.TurnsOf t -> rolling.of(t.node()).index();
           case Topic.Leader _ -> termStart;
         };
     return Math.max(1, changed);
@@ -200,6 +210,7 @@ public record Snapshot(
     GitState git;
     AlertState alerts;
     QueryState queries;
+    RollingState rolling;
     boolean upgraded;
     @Nullable PendingRestore restoring;
 
@@ -218,6 +229,7 @@ public record Snapshot(
       git = of.git;
       alerts = of.alerts;
       queries = of.queries;
+      rolling = of.rolling;
       upgraded = of.upgraded;
       restoring = of.restoring;
     }
@@ -238,6 +250,7 @@ public record Snapshot(
           git,
           alerts,
           queries,
+          rolling,
           upgraded,
           restoring);
     }

@@ -54,6 +54,7 @@ public final class SnapshotCodec {
     parts.add(AclCodec.records(snapshot.acl()));
     parts.add(AlertCodec.records(snapshot.alerts()));
     parts.add(QueryCodec.records(snapshot.queries()));
+    parts.add(RollingCodec.records(snapshot.rolling()));
     GitCodec.records(snapshot.git()).forEach(parts::add);
     parts.add(RestoreCodec.records(snapshot));
     return new RecordIterator(parts);
@@ -90,6 +91,7 @@ public final class SnapshotCodec {
         .setAclIndex(s.acl().index())
         .setAclBootstrapIndex(s.acl().bootstrapIndex())
         .setQueriesIndex(s.queries().index())
+        .setRollingFloor(s.rolling().floor())
         .setUpgraded(s.upgraded())
         .setGossipKeys(
             s.gossipKeys().version() == 0
@@ -104,6 +106,7 @@ public final class SnapshotCodec {
     records += (long) s.sessions().all().size() + s.lockDelays().until().size();
     records += AclCodec.recordCount(s.acl()) + GitCodec.recordCount(s.git());
     records += AlertCodec.recordCount(s.alerts()) + s.queries().byId().size();
+    records += RollingCodec.recordCount(s.rolling());
     for (NodeEntry entry : s.registry().nodes().values()) {
       records += 1L + entry.services().size() + entry.checks().size();
     }
@@ -167,6 +170,7 @@ public final class SnapshotCodec {
     private GitState git = GitState.EMPTY;
     private AlertState alerts = AlertState.EMPTY;
     private QueryState queries = QueryState.EMPTY;
+    private RollingState rolling = RollingState.EMPTY;
     private final boolean mayRestore;
     private RestoreCodec.@Nullable Decoder restoring;
 
@@ -201,6 +205,7 @@ public final class SnapshotCodec {
       git = stopped.partial().git();
       alerts = stopped.partial().alerts();
       queries = stopped.partial().queries();
+      rolling = stopped.partial().rolling();
     }
 
     /**
@@ -228,6 +233,7 @@ public final class SnapshotCodec {
         case ALERT -> alerts = AlertCodec.plus(alerts, record.getAlert());
         case GIT -> git = GitCodec.plus(git, record.getGit(), keys);
         case QUERY -> queries = QueryCodec.plus(queries, record);
+        case ROLLING -> rolling = RollingCodec.plus(rolling, record.getRolling());
         case NODE -> node(record);
         case SERVICE -> service(record);
         case CHECK -> check(record);
@@ -376,6 +382,7 @@ public final class SnapshotCodec {
           git,
           alerts,
           queries.at(h.getQueriesIndex()),
+          rolling.withFloor(h.getRollingFloor()),
           h.getUpgraded(),
           restoring == null ? null : restoring.finish());
     }

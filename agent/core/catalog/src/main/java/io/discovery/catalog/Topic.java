@@ -81,6 +81,13 @@ public sealed interface Topic {
   /** One session. */
   record OfSession(String id) implements Topic {}
 
+  /** The turns of one node in rolling restarts. */
+  record TurnsOf(String node) implements Topic {
+    public TurnsOf {
+      node = FoldedNames.fold(node);
+    }
+  }
+
   /** All policies, roles and tokens. */
   record Acls() implements Topic {}
 

@@ -128,6 +128,7 @@ public final class TopicView {
         GitState.EMPTY,
         AlertState.EMPTY,
         QueryState.EMPTY,
+        RollingState.EMPTY,
         of.upgraded(),
         null);
   }

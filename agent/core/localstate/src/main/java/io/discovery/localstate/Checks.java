@@ -8,6 +8,7 @@ import io.discovery.catalog.ShellWords;
 import io.discovery.catalog.Versioned;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -192,6 +193,19 @@ final class Checks {
   /** Handles a run that takes long. */
   void markSlow(long run, long now) {
     schedule.markSlow(run, now);
+  }
+
+  /** Handles {@link Input.RunChecks}. */
+  void runNow(Collection<String> ids, boolean discard, StepContext step) {
+    for (String id : ids) {
+      CheckState state = states.get(id);
+      if (state != null && state.definition.kind().runs()) {
+        if (discard) {
+          schedule.cancel(state, step);
+        }
+        schedule.runNow(state);
+      }
+    }
   }
 
   void retry(String id) {

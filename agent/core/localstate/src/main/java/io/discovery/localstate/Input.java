@@ -101,4 +101,11 @@ public sealed interface Input {
 
   /** Only time has passed. */
   record TimePassed() implements Input {}
+
+  /**
+   * The checks of a service are to run now.
+   *
+   * @param discard whether runs in progress are cancelled, so that no older result follows
+   */
+  record RunChecks(String serviceId, boolean discard) implements Input {}
 }

@@ -168,6 +168,7 @@ public final class LocalState {
         checks.report(report, step);
         await(report.ticket(), step);
       }
+      case Input.RunChecks r -> checks.runNow(services.checksOf(r.serviceId()), r.discard(), step);
       case Input.Reloaded _ -> ownership.reloaded(step);
       case Input.PuppetRun run -> announcements.puppetRun(run.live(), step);
       case Input.Finished f -> checks.finished(f.run(), f.status(), f.output(), step);

@@ -95,14 +95,19 @@ final class Schedule {
     timers.cancel(new ScheduledEvent.Run(id));
     timers.cancel(new ScheduledEvent.Recheck(id));
     timers.cancel(new ScheduledEvent.Expiry(id));
+    cancel(check, step);
+    if (check.queued) {
+      queueOf(check.definition).forget(id);
+      check.queued = false;
+    }
+  }
+
+  /** Cancels the run in progress, if there is one. */
+  void cancel(CheckState check, StepContext step) {
     if (check.run != 0) {
       step.stop(check.run);
       finished(check.run);
       check.run = 0;
-    }
-    if (check.queued) {
-      queueOf(check.definition).forget(id);
-      check.queued = false;
     }
   }
 

@@ -44,9 +44,6 @@ final class Cluster implements CommittedHistory.Watcher {
   /** Machines that are not members at first. */
   static final int SPARES = 2;
 
-  /** The feature level of the first servers and of the cluster at first. */
-  static final int FIRST_LEVEL = 1;
-
   private final World world;
   private final RandomSource random;
   private final BugSeams seams;
@@ -85,7 +82,7 @@ final class Cluster implements CommittedHistory.Watcher {
     for (UUID id : ids) {
       members.add(new Member(id, "", Member.Suffrage.VOTER));
     }
-    Configuration initial = new Configuration(members, FIRST_LEVEL);
+    Configuration initial = new Configuration(members, kind.firstLevel());
     checks = InvariantChecks.of(this, initial);
     for (UUID id : ids) {
       add(id, initial);

@@ -112,6 +112,12 @@ public final class Coverage {
     AGENT_COMMANDS,
     /** Writes by another tool to the data of an agent. */
     FOREIGN_WRITES,
+    /** Turns that the catalog granted. */
+    TURNS_GRANTED,
+    /** Turns whose instance did not come back in time. */
+    TURNS_FAILED,
+    /** Reboots in a turn. */
+    REBOOTS,
     /** Clusters that were recovered from surviving servers. */
     RECOVERIES,
     /** Recoveries that were reported to be lossless. */

@@ -24,8 +24,8 @@ final class Operator {
 
   private static final int MAX_VOTERS = 7;
 
-  /** The highest feature level of any version. */
-  private static final int MAX_FEATURES = Cluster.FIRST_LEVEL + 3;
+  /** How many feature levels the newest version adds. */
+  private static final int NEW_LEVELS = 3;
 
   private final Cluster cluster;
   private final World world;
@@ -140,7 +140,7 @@ final class Operator {
 
   private void upgrade() {
     Server server = random.of(cluster.servers());
-    if (server.features() < MAX_FEATURES) {
+    if (server.features() < cluster.kind().firstLevel() + NEW_LEVELS) {
       server.upgrade();
     }
   }

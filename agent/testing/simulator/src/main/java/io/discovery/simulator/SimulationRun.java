@@ -73,6 +73,7 @@ final class SimulationRun {
   private final List<Client> clients = new ArrayList<>();
   private final List<LockClient> lockClients = new ArrayList<>();
   private final @Nullable Agents agents;
+  private final @Nullable RollingMachines rolling;
   private long values;
 
   SimulationRun(long seed, BugSeams seams, boolean traced) {
@@ -96,6 +97,8 @@ final class SimulationRun {
       lockClients.add(new LockClient("locker-" + i, world, connection, cluster.locks()));
     }
     agents = kind.agents() > 0 ? agents(seams) : null;
+    rolling =
+        kind == Kind.ROLLING ? new RollingMachines(cluster, FIRST_LOCK_CLIENT, coverage) : null;
   }
 
   private Agents agents(BugSeams seams) {
@@ -148,6 +151,9 @@ final class SimulationRun {
     lockClients.forEach(LockClient::stop);
     faults.stop();
     operator.stop();
+    if (rolling != null) {
+      rolling.stopFaults();
+    }
     if (agents != null) {
       agents.stopChanges();
     }
@@ -157,6 +163,9 @@ final class SimulationRun {
   /** Checks that the cluster recovers, and the histories of its clients. */
   Coverage finish() {
     awaitRecovery();
+    if (rolling != null) {
+      within(RollingMachines.MAX_COMPLETION_NANOS, rolling::unfinished);
+    }
     awaitAgreement(MAX_AGREEMENT_NANOS, false);
     if (agents != null && world.random().oneIn(ONE_IN_RUNS_COMPARES)) {
       awaitAgreement(MAX_COMPARISON_NANOS, true);

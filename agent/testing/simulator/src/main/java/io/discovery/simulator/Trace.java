@@ -48,7 +48,10 @@ final class Trace {
       case Command.KvAcquire c -> "acquire %s for %s".formatted(c.key(), c.session());
       case Command.KvRelease c -> "release %s by %s".formatted(c.key(), c.session());
       case Command.SessionCreate c -> "create " + c.session().id() + " on " + c.session().node();
-      case Command.SessionExpire _, Command.SessionDestroy _, Command.DeregisterNode _ ->
+      case Command.SessionExpire _,
+          Command.SessionDestroy _,
+          Command.DeregisterNode _,
+          Command.Rolling _ ->
           command.toString();
       default -> command.getClass().getSimpleName();
     };

@@ -155,6 +155,7 @@ enum LockBug implements BugSeams {
             now.git(),
             now.alerts(),
             now.queries(),
+            now.rolling(),
             now.upgraded(),
             now.restoring());
     return new ApplyResult(next, applied.result(), applied.changed());

@@ -56,6 +56,7 @@ class PlantedBugTest {
     planted.addAll(List.of(ServerBug.values()));
     planted.addAll(List.of(LockBug.values()));
     planted.addAll(List.of(AgentBug.values()));
+    planted.addAll(List.of(RollingBug.values()));
     assertDetected(
         planted,
         bug -> search(bug, kind(bug), (first, most) -> SimulationRunner.search(bug, first, most)));
@@ -97,6 +98,7 @@ class PlantedBugTest {
     return switch (planted) {
       case LockBug _ -> Kind.LOCKS;
       case AgentBug _ -> Kind.AGENTS;
+      case RollingBug _ -> Kind.ROLLING;
       default -> Kind.REGISTERS;
     };
   }

@@ -88,6 +88,7 @@ enum ServerBug implements BugSeams {
               applied.next().git(),
               applied.next().alerts(),
               applied.next().queries(),
+              applied.next().rolling(),
               applied.next().upgraded(),
               null);
       return new ApplyResult(next, applied.result(), applied.changed());
@@ -120,6 +121,7 @@ enum ServerBug implements BugSeams {
               applied.next().git(),
               applied.next().alerts(),
               applied.next().queries(),
+              applied.next().rolling(),
               applied.next().upgraded(),
               pending);
       return new ApplyResult(next, applied.result(), applied.changed());
@@ -212,7 +214,7 @@ enum ServerBug implements BugSeams {
     public Message received(Message message, long term) {
       return message instanceof Message.HeartbeatReply m
           ? new Message.HeartbeatReply(
-              m.from(), m.to(), m.term(), m.round(), Cluster.FIRST_LEVEL + 9)
+              m.from(), m.to(), m.term(), m.round(), Kind.REGISTERS.firstLevel() + 9)
           : message;
     }
   };

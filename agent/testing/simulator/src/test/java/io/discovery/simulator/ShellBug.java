@@ -194,6 +194,7 @@ public enum ShellBug {
         state.git(),
         state.alerts(),
         state.queries(),
+        state.rolling(),
         state.upgraded(),
         state.restoring());
   }

@@ -1,6 +1,7 @@
 package io.discovery.localstate.parser;
 
 import io.discovery.catalog.InstanceSelection;
+import io.discovery.catalog.RestartBudget;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -94,6 +95,17 @@ final class ServiceKeys {
               "If fewer than this percentage of the instances are healthy, all are answered, and"
                   + " the unhealthy ones are marked.");
 
+  static final ValueForm.Shape RESTART_LIMIT =
+      ValueForm.Shape.of(
+          RestartBudget.LIMIT,
+          "is neither a number of instances nor a percentage",
+          "write a whole number from 1 on, or a percentage such as \"25%\"");
+
+  static final DefinitionKey MAX_UNAVAILABLE =
+      DefinitionKey.of(RestartBudget.KEY, new ValueForm.Count(RESTART_LIMIT))
+          .byDefault("1")
+          .doc("How many instances rolling restarts may leave unavailable: 2, or \"25%\".");
+
   static final int MAX_CONTACTS = 8;
 
   static final DefinitionKey CONTACT =
@@ -168,6 +180,7 @@ final class ServiceKeys {
           WEIGHTS,
           ENABLE_TAG_OVERRIDE,
           PROTECT_THRESHOLD,
+          MAX_UNAVAILABLE,
           CONTACT,
           ANNOUNCE,
           CHECK,

@@ -8,6 +8,7 @@ import static io.discovery.localstate.parser.ServiceKeys.TAGS;
 import io.discovery.catalog.Addresses;
 import io.discovery.catalog.Contacts;
 import io.discovery.catalog.InstanceSelection;
+import io.discovery.catalog.RestartBudget;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.ServiceAddress;
 import io.discovery.catalog.Weights;
@@ -243,12 +244,31 @@ final class ServiceReader {
           threshold.name(),
           Long.toString(fields.integer(threshold.name(), 0, 0, ServiceKeys.PERCENT)));
     }
+    addRestartLimit(fields, meta);
     addContacts(fields, meta);
     if (meta.size() > ServiceKeys.MAX_META) {
       META.refuse(fields, "has " + meta.size() + " pairs", "write at most " + ServiceKeys.MAX_META);
     }
     meta.forEach((key, value) -> validateMeta(fields, key, value));
     return meta;
+  }
+
+  /** Like the threshold, the limit is stored as metadata. */
+  private static void addRestartLimit(Fields fields, SortedMap<String, String> meta) {
+    String key = RestartBudget.KEY;
+    if (!fields.has(key)) {
+      return;
+    }
+    ValueForm.Shape shape = ServiceKeys.RESTART_LIMIT;
+    String limit =
+        fields.raw(key) instanceof Value.Text text
+            ? text.text()
+            : Long.toString(fields.integer(key, 1, 1, RestartBudget.MAX_LIMIT));
+    if (shape.fits(limit)) {
+      meta.put(key, limit);
+    } else {
+      fields.refuse(key, shape.reason(), shape.remedy());
+    }
   }
 
   /** Like the threshold, contacts are stored as metadata. */

@@ -41,6 +41,9 @@ sealed interface ValueForm {
   /** A whole number between two others, as a number or in a string. */
   record Int(long min, long max) implements ValueForm {}
 
+  /** A positive whole number, or a string of that shape. */
+  record Count(Shape shape) implements ValueForm {}
+
   /** Whole numbers between two others. */
   record IntList(long min, long max) implements ValueForm {}
 

@@ -65,7 +65,8 @@ final class MachineIncidents {
     return signal != null
         && signal.isBad(now, timing)
         && node != null
-        && !Health.isInMaintenance(node);
+        && !Health.isInMaintenance(node)
+        && !out.state.rolling().isRebooting(name, now);
   }
 
   private void follow(Incident incident) {
@@ -184,6 +185,7 @@ final class MachineIncidents {
     if (!others.isEmpty()) {
       notes.add("Affected services: " + Phrases.list(others, SERVICES_LISTED) + ".");
     }
+    names.forEach(name -> notes.addAll(RestartNotes.of(out.state, name, _ -> true)));
     String effect =
         unanswered.isEmpty()
             ? (others.isEmpty() ? "" : "; " + Phrases.list(others, 2))

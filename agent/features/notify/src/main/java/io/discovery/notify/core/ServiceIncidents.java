@@ -200,13 +200,18 @@ final class ServiceIncidents {
                     nodes,
                     count.answering(),
                     count.answering() == 1 ? "s" : "");
-    List<String> notes =
-        failing.values().stream().anyMatch(each -> each.isFlapping(now, timing))
-            ? List.of(
-                "It is flapping. No further message follows until it has been stable for "
-                    + Phrases.duration(timing.grace())
-                    + ".")
-            : List.of();
+    List<String> notes = new ArrayList<>();
+    if (failing.values().stream().anyMatch(each -> each.isFlapping(now, timing))) {
+      notes.add(
+          "It is flapping. No further message follows until it has been stable for "
+              + Phrases.duration(timing.grace())
+              + ".");
+    }
+    failing.keySet().stream()
+        .map(InstanceId::node)
+        .distinct()
+        .forEach(
+            node -> notes.addAll(RestartNotes.of(out.state, node, it -> it.concerns(service))));
     return new Report(summary, count.answering() == 0, List.of(name), items, notes);
   }
 }

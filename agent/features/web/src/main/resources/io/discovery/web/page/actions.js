@@ -94,6 +94,16 @@ export function Incident({ incident, name }) {
     </div>`;
 }
 
+/** A button for `pause`, `resume` or `release/NODE` of /v1/rolling; an empty `service` stands for all. */
+export function RollingAction({ route, service, label, effect, needs }) {
+  return useCaller()?.Writes[needs] && html`
+    <${FormButton} label=${label} title="${label}: ${service || 'all services'}" verb=${label}
+      submit=${(fields) => put(`rolling/${route}?${path`service=${service}`}`, fields)}>
+      <p>${effect}</p>
+      <${Reason} />
+    <//>`;
+}
+
 /** The open incident of a service or machine among those of /v1/notify/status. */
 export function incidentOf(status, kind, name) {
   const is = (other) => other.toLowerCase() === name.toLowerCase();

@@ -8,6 +8,7 @@ import { count, duration, number } from '../format.js';
 import { useApi, useLive, useSlowTick } from '../live.js';
 import { link } from '../router.js';
 import { Badge, Icon, MINUTE, MachineLink, Notice, ServiceLink, Time, Title, useAge, usePages } from '../widgets.js';
+import { Rollouts } from './rollouts.js';
 
 /** Problems for which `why` is asked; each request may involve other agents. The rest shows its checks. */
 const MAX_EXPLAINED = 8;
@@ -154,6 +155,7 @@ export function Problems() {
       </div>
     </div>
     <${OtherProblems} incidents=${incidents} sources=${sources} />
+    <${Rollouts} />
     ${overview?.Problems.length > 0 && html`
       <ol class="cards">
         ${overview.Problems.slice(0, limit).map((problem, i) => html`

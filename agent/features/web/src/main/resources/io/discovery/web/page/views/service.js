@@ -8,6 +8,7 @@ import { count, hostPort, number } from '../format.js';
 import { useApi, useLive, useSlowTick, useWatch } from '../live.js';
 import { Badge, Facts, MachineLink, Notice, Pending, Tags, Title, rank, usePages } from '../widgets.js';
 import { Since } from './problems.js';
+import { Rollouts } from './rollouts.js';
 
 /** Instances whose details are open at first; each asks its agent for the history of its checks. */
 const MAX_OPEN = 4;
@@ -101,6 +102,7 @@ export function Service({ name }) {
     ${why.data?.Steps.map((step) => html`
       <${Notice} status=${step.Finding === 'stops' ? 'critical' : 'warning'}><b>${step.Text}</b>${step.Mend && `; ${step.Mend}`}<//>`)}
     ${incident && html`<${Incident} incident=${incident} name=${name} />`}
+    <${Rollouts} service=${name} />
     <ul class="cards">
       ${[...explanations].filter(([id, each]) => !registered.has(id) && !each.Answered).slice(0, limit)
         .map(([id, each]) => html`<${Unregistered} key=${id} explained=${each} />`)}

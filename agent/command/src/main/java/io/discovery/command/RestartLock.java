@@ -1,13 +1,10 @@
-package io.discovery.cli.operator;
+package io.discovery.command;
 
 import io.discovery.api.model.KvJson.Created;
 import io.discovery.api.model.OperatorJson.ClusterHealthJson;
 import io.discovery.api.model.OperatorJson.RaftJson;
 import io.discovery.api.model.OperatorJson.RaftServer;
 import io.discovery.api.model.OperatorJson.ServerHealth;
-import io.discovery.command.ApiClient;
-import io.discovery.command.ApiException;
-import io.discovery.command.Deadline;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * quorum without it, and when one of them leads. A single server, or a cluster without a leader,
  * need not wait.
  */
-final class RestartLock {
+public final class RestartLock {
   private static final String LOCK_PATH = "/v1/kv/discovery/restart";
 
   /** A server that never comes back blocks the others for at most twice the TTL. */
@@ -41,14 +38,14 @@ final class RestartLock {
   private long renewedAt;
   private String waitsFor = "";
 
-  RestartLock(ApiClient client, Deadline deadline, PrintWriter out) {
+  public RestartLock(ApiClient client, Deadline deadline, PrintWriter out) {
     this.client = client;
     this.deadline = deadline;
     this.out = out;
   }
 
   /** Waits until this server may restart; returns false when the time is over. */
-  boolean await() {
+  public boolean await() {
     if (needsNoLock()) {
       return true;
     }
@@ -56,7 +53,7 @@ final class RestartLock {
   }
 
   /** Returns the last reason for waiting, for the user. */
-  String waitsFor() {
+  public String waitsFor() {
     return waitsFor;
   }
 
@@ -151,7 +148,7 @@ final class RestartLock {
   }
 
   /** Returns whether this server is healthy again. */
-  boolean isOver() {
+  public boolean isOver() {
     if (session.isEmpty()) {
       return true;
     }
@@ -160,7 +157,7 @@ final class RestartLock {
   }
 
   /** Releases the lock for the next server. */
-  void end() {
+  public void end() {
     if (!session.isEmpty()) {
       client.put("/v1/session/destroy/" + session);
       session = "";

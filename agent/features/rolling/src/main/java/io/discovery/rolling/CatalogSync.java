@@ -1,0 +1,145 @@
+package io.discovery.rolling;
+
+import io.discovery.api.http.PercentEncoding;
+import io.discovery.api.json.Json;
+import io.discovery.api.parts.AgentParts;
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.forwarding.ForwardedRequest;
+import io.discovery.backend.forwarding.ForwardedResponse;
+import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.RollingCommands;
+import io.discovery.localstate.rolling.CatalogTurns;
+import io.discovery.localstate.rolling.Turns;
+import io.discovery.rolling.RollingJson.NodeJson;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows this node's turns in the catalog by one blocking query, and declares the local ones. It
+ * sends nothing while the machine has no turn. Belongs to the {@link TurnLoop}.
+ */
+final class CatalogSync {
+  private static final System.Logger LOG = System.getLogger("io.discovery.rolling");
+  private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final int NOT_FOUND = 404;
+
+  private final AgentParts agent;
+  private final RequestForwarder api;
+  private final Scheduler scheduler;
+  private final Loop loop;
+  private @Nullable CompletableFuture<ForwardedResponse> reading;
+  private @Nullable CompletableFuture<CatalogAccess.Applied> writing;
+  private long index;
+  private long retryAt;
+  private String warned = "";
+
+  /** The version that an applied declaration has replaced; the query will show the next one. */
+  private long outdated = -1;
+
+  CatalogSync(AgentParts agent, RequestForwarder api, Scheduler scheduler, Loop loop) {
+    this.agent = agent;
+    this.api = api;
+    this.scheduler = scheduler;
+    this.loop = loop;
+  }
+
+  /** Passes on what has arrived. */
+  void receive(Turns turns) {
+    CompletableFuture<CatalogAccess.Applied> written = writing;
+    if (written != null && written.isDone()) {
+      writing = null;
+      if (written.isCompletedExceptionally()) {
+        failed(String.valueOf(written.exceptionNow().getMessage()), turns);
+      } else if (written.join().result() instanceof Command.Result.Refused refused) {
+        failed(refused.why(), turns);
+      } else if (written.join().result() instanceof Command.Result.Conflict) {
+        reset(turns);
+      }
+    }
+    CompletableFuture<ForwardedResponse> read = reading;
+    if (read != null && read.isDone()) {
+      reading = null;
+      if (read.isCompletedExceptionally()) {
+        failed(String.valueOf(read.exceptionNow().getMessage()), turns);
+      } else {
+        received(read.join(), turns);
+      }
+    }
+  }
+
+  private void received(ForwardedResponse answer, Turns turns) {
+    answer.body().drop();
+    if (answer.status() == 200) {
+      CatalogTurns view = Json.read(answer.body().content(), NodeJson.class).catalog();
+      // An upgrade of the servers changes no index.
+      index = view.supported() ? view.index() : 0;
+      retryAt = view.supported() ? 0 : scheduler.nanos() + RETRY.toNanos();
+      turns.observe(view);
+    } else if (answer.status() == NOT_FOUND) {
+      failed("a server has a version without rolling restarts", turns);
+      turns.observe(new CatalogTurns(0, false, 0, List.of()));
+    } else {
+      failed(new String(answer.body().content(), StandardCharsets.UTF_8).strip(), turns);
+    }
+  }
+
+  private void failed(String why, Turns turns) {
+    if (!why.equals(warned)) {
+      warned = why;
+      LOG.log(System.Logger.Level.WARNING, "turns not exchanged with the servers why=" + why);
+    }
+    retryAt = scheduler.nanos() + RETRY.toNanos();
+    reset(turns);
+  }
+
+  private void reset(Turns turns) {
+    cancel();
+    index = 0;
+    outdated = -1;
+    turns.observe(null);
+  }
+
+  /** Sends what is due. */
+  void send(Turns turns) {
+    if (turns.all().isEmpty()) {
+      reset(turns);
+      return;
+    }
+    if (scheduler.nanos() < retryAt) {
+      loop.wakeWithin(scheduler.until(retryAt));
+      return;
+    }
+    RollingCommands.Declare command = writing == null ? turns.declare() : null;
+    if (command != null && command.version() != outdated) {
+      outdated = command.version();
+      writing = waking(agent.catalog().submit(command).toCompletableFuture());
+    }
+    if (reading == null) {
+      String target =
+          "/v1/rolling/node/%s?wait=1m&index=%s"
+              .formatted(PercentEncoding.encode(agent.node()), index);
+      reading =
+          waking(
+              api.ask(new ForwardedRequest("GET", target, List.of(), new byte[0], agent.node())));
+    }
+  }
+
+  private <T> CompletableFuture<T> waking(CompletableFuture<T> result) {
+    var _ = result.whenComplete((_, _) -> loop.wake());
+    return result;
+  }
+
+  /** Ends the query in progress. */
+  void cancel() {
+    if (reading != null) {
+      reading.cancel(false);
+      reading = null;
+    }
+  }
+}

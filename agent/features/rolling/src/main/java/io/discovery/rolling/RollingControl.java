@@ -1,0 +1,149 @@
+package io.discovery.rolling;
+
+import io.discovery.catalog.RollingCommands;
+import io.discovery.catalog.Turn;
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.Arguments;
+import io.discovery.command.FormatOption;
+import io.discovery.command.Response;
+import io.discovery.rolling.RollingJson.PauseJson;
+import io.discovery.rolling.RollingJson.RolloutJson;
+import io.discovery.rolling.RollingJson.StatusJson;
+import io.discovery.rolling.RollingJson.TurnJson;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The subcommands of {@code rolling}. */
+final class RollingControl {
+  static final String UNSUPPORTED =
+      "not all servers support rolling restarts; upgrade those with an older version";
+
+  private RollingControl() {}
+
+  /** The options for author and reason. */
+  static final class Why {
+    @Option(
+        names = "-reason",
+        paramLabel = "<text>",
+        description = "For the audit log and the page.")
+    private String reason = "";
+
+    @Option(
+        names = "-author",
+        paramLabel = "<name>",
+        description = "Default: the user who runs the command.")
+    private String author = Arguments.user();
+
+    String query() {
+      return ApiClient.path("author={}&reason={}", author, reason);
+    }
+  }
+
+  private static Response supported(Response answer) {
+    if (answer.status() == 404
+        || (answer.status() != 200 && answer.text().contains("feature level"))) {
+      throw new ApiException("Refused: " + UNSUPPORTED + ".");
+    }
+    return answer.ok();
+  }
+
+  /** {@code rolling status}. */
+  @Command(name = "status", description = "Shows the progress of rollouts, and what holds them up.")
+  static final class Status extends ApiVerb {
+    @Mixin private FormatOption format;
+
+    @Override
+    protected void run() {
+      Response answer = supported(client().send("GET", "/v1/rolling/status?pretty"));
+      if (format.isJson()) {
+        println(answer.text().strip());
+        return;
+      }
+      StatusJson status = answer.as(StatusJson.class);
+      for (PauseJson each : status.pauses()) {
+        RollingCommands.Decision pause =
+            new RollingCommands.Decision(each.service(), each.author(), each.reason());
+        show("Paused since " + each.since() + " for " + pause);
+      }
+      for (RolloutJson each : status.rollouts()) {
+        show(each.service() + ": " + each.summary());
+        each.turns().forEach(this::print);
+      }
+      if (status.rollouts().isEmpty()) {
+        println("No restart is in progress or pending.");
+      }
+    }
+
+    private void print(TurnJson turn) {
+      show(
+          "  %s: %s %s since %s, by %s%s"
+              .formatted(
+                  turn.node(),
+                  turn.reboot() ? "reboot" : "restart",
+                  turn.state() == Turn.State.HELD
+                      ? "in progress"
+                      : turn.state().name().toLowerCase(Locale.ROOT),
+                  turn.since(),
+                  turn.author(),
+                  turn.reason().isEmpty() ? "" : " (" + turn.reason() + ")"));
+      if (!turn.problem().isEmpty()) {
+        show("    " + turn.problem());
+      }
+    }
+  }
+
+  /** A decision about one service, or about all. */
+  abstract static class Decision extends ApiVerb {
+    @Mixin private Why why;
+
+    @Option(names = "-service", paramLabel = "<name>", description = "Default: all services.")
+    private String service = "";
+
+    /** Sends the decision, and returns its subject. */
+    String send(String route) {
+      String query = ApiClient.path("?service={}&", service) + why.query();
+      supported(client().send("PUT", "/v1/rolling/" + route + query));
+      return service.isEmpty() ? "all services" : service;
+    }
+  }
+
+  /** {@code rolling pause}. */
+  @Command(name = "pause", description = "Grants no further turns, except to unhealthy instances.")
+  static final class Pause extends Decision {
+    @Override
+    protected void run() {
+      show("Restarts are paused for " + send("pause") + ". Turns in progress go on.");
+    }
+  }
+
+  /** {@code rolling resume}. */
+  @Command(name = "resume", description = "Ends a pause.")
+  static final class Resume extends Decision {
+    @Override
+    protected void run() {
+      show("The pause for " + send("resume") + " has ended.");
+    }
+  }
+
+  /** {@code rolling release}. */
+  @Command(name = "release", description = "Ends the turns of a machine, and frees their slots.")
+  static final class Release extends Decision {
+    @Parameters(paramLabel = "NODE", description = "Name of the machine.")
+    private String node = "";
+
+    @Override
+    protected void run() {
+      show(
+          "Released the turns of %s for %s."
+              .formatted(node, send(ApiClient.path("release/{}", node))));
+      println(
+          "An instance that is down still counts against max_unavailable, until it is repaired or"
+              + " removed.");
+    }
+  }
+}

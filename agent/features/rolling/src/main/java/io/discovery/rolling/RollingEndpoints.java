@@ -1,0 +1,140 @@
+package io.discovery.rolling;
+
+import io.discovery.acl.Requirement;
+import io.discovery.api.http.Endpoints;
+import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpProblem;
+import io.discovery.api.http.Permission;
+import io.discovery.api.http.Query;
+import io.discovery.api.http.ReadOptions;
+import io.discovery.api.http.ResponseContent;
+import io.discovery.api.http.Route;
+import io.discovery.api.http.Routes;
+import io.discovery.api.parts.AgentParts;
+import io.discovery.backend.CatalogAccess;
+import io.discovery.catalog.AclRule.Resource;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.RollingCommands;
+import io.discovery.catalog.RollingCommands.Decision;
+import io.discovery.catalog.RollingState;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Turn;
+import io.discovery.localstate.rolling.CatalogTurns;
+import io.discovery.rolling.RollingJson.NodeJson;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** {@code /v1/rolling}: the turns of the datacenter, and the decisions of operators. */
+record RollingEndpoints(AgentParts agent) implements Endpoints {
+  @Override
+  public void addTo(Routes routes) {
+    routes
+        .at("/v1/rolling/", Route.Scope.CLUSTER)
+        .get("status", Permission.SERVICE_READ, this::status, "Rollouts, open turns and pauses.")
+        .get("node/", Permission.NODE_READ, this::node, "The open turns of a node; blocks.")
+        .put("pause", Permission.OPERATOR_WRITE, this::pause, "Pauses rolling restarts.")
+        .put("resume", Permission.OPERATOR_WRITE, this::resume, "Ends such a pause.")
+        .put("release/", Permission.NODE_WRITE, this::release, "Ends the turns of a node.");
+  }
+
+  /** Whether the client may learn about the turns of all nodes. */
+  static boolean readsAll(HttpExchange exchange) {
+    return exchange
+        .grant()
+        .effective()
+        .allowsAll(
+            List.of(Requirement.readAll(Resource.NODE), Requirement.readAll(Resource.SERVICE)));
+  }
+
+  private void status(HttpExchange exchange) {
+    exchange.requireWholeRegistry();
+    ReadOptions.of(exchange.query())
+        .whenCurrent(
+            exchange,
+            agent.catalog(),
+            () -> exchange.json(new Rollouts(agent.state()).status(System.currentTimeMillis())));
+  }
+
+  private void node(HttpExchange exchange) {
+    String node = exchange.tail("Missing node name");
+    exchange.require(Requirement.read(Resource.NODE, node));
+    ReadOptions options = ReadOptions.of(exchange.query());
+    CompletableFuture<Boolean> changed = new CompletableFuture<>();
+    options.whenCurrent(
+        exchange,
+        agent.catalog(),
+        () -> {
+          List<CatalogAccess.Watch> watches =
+              CatalogTurns.topics(node).stream()
+                  .map(
+                      it ->
+                          agent.catalog().watch(it, options.index(), () -> changed.complete(true)))
+                  .toList();
+          long timer = exchange.later(options.maxWait(), () -> changed.complete(false));
+          exchange.response().onClose(() -> changed.complete(false));
+          exchange.after(
+              changed,
+              _ -> {
+                exchange.cancel(timer);
+                watches.forEach(CatalogAccess.Watch::cancel);
+                if (!exchange.response().isOver()) {
+                  exchange.json(turns(exchange, node));
+                }
+              });
+        });
+  }
+
+  private NodeJson turns(HttpExchange exchange, String node) {
+    Snapshot state = agent.state();
+    Rollouts rollouts = new Rollouts(state);
+    Map<String, String> obstacles = new TreeMap<>();
+    if (exchange.query().has("explain") && readsAll(exchange)) {
+      state.rolling().of(node).turns().stream()
+          .filter(turn -> turn.state() == Turn.State.WAITING)
+          .forEach(turn -> obstacles.put(turn.request().id(), rollouts.obstacle(node, turn)));
+    }
+    return new NodeJson(CatalogTurns.of(state, node), obstacles);
+  }
+
+  private void pause(HttpExchange exchange) {
+    Decision decision = decision(exchange);
+    // A misspelt name would leave the rollout running.
+    if (!decision.service().isEmpty()
+        && agent.state().registry().service(decision.service()).isEmpty()) {
+      throw HttpProblem.bad(
+          "There is no service \"%s\"; name one, or none to pause all"
+              .formatted(decision.service()));
+    }
+    write(exchange, new RollingCommands.Pause(decision), "");
+  }
+
+  private void resume(HttpExchange exchange) {
+    write(exchange, new RollingCommands.Resume(decision(exchange)), "There is no such pause");
+  }
+
+  private void release(HttpExchange exchange) {
+    String node = exchange.tail("Missing node name");
+    write(exchange, new RollingCommands.Release(node, decision(exchange)), "There is no such turn");
+  }
+
+  private static Decision decision(HttpExchange exchange) {
+    Query query = exchange.query();
+    return new Decision(
+        query.line("service", RollingState.MAX_TEXT),
+        TurnEndpoints.author(exchange),
+        query.line("reason", RollingState.MAX_TEXT));
+  }
+
+  private void write(HttpExchange exchange, Command command, String conflict) {
+    exchange.after(
+        exchange.submit(agent.catalog(), command),
+        applied -> {
+          if (applied.result() instanceof Command.Result.Conflict) {
+            throw HttpProblem.bad(conflict + "; discovery rolling status lists them");
+          }
+          exchange.answer(ResponseContent.of(applied.result(), HttpProblem::bad));
+        });
+  }
+}

@@ -1,0 +1,159 @@
+package io.discovery.rolling;
+
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.RestartBudget;
+import io.discovery.catalog.RollingCommands;
+import io.discovery.catalog.RollingState;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Turn;
+import io.discovery.rolling.RollingJson.PauseJson;
+import io.discovery.rolling.RollingJson.RolloutJson;
+import io.discovery.rolling.RollingJson.StatusJson;
+import io.discovery.rolling.RollingJson.TurnJson;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Reads the progress of rolling restarts from a snapshot. */
+final class Rollouts {
+  /** How long a rollout without an open turn is shown, ms. */
+  private static final long SHOWN_MILLIS = 3_600_000;
+
+  private static final int NAMED = 3;
+
+  private final Snapshot state;
+  private final Map<String, RestartBudget> budgets = new HashMap<>();
+
+  Rollouts(Snapshot state) {
+    this.state = state;
+  }
+
+  /** A turn with the name of its node. */
+  record OnNode(String node, Turn turn) {
+    boolean is(Turn.State wanted) {
+      return turn.state() == wanted;
+    }
+  }
+
+  /** The turns of a service: holders first, then in the order of the queue. */
+  static List<OnNode> turnsOf(Snapshot state, String service) {
+    return all(state).stream().filter(each -> each.turn().concerns(service)).toList();
+  }
+
+  private static List<OnNode> all(Snapshot state) {
+    return state.rolling().nodes().values().stream()
+        .flatMap(node -> node.turns().stream().map(turn -> new OnNode(node.node(), turn)))
+        .filter(each -> !each.is(Turn.State.RELEASED))
+        .sorted(
+            Comparator.comparing((OnNode each) -> !each.turn().state().holds())
+                .thenComparingLong(each -> each.turn().queued()))
+        .toList();
+  }
+
+  /**
+   * Returns all rollouts and pauses.
+   *
+   * @param now ms since the epoch
+   */
+  StatusJson status(long now) {
+    SortedMap<String, List<OnNode>> byService = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    for (OnNode each : all(state)) {
+      for (String service : new TreeSet<>(each.turn().instances().values())) {
+        byService.computeIfAbsent(service, _ -> new ArrayList<>()).add(each);
+      }
+    }
+    byService
+        .values()
+        .removeIf(
+            turns ->
+                turns.stream()
+                    .allMatch(
+                        it ->
+                            it.is(Turn.State.DONE)
+                                && now - it.turn().sinceMillis() > SHOWN_MILLIS));
+    return new StatusJson(
+        byService.entrySet().stream().map(it -> rollout(it.getKey(), it.getValue())).toList(),
+        state.rolling().pauses().values().stream().map(Rollouts::json).toList());
+  }
+
+  private RolloutJson rollout(String service, List<OnNode> turns) {
+    RestartBudget budget = budget(service);
+    Set<String> restarted = new HashSet<>();
+    List<OnNode> open = new ArrayList<>();
+    for (OnNode each : turns) {
+      if (each.is(Turn.State.DONE)) {
+        each.turn().instances().entrySet().stream()
+            .filter(instance -> instance.getValue().equalsIgnoreCase(service))
+            .forEach(instance -> restarted.add(each.node() + "\t" + instance.getKey()));
+      } else {
+        open.add(each);
+      }
+    }
+    List<String> holders =
+        open.stream().filter(it -> it.turn().state().holds()).map(OnNode::node).distinct().toList();
+    long queued = open.stream().filter(it -> !it.turn().state().holds()).count();
+    String summary =
+        "%d of %d restarted".formatted(restarted.size(), budget.instances())
+            + (holders.isEmpty() ? "" : ", waiting for " + names(holders))
+            + (queued == 0 ? "" : ", " + queued + " pending")
+            + (state.rolling().pauseOf(service) == null ? "" : ", paused");
+    return new RolloutJson(
+        service,
+        summary,
+        budget.instances(),
+        restarted.size(),
+        budget.unavailable(),
+        budget.limit(),
+        open.stream().map(this::json).toList());
+  }
+
+  private static String names(List<String> all) {
+    return all.size() <= NAMED
+        ? String.join(", ", all)
+        : String.join(", ", all.subList(0, NAMED)) + " and " + (all.size() - NAMED) + " more";
+  }
+
+  private TurnJson json(OnNode of) {
+    Turn.Request request = of.turn().request();
+    return new TurnJson(
+        of.node(),
+        request.state(),
+        request.reboot(),
+        request.author(),
+        request.reason(),
+        RollingJson.time(of.turn().sinceMillis()),
+        request.state().holds() ? request.problem() : obstacle(of.node(), of.turn()));
+  }
+
+  private static PauseJson json(RollingState.Pause of) {
+    RollingCommands.Decision decision = of.decision();
+    return new PauseJson(
+        decision.service(),
+        decision.author(),
+        decision.reason(),
+        RollingJson.time(of.sinceMillis()));
+  }
+
+  /** Why the turn would not be granted now; empty if it would. */
+  String obstacle(String node, Turn turn) {
+    return turn.instances().values().stream()
+        .map(service -> budget(service).obstacle(node, turn))
+        .filter(text -> !text.isEmpty())
+        .distinct()
+        .limit(NAMED)
+        .collect(Collectors.joining("; "));
+  }
+
+  private RestartBudget budget(String service) {
+    return budgets.computeIfAbsent(
+        FoldedNames.fold(service), _ -> new RestartBudget(state, service));
+  }
+}

@@ -1,0 +1,131 @@
+package io.discovery.rolling;
+
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiException;
+import io.discovery.command.Deadline;
+import io.discovery.command.Response;
+import io.discovery.localstate.rolling.LocalTurn.Phase;
+import io.discovery.rolling.RollingJson.LocalTurnJson;
+import io.discovery.rolling.RollingJson.NodeJson;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** One turn, as its command sees it. An agent that restarts meanwhile is waited for. */
+final class TurnClient {
+  /** Longer than a restart of the agent or an election takes. */
+  private static final Duration PATIENCE = Duration.ofSeconds(15);
+
+  private static final int NOT_FOUND = 404;
+  private static final int CONFLICT = 409;
+  private static final int UNAVAILABLE = 503;
+
+  private final ApiClient client;
+  private @Nullable LocalTurnJson turn;
+
+  /** The restart cannot be done now, and nothing has been restarted. */
+  static final class Postponed extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Postponed(String why) {
+      super(why);
+    }
+  }
+
+  /** Like {@link Postponed}, because no server can decide. */
+  static final class Undecided extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Undecided(String why) {
+      super(why);
+    }
+  }
+
+  TurnClient(ApiClient client) {
+    this.client = client;
+  }
+
+  /** Asks the agent for a turn. */
+  void begin(String query) {
+    Response answer = send("PUT", "/v1/agent/rolling/begin?" + query, it -> it != UNAVAILABLE);
+    if (answer.status() == NOT_FOUND) {
+      throw new Undecided("the running agent has a version without rolling restarts; restart it");
+    }
+    if (answer.status() == CONFLICT) {
+      throw new Postponed(answer.text().strip());
+    }
+    turn = answer.ok().as(LocalTurnJson.class);
+  }
+
+  boolean hasBegun() {
+    return turn != null;
+  }
+
+  LocalTurnJson turn() {
+    return Objects.requireNonNull(turn, "the turn has begun");
+  }
+
+  Phase phase() {
+    return turn().phase();
+  }
+
+  /** Takes a step of the route {@code /v1/agent/rolling/turn}. */
+  void step(String name) {
+    String path = ApiClient.path("/v1/agent/rolling/turn/{}?step={}", turn().id(), name);
+    turn = send("PUT", path, it -> it != UNAVAILABLE).ok().as(LocalTurnJson.class);
+  }
+
+  /** Waits while the turn is in that phase, at most until about the time. */
+  void awaitEndOf(Phase phase, Duration longest) {
+    long end = System.nanoTime() + longest.toNanos();
+    while (phase() == phase && end - System.nanoTime() > 0) {
+      long millis = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime()) + 1;
+      String path =
+          ApiClient.path(
+              "/v1/agent/rolling/turn/{}?step=await&phase={}&wait={}ms",
+              turn().id(),
+              phase.name(),
+              Long.toString(millis));
+      turn = send("PUT", path, it -> it != UNAVAILABLE).ok().as(LocalTurnJson.class);
+    }
+  }
+
+  /** What holds the turn up, according to the servers; empty if they name nothing. */
+  String obstacle() {
+    String path = ApiClient.path("/v1/rolling/node/{}?explain", node());
+    Response answer = send("GET", path, status -> status < 500);
+    if (answer.status() == NOT_FOUND || !answer.ok().as(NodeJson.class).catalog().supported()) {
+      throw new Undecided(RollingControl.UNSUPPORTED);
+    }
+    return answer.as(NodeJson.class).obstacles().getOrDefault(turn().id(), "");
+  }
+
+  private String node() {
+    return client.self().config().nodeName();
+  }
+
+  private Response send(String method, String path, IntPredicate isFinal) {
+    AtomicReference<String> problem = new AtomicReference<>("");
+    AtomicReference<@Nullable Response> answer = new AtomicReference<>();
+    new Deadline(PATIENCE)
+        .until(
+            () -> {
+              try {
+                Response got = client.send(method, path);
+                problem.set(got.text().strip());
+                answer.set(isFinal.test(got.status()) ? got : null);
+              } catch (ApiException e) {
+                problem.set(String.valueOf(e.getMessage()));
+              }
+              return answer.get() != null;
+            });
+    Response got = answer.get();
+    if (got == null) {
+      throw new Undecided(String.valueOf(problem.get()));
+    }
+    return got;
+  }
+}

@@ -1,0 +1,73 @@
+package io.discovery.rolling;
+
+import io.discovery.api.http.HttpProblem;
+import io.discovery.api.json.Json;
+import io.discovery.localstate.intervention.Intervention;
+import io.discovery.localstate.rolling.LocalTurn;
+import io.discovery.os.FileFailure;
+import io.discovery.os.PrivateFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The turns of this machine in the data directory. The file exists only while there are any. */
+final class TurnFile {
+  private static final System.Logger LOG = System.getLogger("io.discovery.rolling");
+  private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
+  private final Path file;
+
+  /**
+   * The content of the file.
+   *
+   * @param boot the kernel's id of the boot in which it was written
+   * @param replaced weights that operators had set before a turn drained their instances
+   */
+  record Content(String boot, List<LocalTurn> turns, List<Intervention> replaced) {}
+
+  TurnFile(Path data) {
+    file = data.resolve("rolling.json");
+  }
+
+  boolean exists() {
+    return Files.exists(file);
+  }
+
+  /** The id of the present boot; empty if the kernel does not tell it. */
+  static String boot() {
+    try {
+      return Files.readString(BOOT_ID).strip();
+    } catch (IOException e) {
+      return "";
+    }
+  }
+
+  /** A file that cannot be read counts as one without turns. */
+  Content read() {
+    try {
+      if (exists()) {
+        return Json.read(Files.readAllBytes(file), Content.class);
+      }
+    } catch (IOException | IllegalArgumentException e) {
+      LOG.log(
+          System.Logger.Level.ERROR,
+          "turns of rolling restarts lost file=%s why=%s; run discovery rolling release for this node"
+              .formatted(file, e.getMessage()));
+    }
+    return new Content(boot(), List.of(), List.of());
+  }
+
+  void write(Content content) throws IOException {
+    if (content.turns().isEmpty() && content.replaced().isEmpty()) {
+      Files.deleteIfExists(file);
+    } else {
+      PrivateFile.replace(file, Json.write(content));
+    }
+  }
+
+  /** The failure for a command whose step could not be stored. */
+  RuntimeException failure(IOException cause) {
+    return new HttpProblem(500, "the turn cannot be stored: " + FileFailure.why(cause, file));
+  }
+}

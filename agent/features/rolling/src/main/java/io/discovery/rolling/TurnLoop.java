@@ -1,0 +1,228 @@
+package io.discovery.rolling;
+
+import io.discovery.api.http.HttpProblem;
+import io.discovery.api.parts.AgentParts;
+import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.localstate.rolling.LocalTurn;
+import io.discovery.localstate.rolling.LocalTurn.Order;
+import io.discovery.localstate.rolling.Turns;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.ObjLongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs {@link Turns} on a loop. A step is stored before anything acts on it. An agent without turns
+ * never starts the loop. Any thread; no method blocks.
+ */
+final class TurnLoop {
+  private static final System.Logger LOG = System.getLogger("io.discovery.rolling");
+
+  /** How often the checks of a restarted instance run, whatever their interval. */
+  private static final Duration RECHECK = Duration.ofSeconds(1);
+
+  private final AgentParts agent;
+  private final TurnFile file;
+  private final Scheduler scheduler;
+  private final Loop loop;
+  private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
+  private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
+  private volatile List<LocalTurn> current = List.of();
+  private volatile @Nullable RequestForwarder api;
+
+  private @Nullable Parts parts;
+  private TurnFile.@Nullable Content stored;
+  private long recheckAt;
+
+  private record Parts(Turns turns, Drains drains, CatalogSync sync, String boot) {}
+
+  private record Call(
+      String id, ObjLongConsumer<Turns> input, CompletableFuture<LocalTurn> result) {}
+
+  private record Waiter(String id, String phase, CompletableFuture<LocalTurn> result) {}
+
+  TurnLoop(AgentParts agent, TurnFile file, Scheduler scheduler) {
+    this.agent = agent;
+    this.file = file;
+    this.scheduler = scheduler;
+    loop = scheduler.loop("rolling", this::step);
+    // A signal or a command may come before the first step.
+    if (file.exists()) {
+      current = file.read().turns();
+    }
+  }
+
+  /** Continues the stored turns, once the agent answers requests. */
+  void start(RequestForwarder own) {
+    api = own;
+    if (file.exists() || !calls.isEmpty()) {
+      loop.wake();
+    }
+  }
+
+  /** The turns after the last step. */
+  List<LocalTurn> current() {
+    return current;
+  }
+
+  /** The turn with that id; refuses the request if there is none. */
+  LocalTurn find(String id) {
+    return current.stream()
+        .filter(turn -> turn.order().id().equals(id))
+        .findFirst()
+        .orElseThrow(() -> HttpProblem.notFound("this agent has no such turn; begin another"));
+  }
+
+  /** Passes an input to the core; completes with the turn once the step is stored. */
+  CompletableFuture<LocalTurn> call(String id, ObjLongConsumer<Turns> input) {
+    Call call = new Call(id, input, new CompletableFuture<>());
+    calls.add(call);
+    loop.wake();
+    return call.result();
+  }
+
+  /** Renews the turn; completes when it is in another phase than that, or after the time. */
+  CompletionStage<LocalTurn> await(String id, String phase, Duration longest) {
+    Waiter waiter = new Waiter(id, phase, new CompletableFuture<>());
+    waiters.add(waiter);
+    return call(id, (turns, now) -> turns.renew(id, now))
+        .thenCompose(
+            renewed -> {
+              Scheduler.Timer timer =
+                  scheduler.after(longest, () -> waiter.result().complete(renewed));
+              return waiter.result().whenComplete((_, _) -> timer.cancel());
+            })
+        .whenComplete((_, _) -> waiters.remove(waiter));
+  }
+
+  /** Reports the end of the restart, after the checks that began during it were cancelled. */
+  CompletionStage<LocalTurn> end(Order order, boolean succeeded) {
+    return call(
+        order.id(),
+        (turns, _) -> {
+          order
+              .awaited()
+              .forEach(id -> agent.local().runChecks(id, true).toCompletableFuture().join());
+          turns.end(order.id(), succeeded, scheduler.nanos());
+        });
+  }
+
+  private Duration step() {
+    RequestForwarder own = api;
+    if (own == null) {
+      return Loop.UNTIL_WOKEN;
+    }
+    Parts of = parts == null ? open(own) : parts;
+    parts = of;
+    List<Call> taken = take(of.turns());
+    of.sync().receive(of.turns());
+    // Until the files are read, the instances would count as removed, or as without checks.
+    if (agent.info().definitionsLoaded()) {
+      of.turns().advance(scheduler.nanos(), new LocalHealth(agent.local(), scheduler)::of);
+    }
+    RuntimeException failure = store(of);
+    CompletableFuture<?> drained = of.drains().set(of.turns().drains(), scheduler.millis());
+    of.sync().send(of.turns());
+    recheck(of.turns());
+    // A failure is repeated in the next step, and the servers never see a drain that has failed.
+    drained.exceptionally(_ -> null).join();
+    publish(of.turns().all(), taken, failure);
+    return scheduler.until(of.turns().nextStep(scheduler.nanos()));
+  }
+
+  private Parts open(RequestForwarder own) {
+    TurnFile.Content content = file.read();
+    String boot = TurnFile.boot();
+    return new Parts(
+        new Turns(agent.node(), content.turns(), !boot.equals(content.boot()), scheduler.nanos()),
+        new Drains(agent.local(), content.replaced()),
+        new CatalogSync(agent, own, scheduler, loop),
+        boot);
+  }
+
+  private List<Call> take(Turns turns) {
+    List<Call> taken = new ArrayList<>();
+    for (Call call = calls.poll(); call != null; call = calls.poll()) {
+      try {
+        call.input().accept(turns, scheduler.nanos());
+        taken.add(call);
+      } catch (RuntimeException refused) {
+        call.result().completeExceptionally(refused);
+      }
+    }
+    return taken;
+  }
+
+  /** Returns the failure, if any. Its command then restarts nothing, and the turn is postponed. */
+  private @Nullable RuntimeException store(Parts of) {
+    TurnFile.Content content =
+        new TurnFile.Content(
+            of.boot(), of.turns().all(), of.drains().replacedBy(of.turns().drains()));
+    try {
+      if (!content.equals(stored)) {
+        file.write(content);
+        stored = content;
+      }
+      return null;
+    } catch (IOException e) {
+      return file.failure(e);
+    }
+  }
+
+  private void recheck(Turns turns) {
+    if (scheduler.nanos() < recheckAt) {
+      return;
+    }
+    recheckAt = scheduler.nanos() + RECHECK.toNanos();
+    turns.all().stream()
+        .filter(turn -> turn.phase() == LocalTurn.Phase.CHECKING)
+        .flatMap(turn -> turn.order().awaited().stream())
+        .forEach(id -> agent.local().runChecks(id, false));
+  }
+
+  private void publish(List<LocalTurn> next, List<Call> taken, @Nullable RuntimeException failure) {
+    next.stream().filter(turn -> !current.contains(turn)).forEach(TurnLoop::log);
+    current = next;
+    for (LocalTurn turn : next) {
+      waiters.stream()
+          .filter(it -> it.id().equals(turn.order().id()))
+          .filter(it -> !it.phase().equalsIgnoreCase(turn.phase().name()))
+          .forEach(it -> it.result().complete(turn));
+    }
+    for (Call call : taken) {
+      try {
+        if (failure != null) {
+          throw failure;
+        }
+        call.result().complete(find(call.id()));
+      } catch (RuntimeException e) {
+        call.result().completeExceptionally(e);
+      }
+    }
+  }
+
+  private static void log(LocalTurn turn) {
+    LOG.log(
+        turn.problem().isEmpty() ? System.Logger.Level.INFO : System.Logger.Level.WARNING,
+        "turn %s for=%s%s"
+            .formatted(
+                turn.phase().name().toLowerCase(Locale.ROOT),
+                turn.order().reboot() ? "reboot" : String.join(",", turn.order().serviceIds()),
+                turn.problem().isEmpty() ? "" : " why=" + turn.problem()));
+  }
+
+  void close() {
+    loop.close();
+  }
+}

@@ -1,0 +1,61 @@
+package io.discovery.rolling;
+
+import io.discovery.api.parts.AgentParts;
+import io.discovery.catalog.Turn;
+import io.discovery.localstate.rolling.LocalTurn;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/** The notes of {@code why} about restarts that are pending or have failed. */
+record TurnNotes(AgentParts agent, BiConsumer<String, String> note) {
+  private static final int MAX_NOTES = 5;
+
+  /**
+   * Adds this machine's turns, and on a server those of others.
+   *
+   * @param ofOthers whether the client may read other nodes
+   */
+  void add(List<LocalTurn> own, String service, boolean ofOthers) {
+    for (LocalTurn turn : own) {
+      boolean concerned =
+          turn.order().serviceIds().stream()
+              .map(id -> agent.local().view().services().get(id))
+              .anyMatch(each -> each != null && each.name().equalsIgnoreCase(service));
+      if (concerned && turn.phase() == LocalTurn.Phase.PENDING) {
+        pending(agent.node(), turn.order().reboot(), turn.order().requestedAt());
+      } else if (concerned && turn.phase() == LocalTurn.Phase.FAILED) {
+        failed(agent.node(), turn.problem());
+      }
+    }
+    if (!ofOthers) {
+      return;
+    }
+    Rollouts.turnsOf(agent.state(), service).stream()
+        .filter(each -> !each.node().equalsIgnoreCase(agent.node()))
+        .filter(each -> each.is(Turn.State.PENDING) || each.is(Turn.State.FAILED))
+        .limit(MAX_NOTES)
+        .forEach(
+            each -> {
+              Turn.Request request = each.turn().request();
+              if (each.is(Turn.State.FAILED)) {
+                failed(each.node(), request.problem());
+              } else {
+                pending(each.node(), request.reboot(), each.turn().sinceMillis());
+              }
+            });
+  }
+
+  private void pending(String node, boolean reboot, long since) {
+    note.accept(
+        "a %s of %s is pending since %s"
+            .formatted(reboot ? "reboot" : "restart", node, RollingJson.time(since)),
+        "discovery rolling status shows what holds it up; the next run of Puppet or of the command"
+            + " tries again");
+  }
+
+  private void failed(String node, String problem) {
+    note.accept(
+        node + " has not come back from its restart, and keeps its slot: " + problem,
+        "repair it; the other machines then go on");
+  }
+}

@@ -1,0 +1,65 @@
+// Rolling restarts: the progress of each service, the turns that are stuck, and the pauses.
+
+import { html } from '../preact.js';
+import { RollingAction } from '../actions.js';
+import { path } from '../api.js';
+import { useApi } from '../live.js';
+import { MachineLink, Notice, ServiceLink, Time } from '../widgets.js';
+
+/**
+ * @typedef {{Node: string, State: string, Reboot: boolean, Author: string, Reason: string, Since: string, Problem: string}} Turn
+ * @typedef {{Service: string, Summary: string, Turns: Turn[]}} Rollout
+ * @typedef {{Service: string, Author: string, Reason: string, Since: string}} Pause
+ */
+
+const MAX_TURNS = 5;
+
+/** @param {{turn: Turn, service: string}} props */
+const TurnLine = ({ turn, service }) => html`
+  <div class="incident">
+    <span>
+      <${MachineLink} name=${turn.Node} />: ${turn.Reboot ? 'reboot' : 'restart'} ${turn.State === 'held' ? 'in progress' : turn.State}
+      ${' '}since <${Time} at=${turn.Since} />, by ${turn.Author}${turn.Reason && ` (${turn.Reason})`}${turn.Problem && `: ${turn.Problem}`}
+    </span>
+    <${RollingAction} route=${path`release/${turn.Node}`} service=${service} label="Release" needs="Node"
+      effect="The turn of ${turn.Node} ends. An instance that is down still counts against max_unavailable." />
+  </div>`;
+
+/** @param {{rollout: Rollout, paused: boolean}} props */
+function Progress({ rollout: { Service: service, Summary: summary, Turns: turns }, paused }) {
+  const status = turns.some((turn) => turn.State === 'failed') ? 'critical' : 'maintenance';
+  return html`
+    <${Notice} status=${turns.length ? status : 'passing'}>
+      <div class="incident">
+        <b>Rolling restart of <${ServiceLink} name=${service} />: ${summary}</b>
+        ${!paused && html`<${RollingAction} route="pause" service=${service} label="Pause" needs="Operator"
+          effect="No further healthy instance restarts. Turns in progress go on." />`}
+      </div>
+      ${turns.slice(0, MAX_TURNS).map((turn) => html`<${TurnLine} turn=${turn} service=${service} />`)}
+    <//>`;
+}
+
+/** @param {{pause: Pause}} props */
+const Paused = ({ pause }) => html`
+  <${Notice} status="maintenance">
+    <div class="incident">
+      <span>
+        <b>Restarts of ${pause.Service || 'all services'} are paused</b> since <${Time} at=${pause.Since} />
+        ${' '}by ${pause.Author}${pause.Reason && `: ${pause.Reason}`}
+      </span>
+      <${RollingAction} route="resume" service=${pause.Service} label="Resume" needs="Operator" effect="Waiting machines restart." />
+    </div>
+  <//>`;
+
+/** @param {{service?: string}} props without a service, all are shown */
+export function Rollouts({ service }) {
+  /** @type {{Rollouts: Rollout[], Pauses: Pause[]} | undefined} */
+  const status = useApi('rolling/status?stale', { every: 1000 }).data;
+  if (!status) return null;
+  /** @type {(of: {Service: string}, name?: string) => boolean} */
+  const concerns = (of, name) => !name || !of.Service || of.Service.toLowerCase() === name.toLowerCase();
+  return html`
+    ${status.Pauses.filter((each) => concerns(each, service)).map((pause) => html`<${Paused} key=${pause.Service} pause=${pause} />`)}
+    ${status.Rollouts.filter((each) => concerns(each, service)).map((rollout) => html`
+      <${Progress} key=${rollout.Service} rollout=${rollout} paused=${status.Pauses.some((each) => concerns(each, rollout.Service))} />`)}`;
+}

@@ -1,0 +1,293 @@
+package io.discovery.simulator;
+
+import io.discovery.catalog.Check;
+import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.Node;
+import io.discovery.catalog.NodeEntry;
+import io.discovery.catalog.RestartBudget;
+import io.discovery.catalog.Service;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Turn;
+import io.discovery.catalog.Versioned;
+import io.discovery.catalog.Weights;
+import io.discovery.localstate.rolling.CatalogTurns;
+import io.discovery.localstate.rolling.InstanceHealth;
+import io.discovery.localstate.rolling.LocalTurn;
+import io.discovery.localstate.rolling.LocalTurn.Order;
+import io.discovery.localstate.rolling.LocalTurn.Phase;
+import io.discovery.localstate.rolling.Turns;
+import io.discovery.simulator.agents.ServerConnection;
+import io.discovery.simulator.world.RandomSource;
+import io.discovery.simulator.world.World;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A machine with the real {@link Turns}, and models of its services, its command and its agent's
+ * shell. Restarts break services, commands are killed, and the agent and the machine crash.
+ */
+final class RollingMachine {
+  private static final long SECOND = 1_000_000_000L;
+  private static final long STEP = SECOND / 5;
+  private static final long GRACE_MILLIS = 500;
+  private static final long TIMEOUT_MILLIS = 4000;
+  private static final String REBOOT = "reboot";
+
+  private final String name;
+  private final List<String> services;
+  private final int limit;
+  private final World world;
+  private final ServerConnection servers;
+  private final Coverage coverage;
+  private final RandomSource random;
+
+  /** The restarts that Puppet repeats until they have been run: services, and {@link #REBOOT}. */
+  private final SortedSet<String> due = new TreeSet<>();
+
+  /** When each service is up again. */
+  private final Map<String, Long> upAt = new HashMap<>();
+
+  /** The turns whose slots an operator has taken away. */
+  private final Set<String> excused = new HashSet<>();
+
+  private Turns turns;
+  private @Nullable Order command;
+  private long commandEndsAt;
+  private long bootsAt;
+  private boolean off;
+  private boolean writing;
+  private boolean faulty = true;
+  private int orders;
+
+  RollingMachine(
+      String name,
+      List<String> services,
+      int limit,
+      World world,
+      ServerConnection servers,
+      Coverage coverage) {
+    this.name = name;
+    this.services = services;
+    this.limit = limit;
+    this.world = world;
+    this.servers = servers;
+    this.coverage = coverage;
+    random = world.random();
+    turns = new Turns(name, List.of(), false, 0);
+    world.after(STEP, this::step);
+  }
+
+  String name() {
+    return name;
+  }
+
+  Set<String> due() {
+    return due;
+  }
+
+  void stopFaults() {
+    faulty = false;
+  }
+
+  private void step() {
+    world.after(random.between(STEP / 2, STEP), this::step);
+    long now = world.now();
+    if (off && now < bootsAt) {
+      return;
+    }
+    if (off || (faulty && random.oneIn(150))) {
+      turns = new Turns(name, turns.all(), off, now);
+      off = false;
+    }
+    if (faulty) {
+      misbehave(now);
+    }
+    Snapshot state = servers.publishedState();
+    turns.observe(state == null ? null : CatalogTurns.of(state, name));
+    List<LocalTurn> before = turns.all();
+    turns.advance(now, this::health);
+    if (turns.all().stream().anyMatch(it -> it.phase() == Phase.FAILED && !before.contains(it))) {
+      coverage.add(Coverage.Counter.TURNS_FAILED);
+    }
+    runCommand(now);
+    if (state != null && !writing) {
+      write(state);
+    }
+  }
+
+  private void misbehave(long now) {
+    if (random.oneIn(60)) {
+      due.add(random.oneIn(4) ? REBOOT : random.of(services));
+    }
+    if (random.oneIn(600)) {
+      upAt.merge(random.of(services), now + random.between(0, 10 * SECOND), Math::max);
+    }
+    if (random.oneIn(400)) {
+      command = null;
+    }
+    if (random.oneIn(300)) {
+      servers.cut(random.between(0, 8 * SECOND));
+    }
+    if (random.oneIn(1500)) {
+      powerOff(now);
+    }
+  }
+
+  private void powerOff(long now) {
+    off = true;
+    command = null;
+    bootsAt = now + random.between(SECOND, 8 * SECOND);
+    services.forEach(each -> upAt.put(each, bootsAt + random.between(0, SECOND)));
+  }
+
+  private boolean isUp(String service) {
+    return world.now() >= upAt.getOrDefault(service, 0L);
+  }
+
+  private InstanceHealth health(String service) {
+    return new InstanceHealth(world.now(), isUp(service) ? "" : "down", !isUp(service));
+  }
+
+  private void runCommand(long now) {
+    Order order = command;
+    if (order == null) {
+      if (!due.isEmpty() && random.oneIn(5)) {
+        begin(random.of(List.copyOf(due)), now);
+      }
+      return;
+    }
+    turns.renew(order.id(), now);
+    Phase phase =
+        turns.all().stream()
+            .filter(turn -> turn.order().equals(order))
+            .map(LocalTurn::phase)
+            .findFirst()
+            .orElse(Phase.ABORTED);
+    switch (phase) {
+      case WAITING, DRAINING -> {
+        if (now >= commandEndsAt) {
+          turns.postpone(order.id(), now);
+        }
+      }
+      case READY -> restart(order, now);
+      case RUNNING -> {
+        if (now >= commandEndsAt) {
+          turns.end(order.id(), !faulty || !random.oneIn(6), now);
+        }
+      }
+      case CHECKING -> {}
+      case PENDING, FAILED, DONE, ABORTED -> command = null;
+    }
+  }
+
+  private void begin(String what, long now) {
+    List<String> ids = what.equals(REBOOT) ? services : List.of(what);
+    Order order =
+        new Order(
+            name + "-" + ++orders,
+            ids,
+            ids,
+            what.equals(REBOOT),
+            "",
+            "",
+            GRACE_MILLIS,
+            TIMEOUT_MILLIS,
+            0);
+    if (turns.begin(order, now).isEmpty()) {
+      command = order;
+      commandEndsAt = now + random.between(SECOND, 15 * SECOND);
+    }
+  }
+
+  private void restart(Order order, long now) {
+    turns.start(order.id(), now);
+    due.remove(order.reboot() ? REBOOT : order.serviceIds().getFirst());
+    if (order.reboot()) {
+      coverage.add(Coverage.Counter.REBOOTS);
+      powerOff(now);
+      return;
+    }
+    commandEndsAt = now + random.between(0, SECOND);
+    long outage = faulty && random.oneIn(4) ? random.between(5 * SECOND, 15 * SECOND) : SECOND;
+    upAt.put(order.serviceIds().getFirst(), now + outage);
+  }
+
+  /** Registers the instances if the catalog differs, and else declares the turns. */
+  private void write(Snapshot state) {
+    Command.Register own = registration();
+    NodeEntry known = state.registry().node(name).orElse(null);
+    boolean same =
+        known != null && has(known.services(), own.services()) && has(known.checks(), own.checks());
+    // The two are independent in the agent, so either may be first.
+    Command next = known != null && (same || random.nextBoolean()) ? turns.declare() : own;
+    if (next != null) {
+      writing = true;
+      servers.submit(next, _ -> writing = false);
+    }
+  }
+
+  private static <T> boolean has(Map<String, Versioned<T>> stored, List<T> wanted) {
+    return stored.values().stream().map(Versioned::value).toList().containsAll(wanted);
+  }
+
+  private Command.Register registration() {
+    List<Service> instances = new ArrayList<>();
+    List<Check> checks = new ArrayList<>();
+    for (String id : services) {
+      int weight = turns.drains().containsKey(id) ? 0 : 1;
+      SortedMap<String, String> meta = new TreeMap<>(Map.of(RestartBudget.KEY, "" + limit));
+      instances.add(
+          new Service(
+              id,
+              id,
+              List.of(),
+              "",
+              80,
+              new TreeMap<>(),
+              meta,
+              new Weights(weight, weight),
+              false));
+      CheckStatus status = isUp(id) ? CheckStatus.PASSING : CheckStatus.CRITICAL;
+      checks.add(new Check(id, id, status, "", "", id, id, List.of(), "tcp", 0));
+      checks.add(
+          new Check(
+              "weight:" + id, "", CheckStatus.PASSING, "", "", id, id, List.of(), Check.WEIGHT, 0));
+    }
+    return new Command.Register(
+        new Node(name, "", "192.0.2.1", new TreeMap<>(), new TreeMap<>()),
+        false,
+        instances,
+        checks);
+  }
+
+  /** A turn that has begun its restart must have its slots in the newest state. */
+  void checkSlot(Snapshot newest) {
+    List<Turn> stored = newest.rolling().of(name).turns();
+    for (LocalTurn turn : turns.all()) {
+      String id = turn.order().id();
+      Turn.State state =
+          stored.stream()
+              .filter(it -> it.request().id().equals(id))
+              .map(Turn::state)
+              .findFirst()
+              .orElse(null);
+      if (state == Turn.State.RELEASED || newest.registry().node(name).isEmpty()) {
+        excused.add(id);
+      }
+      boolean begun = Set.of(Phase.RUNNING, Phase.CHECKING, Phase.FAILED).contains(turn.phase());
+      Violation.unless(
+          !begun || excused.contains(id) || (state != null && state.holds()),
+          () -> "turn %s is %s, but %s in the catalog".formatted(id, turn.phase(), state));
+    }
+  }
+}
