@@ -40,7 +40,7 @@ function discovery::service_definition(
     default => { 'checks' => $checks },
   }
 
-  $copied = ['id', 'name', 'address', 'weights', 'protect_threshold', 'contact']
+  $copied = ['id', 'name', 'address', 'weights', 'protect_threshold', 'max_unavailable', 'contact']
   $service.reduce($with_checks) |Hash $definition, Tuple $entry| {
     [$key, $value] = $entry
     $written = case $key {

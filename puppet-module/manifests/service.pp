@@ -24,6 +24,16 @@
 #     }
 #   }
 #
+# @example Restarts in turns, a quarter of the machines at a time
+#   service { 'nginx':
+#     ensure => running,
+#   }
+#   discovery::service { 'web':
+#     port            => 80,
+#     manages         => Service['nginx'],
+#     max_unavailable => '25%',
+#   }
+#
 # @param ensure
 #   Whether the service exists.
 # @param id
@@ -48,6 +58,12 @@
 # @param protect_threshold
 #   If fewer than this percentage of the instances are healthy, all instances are answered, and the
 #   unhealthy ones are marked.
+# @param max_unavailable
+#   How many instances rolling restarts may leave unavailable: a number or a percentage. The agent's default is 1.
+# @param manages
+#   The `service` resources behind this instance, in any module. A refresh then restarts them in this machine's turn.
+# @param rolling
+#   The times of such a turn, and whether it goes on without a leader.
 # @param contact
 #   Up to eight mail addresses and channels that are notified of its failures, beside the contacts in
 #   the parameter `notifications` of the servers.
@@ -74,6 +90,9 @@ define discovery::service (
   Optional[Discovery::Tagged_addresses]                                            $tagged_addresses    = undef,
   Boolean                                                                          $enable_tag_override = false,
   Optional[Integer[0, 100]]                                                        $protect_threshold   = undef,
+  Optional[Discovery::Max_unavailable]                                             $max_unavailable     = undef,
+  Variant[Type[Service], Array[Type[Service]]]                                     $manages             = [],
+  Discovery::Rolling                                                               $rolling             = {},
   Optional[Discovery::Contacts]                                                    $contact             = undef,
   Array[Discovery::Check_definition]                                               $checks              = [],
   Optional[Discovery::Announce]                                                    $announce            = undef,
@@ -99,6 +118,7 @@ define discovery::service (
       'tagged_addresses'    => $tagged_addresses,
       'enable_tag_override' => $enable_tag_override,
       'protect_threshold'   => $protect_threshold,
+      'max_unavailable'     => $max_unavailable,
       'contact'             => $contact,
       'checks'              => $checks,
       'announce'            => $chosen_announce,
@@ -117,5 +137,23 @@ define discovery::service (
     kind    => 'service',
     id      => $given.get('id', $id),
     content => $content,
+  }
+
+  if $ensure == 'present' and $discovery::ensure == 'present' {
+    $instance = $given.get('id', $id)
+    $agent = discovery::http_address($discovery::config)
+    $options = ($rolling + { 'http_addr' => $agent }).filter |$_key, $value| { $value }.map |$key, $value| {
+      $option = $key.regsubst('_', '-', 'G')
+      $value ? { true => "-${option}", default => "-${option}=${value}" }
+    }
+    [$manages].flatten.each |$managed| {
+      discovery_rolling_restart { "${title} ${managed.title}":
+        service_id => $instance,
+        definition => "${discovery::config_dir}/puppet.d/service_${discovery::file_name($instance)}.json",
+        command    => $discovery::command,
+        options    => $options,
+        notify     => $managed,
+      }
+    }
   }
 }

@@ -14,6 +14,7 @@ type Discovery::Service_definition = Struct[
     Optional['tagged_addresses']    => Optional[Discovery::Tagged_addresses],
     Optional['enable_tag_override'] => Optional[Boolean],
     Optional['protect_threshold']   => Optional[Integer[0, 100]],
+    Optional['max_unavailable']     => Optional[Discovery::Max_unavailable],
     Optional['contact']             => Optional[Discovery::Contacts],
     Optional['check']               => Optional[Discovery::Check_definition],
     Optional['checks']              => Optional[Array[Discovery::Check_definition]],

@@ -16,6 +16,7 @@ require 'timeout'
 #     joined, servers => [names], datacenters => [names], services => [names] }
 #
 # With the self-test of the class discovery::forwarder it also has resolver => { status, problem }.
+# While restarts are postponed or have failed, it has restarts => { ids of services, or 'reboot' => pending | failed }.
 #
 # The fact `discovery_status` has the values that change often. It exists only with the parameter status_fact
 # of the class discovery: { leader, members => { alive, failed }, services => { name => status } }.
@@ -128,7 +129,7 @@ rescue SystemCallError, IOError, SocketError, JSON::ParserError, Net::ProtocolEr
 end
 
 describe = lambda do
-  agent = definitions = checks = cluster = nil
+  agent = definitions = checks = cluster = turns = nil
   timed_out = too_slow.call do |http|
     agent = get.call(http, '/v1/agent/self')
     next unless agent.is_a?(Hash)
@@ -136,6 +137,7 @@ describe = lambda do
     definitions = get.call(http, '/v1/agent/definitions')
     checks = get.call(http, '/v1/agent/checks?filter=Type%3D%3Dresolver') if File.exist?(self_test)
     cluster = summary.call(http)
+    turns = get.call(http, '/v1/agent/rolling')
   end
   next { 'running' => true, 'denied' => true } if agent == :denied
   next { 'running' => true, 'timed_out' => true } if timed_out && agent.nil?
@@ -158,6 +160,10 @@ describe = lambda do
   end
   if definitions.is_a?(Hash)
     fact['quarantined'] = Array(definitions['Quarantined']).map { |file| file['File'] }.sort
+  end
+  stuck = turns.is_a?(Array) ? turns.select { |turn| %w[pending failed].include?(turn['Phase']) } : []
+  unless stuck.empty?
+    fact['restarts'] = stuck.to_h { |turn| [turn['Reboot'] ? 'reboot' : turn['Services'].join(','), turn['Phase']] }
   end
   # A check without output has not run yet.
   tested = checks.is_a?(Hash) && checks.values.find { |check| !check['Output'].to_s.empty? }

@@ -11,7 +11,10 @@ class profile::discovery (
 
   # The check has its own service, because a check without service_id applies to the whole machine: one
   # bad commit would remove all services of all machines from DNS.
-  discovery::service { 'puppet-agent': }
+  discovery::service { 'puppet-agent':
+    # A failed run on one machine must not hold up the reboots of all others.
+    max_unavailable => '100%',
+  }
   discovery::check { 'puppet':
     puppet     => { 'max_age' => $max_age },
     interval   => '10s',
