@@ -147,7 +147,7 @@ define discovery::service (
       $value ? { true => "-${option}", default => "-${option}=${value}" }
     }
     [$manages].flatten.each |$managed| {
-      discovery_rolling_restart { "${title} ${managed.title}":
+      discovery_rolling_restart { "${title} ${managed}":
         service_id => $instance,
         definition => "${discovery::config_dir}/puppet.d/service_${discovery::file_name($instance)}.json",
         command    => $discovery::command,
