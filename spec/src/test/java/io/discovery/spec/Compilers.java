@@ -29,14 +29,7 @@ final class Compilers {
   static UnaryOperator<String> onJRuby(PuppetVersion version) {
     var ruby =
         new ScriptingContainer(LocalContextScope.SINGLETHREAD, LocalVariableBehavior.TRANSIENT);
-    List<String> libraries = new ArrayList<>(Ruby.libraries(version));
-    // The Java part of concurrent-ruby is in this subdirectory.
-    libraries.replaceAll(
-        library -> {
-          Path java = Path.of(library, "concurrent-ruby");
-          return Files.isDirectory(java) ? java.toString() : library;
-        });
-    ruby.setLoadPaths(libraries);
+    ruby.setLoadPaths(librariesOnJRuby(version));
     ruby.runScriptlet(PathType.CLASSPATH, "io/discovery/spec/" + SCRIPT);
     Object compiler =
         ruby.callMethod(
@@ -45,5 +38,17 @@ final class Compilers {
             new Object[] {SpecPaths.home("jruby").toString(), SpecPaths.modulePath().toString()},
             Object.class);
     return question -> ruby.callMethod(compiler, "answer", question, String.class);
+  }
+
+  /** Returns the load path of this Puppet and its dependencies for JRuby. */
+  static List<String> librariesOnJRuby(PuppetVersion version) {
+    List<String> libraries = new ArrayList<>(Ruby.libraries(version));
+    // The Java part of concurrent-ruby is in this subdirectory.
+    libraries.replaceAll(
+        library -> {
+          Path java = Path.of(library, "concurrent-ruby");
+          return Files.isDirectory(java) ? java.toString() : library;
+        });
+    return libraries;
   }
 }

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Secrets that a function returns on the node, in every place that may be Sensitive. */
@@ -91,17 +90,6 @@ class DeferredSecretsTest {
     assertFalse(catalog.toString().contains("s3cr3t"));
     for (String file : SECRETS.keySet()) {
       assertTrue(catalog.resource("File", "/etc/discovery/" + file).isHidden(), file);
-    }
-  }
-
-  @Test
-  void certificatesStayIfAConfigurationWithADeferredValueNamesThem() {
-    String directory = "/etc/discovery/tls";
-    for (String own : List.of("", "ca_file => '" + directory + "/own.pem'")) {
-      String keys = "encrypt => Deferred('join', [[]]), " + own;
-      Catalog catalog =
-          Puppet.any().compile("class { 'discovery': config_hash => { " + keys + " } }").catalog();
-      assertEquals(own.isEmpty(), catalog.titles("File").contains(directory));
     }
   }
 }

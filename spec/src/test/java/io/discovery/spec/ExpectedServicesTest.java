@@ -1,16 +1,16 @@
 package io.discovery.spec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The report processor {@code discovery_expected} with reports of {@code puppet agent}. */
+/** The report processor {@code discovery_expected} with reports of real runs. */
 class ExpectedServicesTest {
   private static final String KEY = "/v1/kv/discovery/expected/" + OfflineAgent.CERTNAME;
   private static final String ENABLED = "--reports=store, discovery_expected";
@@ -79,7 +79,34 @@ class ExpectedServicesTest {
   }
 
   @Test
-  void withoutTheProcessorNoResourceIsSkipped() {
-    assertFalse(Puppet.any().compile(WEB).catalog().titles("Schedule").toString().contains("disc"));
+  @Tag(OnEachPuppet.TAG)
+  void theReportProcessorStoresTheServicesThatARunDeclares() throws IOException {
+    String key = "/v1/kv/discovery/expected/web1.example.lan";
+    try (FakeAgent agent = FakeAgent.answering().with(key, "true")) {
+      String output =
+          Ruby.command(
+                  PuppetVersion.oldest(),
+                  home,
+                  "puppet",
+                  "apply",
+                  "--certname=web1.example.lan",
+                  "--reports=discovery_expected",
+                  "--modulepath=" + SpecPaths.modulePath(),
+                  "--confdir=" + home.resolve("conf"),
+                  "--vardir=" + home.resolve("var"),
+                  "--execute",
+                  """
+                  class { 'discovery': install_method => none, config_dir => '%s/etc', validate => false }
+                  discovery::service { 'web': id => 'web:1' }
+                  discovery::service { 'old': ensure => absent }
+                  discovery::check { 'c': ttl => '1h' }
+                  """
+                      .formatted(home))
+              .with("DISCOVERY_HTTP_ADDR", "127.0.0.1:" + agent.port())
+              .run()
+              .expectSuccess()
+              .output();
+      assertEquals(List.of(key), agent.requests(), output);
+    }
   }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** An operating system of {@code hosts.json}, with a directory that replaces its root. */
 final class Host {
-  static final String KEY =
+  private static final String KEY =
       "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nbWFu\n-----END PGP PUBLIC KEY BLOCK-----\n";
 
   /** A parameter of the class {@code discovery}. */
@@ -46,7 +46,8 @@ final class Host {
 
   /** Returns the facts of a system and its major release, such as {@code Rocky 9}. */
   static Map<String, Object> facts(String name) {
-    Map<?, ?> file = (Map<?, ?>) requireNonNull(Json.read(SpecPaths.resource("hosts.json")));
+    Path fixture = SpecPaths.MODULE.resolve("spec/fixtures/hosts.json");
+    Map<?, ?> file = (Map<?, ?>) requireNonNull(Json.read(SpecPaths.read(fixture)));
     Object os = ((Map<?, ?>) requireNonNull(file.get("hosts"))).get(name);
     Map<String, Object> facts = new LinkedHashMap<>(PuppetVersion.PUPPET_8.facts());
     facts.put("os", requireNonNull(os, "hosts.json has no " + name));

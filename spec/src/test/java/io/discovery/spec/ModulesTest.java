@@ -2,6 +2,7 @@ package io.discovery.spec;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -57,6 +58,15 @@ class ModulesTest {
           Files.readAllBytes(again.resolve(archive(module))),
           module);
       assertTrue(Files.exists(again.resolve("modules").resolve(module).resolve("metadata.json")));
+    }
+  }
+
+  @Test
+  void theSpecsAreNotPublished() throws IOException, InterruptedException {
+    Path built = build("built").resolve("modules/discovery");
+    for (String part : List.of("spec", "Gemfile", "Rakefile", ".rspec")) {
+      assertTrue(Files.exists(SpecPaths.MODULE.resolve(part)), part);
+      assertFalse(Files.exists(built.resolve(part)), part);
     }
   }
 

@@ -58,7 +58,12 @@ final class Ruby {
 
   /** Returns the load path of this Puppet and its dependencies. */
   static List<String> libraries(PuppetVersion version) {
-    Path tree = SpecPaths.puppetTree(version.suite);
+    return libraries(version.suite);
+  }
+
+  /** Returns the load path of the packages that {@code bin/fetch-puppet} has under this name. */
+  static List<String> libraries(String suite) {
+    Path tree = SpecPaths.puppetTree(suite);
     List<String> libraries = new ArrayList<>();
     Path gems = tree.resolve("usr/share/rubygems-integration/all/gems");
     if (Files.isDirectory(gems)) {

@@ -1,0 +1,169 @@
+# frozen_string_literal: true
+
+require 'spec_helper'
+
+describe 'discovery' do
+  url = 'https://ca.example.lan:8140/crl'
+  signed = { certname: 'a.lan', crl_url: url }
+
+  describe 'default certificates' do
+    with_params({}, discovery_host: signed) do
+      it 'negotiates TLS with the certificate of Puppet' do
+        files = { ca_file: '/etc/discovery/tls/ca.pem', cert_file: '/etc/discovery/tls/cert.pem',
+                  crl_file: '/etc/discovery/tls/crl.pem', key_file: '/etc/discovery/tls/key.pem' }
+        is_expected.to contain_file(config_file)
+          .with_content(json(data_dir: '/var/lib/discovery', tls: { internal_rpc: { negotiate: true }, defaults: files }))
+      end
+
+      context 'when the node is authenticated' do
+        let(:node) { 'b.lan' }
+
+        it('names its trusted certname') { expect(content('/etc/discovery/tls/certname')).to eq "b.lan\n" }
+      end
+
+      context 'when the node has no trusted certname' do
+        let(:node) { 'untrusted.lan' }
+
+        it 'names the certname of the fact' do
+          untrusted = Puppet::Context::TrustedInformation.new(false, nil, {})
+          allow(Puppet::Context::TrustedInformation).to receive(:new).and_return(untrusted)
+          expect(content('/etc/discovery/tls/certname')).to eq "a.lan\n"
+        end
+      end
+    end
+
+    {
+      { retry_join: '192.0.2.1' } => [true, true],
+      { crl_url: false } => [true, false],
+      { crl_url: 'https://other/' } => [true, false],
+      { config_hash: { crl_url: '' } } => [true, false],
+      { tls: 'puppet', tls_stage: 'certificates_only' } => [true, true],
+      { tls: 'puppet', tls_stage: 'outgoing' } => [true, true],
+      { tls: 'puppet' } => [true, true],
+      { tls_negotiate: false } => [false, false],
+      { install_method: 'none' } => [false, false],
+      { install_method: 'none', tls_negotiate: true } => [true, false],
+      { tls: { defaults: { cert_file: '/c' } } } => [false, false],
+      { config_hash: { ca_file: '/c' } } => [false, false]
+    }.each do |params, (negotiates, asks_ca)|
+      with_params({ server: true, **params }, discovery_host: signed) do
+        it "#{negotiates ? 'negotiates' : 'does not negotiate'} and #{asks_ca ? 'asks' : 'does not ask'} Puppet's CA" do
+          expect(content(config_file).include?('"negotiate": true')).to be negotiates
+          expect(content(config_file).include?(url)).to be asks_ca
+        end
+      end
+    end
+
+    [{ crl_url: url }, { certname: 'a.lan', own_tls: true }].each do |host|
+      with_params({ server: true }, discovery_host: host) do
+        it 'writes no TLS keys' do
+          is_expected.to contain_file(config_file).with_content(json(data_dir: '/var/lib/discovery', server: true))
+        end
+      end
+    end
+
+    [{ server: true }, { server: true, tls: 'puppet' }].each do |params|
+      with_params(params, discovery_host: signed.merge(features: [])) do
+        it('writes no key that the older package would refuse') { expect(content(config_file)).not_to match(/negotiate|crl_url/) }
+      end
+    end
+
+    urls = [url, 'https://second.example.lan:8140/crl']
+    with_params({ server: true }, discovery_host: signed.merge(crl_urls: urls)) do
+      it('writes every address of the lists') { expect(JSON.parse(content(config_file))).to include('crl_url' => urls) }
+    end
+
+    with_params({ server: true }, discovery_host: signed.merge(crl_urls: urls, features: %w[crl_url negotiate])) do
+      it('writes the one address that the package accepts') { expect(JSON.parse(content(config_file))).to include('crl_url' => url) }
+    end
+  end
+
+  describe "Puppet's directories" do
+    def settings(file)
+      content(file).lines(chomp: true).grep(/=/)
+    end
+
+    with_params({}, discovery_host: { ssldir: '/srv/ssl', state_dirs: ['/srv/public', '/srv/state'] }) do
+      it 'passes them to the units' do
+        expect(settings('/etc/default/discovery-puppet'))
+          .to eq ['DISCOVERY_PUPPET_SSL="/srv/ssl"', 'DISCOVERY_PUPPET_DIRS="/srv/public /srv/state"']
+        expect(settings('/etc/systemd/system/discovery-tls.path.d/puppet.conf'))
+          .to eq ['PathChanged=/srv/ssl', 'PathChanged=/srv/ssl/certs', 'PathChanged=/srv/ssl/private_keys']
+        expect(settings('/etc/systemd/system/discovery-puppet.path.d/puppet.conf')).to eq ['PathChanged=/srv/public',
+                                                                                           'PathChanged=/srv/state']
+      end
+    end
+
+    ['/srv/my ssl', '/srv/*', '/srv/%h', "/srv\nLD_PRELOAD=/x"].each do |directory|
+      with_params({}, discovery_host: { ssldir: directory, state_dirs: ['/srv/state'] }) do
+        it 'does not pass a directory that the units would misread' do
+          expect(settings('/etc/default/discovery-puppet')).to eq ['DISCOVERY_PUPPET_DIRS="/srv/state"']
+          expect(settings('/etc/systemd/system/discovery-tls.path.d/puppet.conf')).to be_empty
+        end
+      end
+    end
+  end
+
+  describe 'protection of the key' do
+    shared_examples 'an unprotected key' do
+      it { is_expected.to contain_file('/etc/discovery/tls/protect-key').with_ensure('absent') }
+      it { is_expected.to contain_file(drop_in('protected-key')).with_ensure('absent') }
+    end
+
+    with_params({ protect_tls_key: true }, discovery_host: signed) do
+      it { is_expected.to contain_file('/etc/discovery/tls/protect-key').with_ensure('file') }
+      it { is_expected.to contain_file(drop_in('protected-key')).with_ensure('link') }
+    end
+
+    with_params({}, discovery_host: signed) { include_examples 'an unprotected key' }
+
+    with_params({ protect_tls_key: true }, discovery_host: { certname: 'a.lan', features: ['negotiate'] }) do
+      include_examples 'an unprotected key'
+      it { is_expected.to contain_file('/etc/discovery/tls/key.pem').with_mode('0640') }
+      it { expect(warnings).to include(/upgrade the package/) }
+    end
+
+    refuses({ install_method: 'none', tls: 'puppet', protect_tls_key: true } => 'protect_tls_key needs the unit of the package')
+  end
+
+  describe 'access control and the audit log' do
+    let(:facts) { { discovery_host: {} } }
+
+    with_params(config_defaults: {}, hardened: true, access: { mode: 'enforcing', max_stale: 60 },
+                acl: { enabled: true, token_ttl: '30' }, audit_log: { path: '/var/log/discovery/audit.jsonl' }) do
+      it 'writes them in the form that the agent reads' do
+        is_expected.to contain_file(config_file).with_content(
+          json(access: { mode: 'enforcing', max_stale: '60s' }, acl: { enabled: true, token_ttl: '30s' },
+               audit: { path: '/var/log/discovery/audit.jsonl' })
+        )
+      end
+
+      it { is_expected.to contain_file(drop_in('places')).with_content(containing("ReadWritePaths='-/var/log/discovery'")) }
+    end
+  end
+
+  describe 'secrets' do
+    [
+      { acl: { tokens: { agent: 's3cr3t' } } },
+      { acl: { tokens: { agent: sensitive('s3cr3t') } } },
+      { acl: sensitive('tokens' => { 'agent' => 's3cr3t' }) },
+      { config_hash: { acl: { tokens: { master: 's3cr3t' } } } },
+      { config_hash: { acl_token: 's3cr3t' } },
+      { config_hash: { watches: [{ token: 's3cr3t' }] } },
+      { config_hash: sensitive('node_meta' => { 'key' => 's3cr3t' }) },
+      { config_hash: { encrypt: sensitive('s3cr3t') } },
+      { server: true, bootstrap_expect: 1, config_hash: { consul_mirror: { token: 's3cr3t' } } },
+      { config_hash: { zone_transfer: { secondaries: [{ key_name: 'k', key_secret: 's3cr3t' }] } } }
+    ].each do |params|
+      with_params(params) do
+        it 'writes the secret and hides the file' do
+          expect(content(config_file)).to include('"s3cr3t"')
+          is_expected.to hide_file(config_file)
+        end
+      end
+    end
+
+    refuses({ server: true, bootstrap_expect: 1, config_hash: { consul_mirror: { token: 's3cr3t' } }, config_mode: '0644' } =>
+      'consul_mirror has a token')
+  end
+end

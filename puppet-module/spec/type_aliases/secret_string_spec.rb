@@ -1,0 +1,12 @@
+# frozen_string_literal: true
+
+require 'spec_helper'
+
+describe 'Discovery::Secret_string' do
+  it { is_expected.to allow_value('x') }
+  it { is_expected.to allow_value(sensitive('x')) }
+  it { is_expected.to allow_value(code("Deferred('f', [])")) }
+
+  it { is_expected.not_to allow_value('') }
+  it { is_expected.not_to allow_value(sensitive(1)) }
+end
