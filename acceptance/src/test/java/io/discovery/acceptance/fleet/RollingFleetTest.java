@@ -94,7 +94,7 @@ class RollingFleetTest {
           discovery::retry_join: [pool1.example.test]
           discovery::tls: puppet
           discovery::client_addr: 0.0.0.0
-          discovery::notifications: { contacts: [ops@example.test], hold: 15, smtp: { host: %s, port: %d } }
+          discovery::notifications: { contacts: [ops@example.test], hold: 15, smtp: { host: %s, port: %d, encryption: none } }
           """
               .formatted(i == 1, i == 1 ? "1" : "~", gateway, smtp));
       Node node = fleet.node("pool" + i, environment);

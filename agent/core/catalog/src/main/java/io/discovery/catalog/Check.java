@@ -40,6 +40,9 @@ public record Check(
   /** Type of the check with which an operator overrides the weight of an instance. */
   public static final String WEIGHT = "weight";
 
+  /** Type of the check of Puppet's last run. */
+  public static final String PUPPET = "puppet";
+
   /** Type of the check that keeps a new service out of answers until it is announced. */
   public static final String ANNOUNCEMENT = "announce";
 

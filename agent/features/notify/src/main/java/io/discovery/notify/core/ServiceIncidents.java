@@ -1,10 +1,12 @@
 package io.discovery.notify.core;
 
+import io.discovery.catalog.Check;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Incident;
 import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Registry;
 import io.discovery.catalog.ServiceEntry;
+import io.discovery.catalog.Turn;
 import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Event;
 import io.discovery.notify.core.Notification.Item;
@@ -43,7 +45,11 @@ final class ServiceIncidents {
     Map<String, Map<InstanceId, Signal>> bad = new TreeMap<>();
     signals.instances.forEach(
         (key, signal) -> {
+          if (isRunOfFailedRestart(key)) {
+            signal.explain(now);
+          }
           if (signal.isBad(now, timing)
+              && !signal.isExplained(now, timing)
               && isInService(key)
               && !signals.isExplainedByMachine(now, key, signal, timing)) {
             bad.computeIfAbsent(key.service(), _ -> new LinkedHashMap<>()).put(key, signal);
@@ -72,6 +78,21 @@ final class ServiceIncidents {
                 report(service, reported));
           }
         });
+  }
+
+  /** A restart that fails makes its Puppet run fail. The message about the service covers both. */
+  private boolean isRunOfFailedRestart(InstanceId key) {
+    NodeEntry node = registry.nodes().get(key.node());
+    if (node == null || !out.state.rolling().holding().contains(key.node())) {
+      return false;
+    }
+    List<Check> critical = Health.critical(node, key.id());
+    return !critical.isEmpty()
+        && critical.stream().allMatch(check -> check.type().equals(Check.PUPPET))
+        && out.state.rolling().of(key.node()).turns().stream()
+            .anyMatch(
+                turn ->
+                    turn.state() == Turn.State.FAILED && !turn.instances().containsKey(key.id()));
   }
 
   private List<InstanceId> due(Map<InstanceId, Signal> failing) {

@@ -12,6 +12,7 @@ final class Signal {
   private boolean failing;
   private boolean flapping;
   private long changedAt;
+  private long explainedAt = Long.MIN_VALUE;
 
   void set(long now, boolean fails, Timing timing) {
     if (fails == failing) {
@@ -28,6 +29,16 @@ final class Signal {
         failures.removeFirst();
       }
     }
+  }
+
+  /** Notes that another message covers this failure now. */
+  void explain(long now) {
+    explainedAt = now;
+  }
+
+  /** Whether that was so lately, so that the failure has not had the time to end, too. */
+  boolean isExplained(long now, Timing timing) {
+    return explainedAt > now - timing.grace();
   }
 
   boolean isFailing() {
