@@ -33,6 +33,7 @@
     <jgit.version>7.8.1.202611041320-r</jgit.version>
     <jspecify.version>1.0.0</jspecify.version>
     <msgpack.version>0.9.12</msgpack.version>
+    <jmustache.version>1.16</jmustache.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <preact.version>10.28.0</preact.version>
@@ -260,6 +261,11 @@
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
+        <artifactId>discovery-templates</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
         <artifactId>discovery-watches</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -388,6 +394,11 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-nop</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.samskivert</groupId>
+        <artifactId>jmustache</artifactId>
+        <version>${jmustache.version}</version>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>

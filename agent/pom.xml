@@ -41,6 +41,7 @@
     <module>features/jgit</module>
     <module>features/notify</module>
     <module>features/rolling</module>
+    <module>features/templates</module>
     <module>features/watches</module>
     <module>features/snapshots</module>
     <module>features/datacenters</module>

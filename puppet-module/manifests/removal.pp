@@ -47,7 +47,9 @@ class discovery::removal {
     '/etc/default/discovery-puppet',
     '/etc/systemd/system/discovery-puppet.path.d/puppet.conf',
     '/etc/systemd/system/discovery-tls.path.d/puppet.conf',
+    '/etc/systemd/system/discovery-templates.service.d/places.conf',
     '/var/cache/discovery',
+    '/var/lib/discovery-templates',
   ]
   $paths = [
     "${dir}/${discovery::config_name}",

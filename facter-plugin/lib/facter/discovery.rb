@@ -17,6 +17,7 @@ require 'timeout'
 #
 # With the self-test of the class discovery::forwarder it also has resolver => { status, problem }.
 # While restarts are postponed or have failed, it has restarts => { ids of services, or 'reboot' => pending | failed }.
+# While files cannot follow the catalog, it has stuck_templates => { path => reason }.
 #
 # The fact `discovery_status` has the values that change often. It exists only with the parameter status_fact
 # of the class discovery: { leader, members => { alive, failed }, services => { name => status } }.
@@ -129,7 +130,7 @@ rescue SystemCallError, IOError, SocketError, JSON::ParserError, Net::ProtocolEr
 end
 
 describe = lambda do
-  agent = definitions = checks = cluster = turns = nil
+  agent = definitions = checks = cluster = turns = templates = nil
   timed_out = too_slow.call do |http|
     agent = get.call(http, '/v1/agent/self')
     next unless agent.is_a?(Hash)
@@ -138,6 +139,7 @@ describe = lambda do
     checks = get.call(http, '/v1/agent/checks?filter=Type%3D%3Dresolver') if File.exist?(self_test)
     cluster = summary.call(http)
     turns = get.call(http, '/v1/agent/rolling')
+    templates = get.call(http, '/v1/agent/templates') if cluster.is_a?(Hash) && cluster['Services']&.key?('discovery-templates')
   end
   next { 'running' => true, 'denied' => true } if agent == :denied
   next { 'running' => true, 'timed_out' => true } if timed_out && agent.nil?
@@ -165,6 +167,9 @@ describe = lambda do
   unless stuck.empty?
     fact['restarts'] = stuck.to_h { |turn| [turn['Reboot'] ? 'reboot' : turn['Services'].join(','), turn['Phase']] }
   end
+  problems = templates.is_a?(Array) ? templates.to_h { |each| each.values_at('Path', 'Problem') } : {}
+  problems.reject! { |_path, problem| problem.empty? }
+  fact['stuck_templates'] = problems unless problems.empty?
   # A check without output has not run yet.
   tested = checks.is_a?(Hash) && checks.values.find { |check| !check['Output'].to_s.empty? }
   if tested

@@ -9,6 +9,7 @@ import io.discovery.notify.NotifyFeature;
 import io.discovery.queries.QueriesFeature;
 import io.discovery.rolling.RollingFeature;
 import io.discovery.snapshots.SnapshotsFeature;
+import io.discovery.templates.TemplatesFeature;
 import io.discovery.watches.WatchesFeature;
 import io.discovery.web.WebFeature;
 import java.io.IOException;
@@ -28,6 +29,7 @@ public final class Features {
           new QueriesFeature(),
           new RollingFeature(),
           new SnapshotsFeature(),
+          new TemplatesFeature(),
           new WatchesFeature(),
           new WebFeature());
 

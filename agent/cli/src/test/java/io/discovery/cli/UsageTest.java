@@ -41,6 +41,7 @@ class UsageTest {
         "notify",
         "rolling",
         "snapshot",
+        "template",
         "watch"
       })
   void theVerbsOfFeaturesAreFoundByName(String verb) {

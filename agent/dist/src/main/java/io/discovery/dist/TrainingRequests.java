@@ -80,6 +80,7 @@ final class TrainingRequests {
           "/v1/notify/status",
           "/v1/rolling/status",
           "/v1/agent/rolling",
+          "/v1/agent/templates",
           "/v1/no/such/path");
 
   private final TrainedAgent agent;

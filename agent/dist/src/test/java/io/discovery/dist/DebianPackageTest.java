@@ -72,6 +72,9 @@ class DebianPackageTest {
     expected.put("/usr/lib/firewalld/services/discovery-server.xml", plain);
     expected.put("/usr/share/selinux/packages/discovery.cil", plain);
     expected.put("/usr/libexec/discovery/announce-restart", program);
+    expected.put("/usr/libexec/discovery/apply-templates", program);
+    expected.put("/usr/lib/systemd/system/discovery-templates.path", plain);
+    expected.put("/usr/lib/systemd/system/discovery-templates.service", plain);
     expected.put("/usr/libexec/discovery/", directory);
     expected.put("/usr/libexec/discovery/puppet-state", program);
     expected.put("/usr/libexec/discovery/puppet-certificates", program);

@@ -48,6 +48,11 @@ public final class ListFilter implements Predicate<Record> {
     return new ListFilter(expression, row.elements(), System::nanoTime);
   }
 
+  /** The filter with that expression, which may be empty. */
+  public static Predicate<Record> of(String expression, Class<? extends Record> elements) {
+    return expression.isEmpty() ? NONE : new ListFilter(expression, elements, System::nanoTime);
+  }
+
   /** The members of an element on which the filter of a request depends. */
   public static Set<String> fields(Query query, Class<? extends Record> elements) {
     String expression = query.text("filter");

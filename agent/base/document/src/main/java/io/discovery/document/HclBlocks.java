@@ -21,6 +21,7 @@ final class HclBlocks {
           "gitsync",
           "policies",
           "queries",
+          "templates",
           "segments",
           "services",
           "services.checks",

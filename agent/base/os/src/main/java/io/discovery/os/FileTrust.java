@@ -48,7 +48,15 @@ public final class FileTrust {
 
   /** Returns null if only root and the agent's user can have written the file. Blocks shortly. */
   public static @Nullable Violation of(Path file) throws IOException {
-    Set<Integer> trusted = trusted();
+    return of(file, new Owners(trusted(), "root or the agent's user"));
+  }
+
+  /** Returns null if only root can have written the file. Blocks shortly. */
+  public static @Nullable Violation ofRoot(Path file) throws IOException {
+    return of(file, new Owners(Set.of(0), "root"));
+  }
+
+  private static @Nullable Violation of(Path file, Owners trusted) throws IOException {
     Deque<Path> rest = new ArrayDeque<>();
     append(rest, file.toAbsolutePath());
     Path at = Path.of("/");
@@ -86,6 +94,8 @@ public final class FileTrust {
     }
   }
 
+  private record Owners(Set<Integer> ids, String names) {}
+
   private record Stat(int uid, int mode) {}
 
   private static Stat stat(Path path) throws IOException {
@@ -96,10 +106,10 @@ public final class FileTrust {
         (Integer) Objects.requireNonNull(all.get("mode")));
   }
 
-  private static @Nullable Violation check(Path path, Stat stat, Set<Integer> trusted) {
-    if (!trusted.contains(stat.uid())) {
+  private static @Nullable Violation check(Path path, Stat stat, Owners trusted) {
+    if (!trusted.ids().contains(stat.uid())) {
       return new Violation(
-          path + " is owned by user " + stat.uid() + ", not by root or the agent's user",
+          path + " is owned by user " + stat.uid() + ", not by " + trusted.names(),
           ShellWords.of("chown", "root", path.toString()));
     }
     boolean link = (stat.mode() & TYPE) == LINK;

@@ -164,8 +164,11 @@ public final class ConfigSection {
   /** A key of the top level whose changes take effect at once. */
   public <V> FollowedKey<V> follow(
       String name, String doc, Function<ConfigSchema, FileFollower<V>> follower) {
-    describe(name, doc, /* live= */ true);
-    FollowedKey<V> key = new FollowedKey<>(name, follower);
+    return add(new FollowedKey<>(name, follower, /* forServers= */ false), doc);
+  }
+
+  private <V> FollowedKey<V> add(FollowedKey<V> key, String doc) {
+    describe(key.name(), doc, /* live= */ true);
     followed.add(key);
     return key;
   }
@@ -178,6 +181,19 @@ public final class ConfigSection {
    * @param conflict why an entry cannot be in effect beside another one; empty if it can
    */
   public <T> FollowedKey<Entries<T>> entries(
+      String name,
+      String doc,
+      int limit,
+      Function<Fields, T> reader,
+      BiFunction<T, T, String> conflict) {
+    return add(
+        new FollowedKey<>(
+            name, _ -> new EntryFiles<>(name, limit, reader, conflict), /* forServers= */ true),
+        doc);
+  }
+
+  /** Like {@link #entries}, for every agent. */
+  public <T> FollowedKey<Entries<T>> localEntries(
       String name,
       String doc,
       int limit,

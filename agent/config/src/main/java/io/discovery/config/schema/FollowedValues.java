@@ -19,9 +19,10 @@ public record FollowedValues(Map<FollowedKey<?>, Object> byKey) {
     return new FollowedValues(changed);
   }
 
-  /** Whether any of the keys with {@link Entries}, which only servers use, has one. */
+  /** Whether any of the keys that only servers use has an entry. */
   public boolean hasEntries() {
-    return byKey.values().stream()
-        .anyMatch(value -> value instanceof Entries<?> entries && !entries.all().isEmpty());
+    return byKey.entrySet().stream()
+        .anyMatch(
+            each -> each.getKey().forServers() && !((Entries<?>) each.getValue()).all().isEmpty());
   }
 }

@@ -10,8 +10,8 @@ import io.discovery.api.http.ReadOptions;
 import io.discovery.api.http.ResponseContent;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
+import io.discovery.api.http.TopicWait;
 import io.discovery.api.parts.AgentParts;
-import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.AclRule.Resource;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.RollingCommands;
@@ -24,7 +24,6 @@ import io.discovery.rolling.RollingJson.NodeJson;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 
 /** {@code /v1/rolling}: the turns of the datacenter, and the decisions of operators. */
 record RollingEndpoints(AgentParts agent) implements Endpoints {
@@ -60,30 +59,11 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
   private void node(HttpExchange exchange) {
     String node = exchange.tail("Missing node name");
     exchange.require(Requirement.read(Resource.NODE, node));
-    ReadOptions options = ReadOptions.of(exchange.query());
-    CompletableFuture<Boolean> changed = new CompletableFuture<>();
-    options.whenCurrent(
+    TopicWait.then(
         exchange,
         agent.catalog(),
-        () -> {
-          List<CatalogAccess.Watch> watches =
-              CatalogTurns.topics(node).stream()
-                  .map(
-                      it ->
-                          agent.catalog().watch(it, options.index(), () -> changed.complete(true)))
-                  .toList();
-          long timer = exchange.later(options.maxWait(), () -> changed.complete(false));
-          exchange.response().onClose(() -> changed.complete(false));
-          exchange.after(
-              changed,
-              _ -> {
-                exchange.cancel(timer);
-                watches.forEach(CatalogAccess.Watch::cancel);
-                if (!exchange.response().isOver()) {
-                  exchange.json(turns(exchange, node));
-                }
-              });
-        });
+        () -> CatalogTurns.topics(node),
+        () -> exchange.json(turns(exchange, node)));
   }
 
   private NodeJson turns(HttpExchange exchange, String node) {

@@ -235,6 +235,9 @@ public enum Metric {
   SYNC_PENDING(
       "discovery_sync_commands_pending", Kind.GAUGE, "Catalog updates without a result yet."),
 
+  TEMPLATE_STUCK(
+      "discovery_template_stuck", Kind.GAUGE, "1 while a file cannot follow the catalog.", "path"),
+
   WATCH_RUNS(
       "discovery_watch_runs_total",
       Kind.COUNTER,

@@ -1,0 +1,253 @@
+package io.discovery.acceptance.fleet;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.acceptance.Command.Finished;
+import io.discovery.acceptance.Eventually;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Files on a hardened balancer follow the catalog, through the package's helper and real consumers.
+ */
+@Tag("container")
+class TemplatesTest {
+  private static final String CHECK = "service:discovery-templates";
+  private static final String UPSTREAM = "/etc/nginx/conf.d/web.conf";
+  private static final Path FILES =
+      Products.PROJECT.resolve("acceptance/src/test/resources/templates");
+
+  private final Fleet fleet = Fleet.shared();
+  private final Environment environment = fleet.server().environment("templates");
+  private final Node balancer = fleet.resolverNode("balancer", environment);
+  private final Node web = fleet.node("member", environment);
+
+  @AfterEach
+  void stop() {
+    balancer.close();
+    web.close();
+  }
+
+  @Test
+  void filesFollowTheCatalogAndAreNeverBad() {
+    theConsumersStartWithoutAnInstance();
+    aNewMachineGetsTrafficWithoutARunOnTheBalancer();
+    textOfAnotherNodeAddsNoDirective();
+    aDrainedInstanceLeavesTheFileBeforeItsRestart();
+    theLastGoodFileStays();
+    reloadsAreCoalescedAndRetried();
+    theAgentsUserControlsNoPathAndNoCommand();
+    theFileStaysWithoutServers_andGoesWithItsResource();
+  }
+
+  private String sh(String script) {
+    return balancer.shell(script).requireSuccess().out();
+  }
+
+  private void await(String script, String expected) {
+    Eventually.await(
+        script + " prints " + expected,
+        () -> {
+          Finished run = balancer.shell(script);
+          return run.out() + run.err();
+        },
+        output -> output.contains(expected));
+  }
+
+  private void awaitStuck(String reason) {
+    balancer.check(
+        CHECK,
+        it ->
+            it.get("Status").text().equals("critical") && it.get("Output").text().contains(reason),
+        "says " + reason);
+  }
+
+  /** Declares a template in a file of its own; single quotes stand for double ones. */
+  private void declare(String keys) {
+    balancer.write(
+        "/etc/discovery/conf.d/own.json", "{\"templates\": [{" + keys.replace('\'', '"') + "}]}");
+  }
+
+  private void theConsumersStartWithoutAnInstance() {
+    environment.copy(FILES.resolve("balancer.pp"), "site-modules/role/manifests/balancer.pp");
+    environment.write(
+        "environment.conf", environment.read("environment.conf") + "environment_timeout = 0\n");
+    environment.data("member", "role: role::web\nprofile::web::backends: []\n");
+    environment.data(
+        "balancer",
+        """
+        role: role::balancer
+        discovery::hardened: true
+        discovery::server: false
+        discovery::bootstrap_expect: ~
+        discovery::retry_join: [member.example.test]
+        """);
+    balancer.copy(FILES.resolve("changes.rb"), "/srv/changes.rb");
+    balancer.puppet().requireSuccess();
+    await("curl -s localhost:8080", "502");
+  }
+
+  private void aNewMachineGetsTrafficWithoutARunOnTheBalancer() {
+    web.puppet().requireSuccess();
+    await("curl -s localhost:8080", "It works.");
+    await("curl -s localhost:8081", "It works.");
+    await("nft list set inet pool web_v4", web.address());
+    // The member is no database, but logs that pgbouncer has spoken to it.
+    String login =
+        "printf '\\0\\0\\0\\37\\0\\3\\0\\0user\\0app\\0database\\0web\\0\\0'"
+            + " >/dev/tcp/127.0.0.1/6432";
+    Eventually.await(
+        "pgbouncer connects to the member",
+        () -> balancer.run("bash", "-c", login).err() + web.read("/var/log/nginx/access.log"),
+        log -> log.contains("\" 400 "));
+    balancer.check(CHECK, "passing");
+    assertEquals("root:postgres 640\n", sh("stat -c '%U:%G %a' /etc/pgbouncer/web.ini"));
+    PuppetRun second = balancer.puppet();
+    assertEquals(0, second.status(), second::output);
+    String render = "discovery template render /etc/discovery/puppet.d/template_web.conf*";
+    assertEquals(balancer.read(UPSTREAM), sh(render));
+    assertEquals("", sh(render + " -diff"));
+  }
+
+  private void register(String service) {
+    String body =
+        "{'Node': 'other', 'Address': '192.0.2.9', 'Service': {'Service': 'web', 'Port': 80, "
+            + service
+            + "}}";
+    assertEquals(
+        200, balancer.status("root", "PUT", "/v1/catalog/register", body.replace('\'', '"')));
+  }
+
+  private void textOfAnotherNodeAddsNoDirective() {
+    String text = "'x; }\\n evil \\' {'";
+    register("'ID': 'odd', 'Tags': [%1$s], 'Meta': {'zone': %1$s}".formatted(text));
+    register("'ID': 'bad', 'Address': " + text);
+    await("curl -s localhost:8500/v1/agent/checks", "other/bad is left out");
+    for (String file :
+        List.of(UPSTREAM, "/etc/haproxy/web.cfg", "/etc/pgbouncer/web.ini", "/etc/web.nft")) {
+      await("cat " + file, "192.0.2.9");
+      assertFalse(balancer.read(file).contains("evil"), file);
+    }
+    balancer.check(CHECK, "warning");
+  }
+
+  private void aDrainedInstanceLeavesTheFileBeforeItsRestart() {
+    sh("discovery services register -name=web -port=80");
+    await("cat " + UPSTREAM, balancer.address());
+    String during = sh("discovery rolling -service=web -- cat " + UPSTREAM);
+    assertTrue(during.contains(web.address()) && !during.contains(balancer.address()), during);
+    sh("discovery services deregister -id=web");
+    balancer.status("root", "PUT", "/v1/catalog/deregister", "{\"Node\": \"other\"}");
+    await("grep -c server " + UPSTREAM + " | sed s/^/count=/", "count=1");
+  }
+
+  private void theLastGoodFileStays() {
+    String good = balancer.read(UPSTREAM);
+    web.run("systemctl", "stop", "nginx").requireSuccess();
+    awaitStuck("web has 0 healthy instances");
+    assertEquals(good, balancer.read(UPSTREAM));
+    await("discovery why web", UPSTREAM + " is stuck");
+    await("curl -s localhost:8500/v1/agent/metrics?format=prometheus", "web.conf\"} 1");
+    await("puppet facts show discovery.stuck_templates", "min_instances");
+    web.run("systemctl", "start", "nginx").requireSuccess();
+
+    String own = "/etc/nginx/conf.d/own.conf";
+    String keys =
+        "'path': '" + own + "', 'service': 'web', 'validate_cmd': ['nginx', '-t'], 'content': ";
+    declare(keys + "'# good'");
+    await("cat " + own, "# good");
+    declare(keys + "'{{#instances}}{{adress}}{{/instances}}'");
+    awaitStuck("the template is broken");
+    declare(keys + "'nonsense;'");
+    awaitStuck("unknown directive");
+    assertEquals("# good", balancer.read(own));
+
+    sh("mkdir /srv/small; mount -t tmpfs -o size=4k small /srv/small; discovery kv put burst 0");
+    declare("'path': '/srv/small/file', 'content': '{{v}}', 'data': {'v': {'key': 'burst'}}");
+    await("cat /srv/small/file", "0");
+    sh("test ! -e " + own + "; discovery kv put burst 1");
+    awaitStuck("No space left on device");
+    assertEquals("0", balancer.read("/srv/small/file"));
+    sh("mount -o remount,size=64k /srv/small");
+    await("cat /srv/small/file", "1");
+  }
+
+  private void reloadsAreCoalescedAndRetried() {
+    declare(
+        """
+        'path': '/srv/burst', 'content': 'at {{v}}', 'data': {'v': {'key': 'burst'}},
+        'reload': ['sh', '-c', 'test -e /run/allowed && cat /srv/burst >>/run/reloads && echo >>/run/reloads']
+        """);
+    awaitStuck("reload has failed");
+    sh("systemctl stop discovery; touch /run/allowed; systemctl start discovery");
+    await("cat /run/reloads", "at 1");
+    balancer.check(CHECK, "passing");
+
+    long begun = System.nanoTime();
+    sh("rm /run/reloads; ruby /srv/changes.rb burst");
+    // A busy machine needs longer than ten seconds, and may reload once in every further three.
+    long limit = Math.max(5, 2 + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun) / 3);
+    await("cat /run/reloads", "at 500");
+    String reloads = balancer.read("/run/reloads");
+    assertTrue(reloads.lines().count() <= limit, reloads);
+    System.out.println("500 changes cause " + reloads.lines().count() + " reloads");
+
+    balancer.status(
+        "root",
+        "PUT",
+        "/v1/agent/service/register",
+        "{\"Name\": \"fast\", \"Check\": {\"TTL\": \"1h\"}}");
+    declare(
+        "'path': '/srv/fast', 'service': 'fast', 'min_instances': 0, 'interval': '0s', 'content':"
+            + " '{{#instances}}up{{/instances}}'");
+    await("ls /srv", "fast");
+    if (Boolean.getBoolean("templates.latency")) {
+      System.out.print(sh("ruby /srv/changes.rb latency"));
+    }
+  }
+
+  private void theAgentsUserControlsNoPathAndNoCommand() {
+    String json =
+        "{'templates': [{'path': '/srv/taken', 'content': 'x', 'service': 'web', 'reload':"
+            + " ['touch', '/srv/ran']}]}";
+    balancer.write("/etc/discovery/conf.d/taken.new", json.replace('\'', '"'));
+    sh("cd /etc/discovery/conf.d; chown discovery taken.new; mv taken.new taken.json");
+    await("journalctl -u discovery-templates", "taken.json is refused");
+
+    sh("echo secret >/srv/secret; chmod 600 /srv/secret");
+    sh(
+        """
+        id=$(printf /srv/fast | sha256sum | cut -c-16)
+        cd /run/discovery-rendered
+        runuser -u discovery -- sh -c "ln -sf /srv/secret $id; echo x >0123456789abcdef; date >changed"
+        """);
+    awaitStuck("cannot be read");
+    assertFalse(balancer.read("/srv/fast").contains("secret"));
+
+    sh("ln -s /srv/secret /srv/link");
+    declare("'path': '/srv/link', 'service': 'web', 'format': 'json'");
+    awaitStuck("has a symbolic link");
+    assertEquals("secret\n", sh("cat /srv/secret; test ! -e /srv/taken; test ! -e /srv/ran"));
+    sh("rm /etc/discovery/conf.d/*.json");
+  }
+
+  private void theFileStaysWithoutServers_andGoesWithItsResource() {
+    String good = balancer.read(UPSTREAM);
+    web.run("systemctl", "stop", "discovery").requireSuccess();
+    awaitStuck("the catalog cannot be read");
+    assertEquals(good, balancer.read(UPSTREAM));
+
+    environment.write(
+        "site-modules/role/manifests/balancer.pp",
+        "class role::balancer { include profile::discovery }");
+    balancer.puppet().requireSuccess();
+    await("ls " + UPSTREAM, "No such file");
+    await("ls /etc/web.nft", "No such file");
+  }
+}

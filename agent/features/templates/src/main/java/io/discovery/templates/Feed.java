@@ -1,0 +1,89 @@
+package io.discovery.templates;
+
+import io.discovery.api.json.Json;
+import io.discovery.backend.forwarding.ForwardedRequest;
+import io.discovery.backend.forwarding.ForwardedResponse;
+import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.runtime.Loop;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** One blocking query of a template. Belongs to the {@link TemplateLoop}. */
+final class Feed {
+  private static final Duration RETRY = Duration.ofSeconds(2);
+  private static final int MAX_BYTES = 32 << 20;
+
+  private final String target;
+  private @Nullable CompletableFuture<ForwardedResponse> asked;
+  private @Nullable CompletableFuture<Source.Answer> result;
+  private Source.@Nullable Answer answer;
+  private String problem = "no answer has arrived yet";
+  private long retryAt;
+
+  Feed(String target) {
+    this.target = target;
+  }
+
+  /** The newest answer; null if the last request has failed. */
+  Source.@Nullable Answer answer() {
+    return answer;
+  }
+
+  /** Why there is no answer. */
+  String problem() {
+    return problem;
+  }
+
+  /** Takes the result that has arrived; returns whether there was one. */
+  boolean receive(long now) {
+    CompletableFuture<Source.Answer> done = result;
+    if (done == null || !done.isDone()) {
+      return false;
+    }
+    result = null;
+    if (done.isCompletedExceptionally()) {
+      answer = null;
+      problem = String.valueOf(done.exceptionNow().getMessage());
+      retryAt = now + RETRY.toNanos();
+    } else {
+      answer = done.join();
+    }
+    return true;
+  }
+
+  /** Asks for the next change, unless a request is in progress. */
+  void follow(long now, RequestForwarder api, String node, Loop loop) {
+    if (result != null) {
+      return;
+    }
+    if (now < retryAt) {
+      loop.wakeWithin(Duration.ofNanos(retryAt - now));
+      return;
+    }
+    String blocking = target + "&wait=1m&index=" + (answer == null ? 0 : answer.index());
+    asked = api.ask(new ForwardedRequest("GET", blocking, List.of(), new byte[0], node));
+    result =
+        asked.thenCompose(
+            it -> it.body().whole(MAX_BYTES).thenApply(body -> parse(it.status(), body)));
+    var _ = result.whenComplete((_, _) -> loop.wake());
+  }
+
+  private static Source.Answer parse(int status, byte[] body) {
+    if (status == 404) {
+      throw new Rendering.Stuck("a server has a version without templates; upgrade it");
+    }
+    if (status != 200) {
+      throw new Rendering.Stuck(new String(body, StandardCharsets.UTF_8).strip());
+    }
+    return Json.read(body, Source.Answer.class);
+  }
+
+  void cancel() {
+    if (asked != null) {
+      asked.cancel(false);
+    }
+  }
+}

@@ -1,0 +1,167 @@
+package io.discovery.templates;
+
+import io.discovery.api.json.Json;
+import io.discovery.catalog.Addresses;
+import io.discovery.templates.Source.Member;
+import java.io.ByteArrayOutputStream;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The files that need no template. Each leaves out an instance that its syntax cannot hold. */
+enum Format {
+  HAPROXY_BACKEND,
+  NGINX_UPSTREAM,
+  PGBOUNCER,
+  NFTABLES_SET,
+  HOSTS,
+  JSON,
+  PROMETHEUS;
+
+  private static final String HEADER = "# discovery writes this file.";
+  private static final String HOST_NAME = "[A-Za-z0-9][A-Za-z0-9_.-]{0,252}";
+  private static final int HAPROXY_MAX_WEIGHT = 256;
+
+  /** A firewall must let an instance in before it is healthy, and a monitor must see it fail. */
+  boolean wantsHealthy() {
+    return this != NFTABLES_SET && this != PROMETHEUS && this != HOSTS;
+  }
+
+  /**
+   * Why the instance is left out; empty if it is not.
+   *
+   * @param before the instances that the file has so far
+   */
+  String objection(Member of, List<Member> before) {
+    boolean literal = Addresses.literal(of.address()) != null;
+    // nginx and nft refuse their whole configuration for a name that does not resolve.
+    if (!literal && (this == NGINX_UPSTREAM || this == NFTABLES_SET || this == HOSTS)) {
+      return "its address is no IP address";
+    }
+    if (!literal && this != JSON && !of.address().matches(HOST_NAME)) {
+      return "its address is neither an IP address nor a host name";
+    }
+    return switch (this) {
+      case NFTABLES_SET, JSON -> "";
+      case HOSTS -> of.node().matches(HOST_NAME) ? "" : "its node has no host name";
+      case HAPROXY_BACKEND, NGINX_UPSTREAM, PROMETHEUS -> of.port() == 0 ? "it has no port" : "";
+      case PGBOUNCER -> {
+        if (of.port() == 0) {
+          yield "it has no port";
+        }
+        yield before.isEmpty() || before.getFirst().port() == of.port()
+            ? ""
+            : "a database of pgbouncer has only one port";
+      }
+    };
+  }
+
+  /** The file for instances without an {@link #objection}. */
+  String render(Template of, List<Member> members) {
+    String options = of.options().isEmpty() ? "" : " " + of.options();
+    return switch (this) {
+      case HAPROXY_BACKEND -> lines(haproxy(of, members, options));
+      case NGINX_UPSTREAM -> lines(nginx(of, members, options));
+      case PGBOUNCER -> lines(pgbouncer(of, members, options));
+      case NFTABLES_SET ->
+          lines(Stream.concat(set(of.name(), 4, members), set(of.name(), 6, members)));
+      case HOSTS -> lines(members.stream().map(it -> it.address() + " " + it.node()).distinct());
+      case JSON -> json(members);
+      case PROMETHEUS -> json(members.stream().map(Format::target).toList());
+    };
+  }
+
+  private static String lines(Stream<String> lines) {
+    return Stream.concat(Stream.of(HEADER), lines).collect(Collectors.joining("\n", "", "\n"));
+  }
+
+  private static String json(Object value) {
+    byte[] text = Json.write(value, true, new ByteArrayOutputStream());
+    return new String(text, StandardCharsets.UTF_8).strip() + "\n";
+  }
+
+  private static Stream<String> haproxy(Template of, List<Member> members, String options) {
+    int highest = members.stream().mapToInt(Member::weight).max().orElse(0);
+    int divisor = Math.max(1, Math.ceilDiv(highest, HAPROXY_MAX_WEIGHT));
+    List<String> lines = new ArrayList<>(List.of("backend " + of.name()));
+    of.directives().forEach(each -> lines.add("  " + each));
+    Set<String> names = new HashSet<>();
+    for (Member each : members) {
+      String name = (each.node() + ":" + each.id()).replaceAll("[^A-Za-z0-9_.:-]", "_");
+      while (!names.add(name)) {
+        name += "_";
+      }
+      // A name that does not resolve leaves the server down, instead of stopping HAProxy.
+      String start = Addresses.literal(each.address()) == null ? " init-addr libc,none" : "";
+      lines.add(
+          "  server %s %s weight %s%s%s"
+              .formatted(
+                  name, each.endpoint(), Math.ceilDiv(each.weight(), divisor), start, options));
+    }
+    return lines.stream();
+  }
+
+  private static Stream<String> nginx(Template of, List<Member> members, String options) {
+    List<String> lines = new ArrayList<>(List.of("upstream " + of.name() + " {"));
+    of.directives().forEach(each -> lines.add("  " + each + ";"));
+    for (Member each : members) {
+      String weight = each.weight() == 0 ? "down" : "weight=" + each.weight();
+      lines.add("  server %s %s%s;".formatted(each.endpoint(), weight, options));
+    }
+    if (members.isEmpty()) {
+      // nginx refuses an upstream without a server.
+      lines.add("  server 127.0.0.1:1 down;");
+    }
+    lines.add("}");
+    return lines.stream();
+  }
+
+  private static Stream<String> pgbouncer(Template of, List<Member> members, String options) {
+    String hosts =
+        members.stream().map(Member::address).distinct().collect(Collectors.joining(","));
+    return members.isEmpty()
+        ? Stream.of("[databases]")
+        : Stream.of(
+            "[databases]",
+            "%s = host=%s port=%s%s"
+                .formatted(of.name(), hosts, members.getFirst().port(), options));
+  }
+
+  private static Stream<String> set(String name, int version, List<Member> members) {
+    String elements =
+        members.stream()
+            .map(it -> Objects.requireNonNull(Addresses.literal(it.address())))
+            .filter(it -> (it instanceof Inet4Address) == (version == 4))
+            .map(InetAddress::getHostAddress)
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(", "));
+    return Stream.of(
+            "set %s_v%s {".formatted(name, version),
+            "  type ipv%s_addr".formatted(version),
+            elements.isEmpty() ? "" : "  elements = { " + elements + " }",
+            "}")
+        .filter(line -> !line.isEmpty());
+  }
+
+  private static Map<String, Object> target(Member of) {
+    Map<String, String> labels = new TreeMap<>();
+    of.meta()
+        .forEach(
+            (key, value) ->
+                labels.put("__meta_discovery_meta_" + key.replaceAll("\\W", "_"), value));
+    labels.put("__meta_discovery_tags", "," + String.join(",", of.tags()) + ",");
+    labels.put("node", of.node());
+    labels.put("service", of.service());
+    return new TreeMap<>(Map.of("targets", List.of(of.endpoint()), "labels", labels));
+  }
+}

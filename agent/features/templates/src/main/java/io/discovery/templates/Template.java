@@ -1,0 +1,47 @@
+package io.discovery.templates;
+
+import io.discovery.catalog.Sha256;
+import io.discovery.document.secret.CommandLine;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A declared file.
+ *
+ * @param format null if the template has its own content
+ * @param name of the backend, upstream, database or set
+ * @param sources by the names that a content uses; a format has only {@link #INSTANCES}
+ * @param interval shortest time between two reloads
+ */
+record Template(
+    String path,
+    @Nullable Format format,
+    String content,
+    Escape escape,
+    String name,
+    String options,
+    List<String> directives,
+    Map<String, Source> sources,
+    Installation installation,
+    Duration interval) {
+  /** The name of the source that the template's own keys describe. */
+  static final String INSTANCES = "instances";
+
+  /** How the helper writes the file. A word {@code %} in {@code validate} is the new file. */
+  record Installation(
+      String owner, String group, String mode, CommandLine validate, CommandLine reload) {}
+
+  /** The name of its files in the directories of agent and helper. */
+  String id() {
+    return digest(path).substring(0, 16);
+  }
+
+  /** SHA-256, as {@code sha256sum} prints it. */
+  static String digest(String text) {
+    return HexFormat.of().formatHex(Sha256.of(text.getBytes(StandardCharsets.UTF_8)));
+  }
+}

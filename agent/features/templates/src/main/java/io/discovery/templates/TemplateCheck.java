@@ -1,0 +1,68 @@
+package io.discovery.templates;
+
+import io.discovery.catalog.CheckStatus;
+import io.discovery.local.LocalAgent;
+import io.discovery.localstate.definition.ServiceDefinition;
+import io.discovery.localstate.parser.DefinitionParser;
+import io.discovery.localstate.parser.ParseResult;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The check for all templates of a machine. It has a service of its own, because a check of the
+ * node would take the machine's other services out of DNS.
+ */
+final class TemplateCheck {
+  static final String SERVICE = "discovery-templates";
+  static final Duration REPEAT = Duration.ofSeconds(30);
+
+  private static final String ID = "service:" + SERVICE;
+
+  /** A stuck template must not hold up the reboots of other machines. */
+  private static final String DEFINITION =
+      """
+      {"Name": "discovery-templates", "Meta": {"max_unavailable": "100%"},
+       "Check": {"Name": "Templates", "TTL": "5m", "Status": "passing"}}
+      """;
+
+  private final LocalAgent local;
+  private String reported = "";
+  private long reportedAt;
+
+  TemplateCheck(LocalAgent local) {
+    this.local = local;
+  }
+
+  /** Registers, updates or removes the check. What fails is repeated by a later call. */
+  void report(List<Follower.State> states, long now) {
+    boolean registered = local.view().services().containsKey(SERVICE);
+    if (states.isEmpty()) {
+      if (registered) {
+        var _ = local.deregisterService(SERVICE);
+      }
+      return;
+    }
+    if (!registered) {
+      byte[] json = DEFINITION.getBytes(StandardCharsets.UTF_8);
+      if (DefinitionParser.service(SERVICE, json, false)
+          instanceof ParseResult.Accepted<ServiceDefinition> parsed) {
+        var _ = local.register(parsed.value(), true);
+      }
+    }
+    List<String> lines = new ArrayList<>();
+    states.stream()
+        .filter(each -> !each.problem().isEmpty())
+        .forEach(each -> lines.add(each.path() + " is stuck: " + each.problem()));
+    boolean stuck = !lines.isEmpty();
+    states.forEach(each -> each.omitted().forEach(why -> lines.add(each.path() + ": " + why)));
+    CheckStatus status = lines.isEmpty() ? CheckStatus.PASSING : CheckStatus.WARNING;
+    String output = lines.isEmpty() ? "All files follow the catalog." : String.join("\n", lines);
+    if (!registered || !output.equals(reported) || now - reportedAt >= REPEAT.toNanos()) {
+      reported = output;
+      reportedAt = now;
+      var _ = local.report(ID, stuck ? CheckStatus.CRITICAL : status, output);
+    }
+  }
+}

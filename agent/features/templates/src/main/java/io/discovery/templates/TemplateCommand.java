@@ -1,0 +1,173 @@
+package io.discovery.templates;
+
+import io.discovery.catalog.ShellWords;
+import io.discovery.command.AgentProgram;
+import io.discovery.command.ApiException;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.Verb;
+import io.discovery.command.VerbGroup;
+import io.discovery.config.files.Validator;
+import io.discovery.config.schema.FollowedValues;
+import io.discovery.os.FileTrust;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** {@code template}. */
+@Command(
+    name = "template",
+    subcommands = {TemplateCommand.Render.class, TemplateCommand.Plan.class},
+    description = "Shows what the templates in a file render.")
+public final class TemplateCommand extends VerbGroup implements AgentProgram.Receiver {
+  private @Nullable AgentProgram program;
+
+  @Override
+  public void use(AgentProgram installed) {
+    program = installed;
+  }
+
+  @Override
+  protected void configure(CommandLine parser) {
+    parser.getSubcommands().values().forEach(each -> each.setStopAtPositional(false));
+  }
+
+  /** The templates of a file, by the agent's rules. */
+  private List<Template> read(Path file) {
+    Validator.Verdict verdict =
+        Validator.validate(List.of(file), Objects.requireNonNull(program).schema());
+    FollowedValues values = verdict.followed();
+    if (values == null || !verdict.problems().isEmpty()) {
+      throw new ApiException(
+          verdict.problems().stream().map(Object::toString).collect(Collectors.joining("\n")));
+    }
+    return values.get(TemplateKeys.TEMPLATES).all();
+  }
+
+  /** {@code template render}. */
+  @Command(
+      name = "render",
+      description = "Prints what the templates in a file render now; writes nothing.")
+  static final class Render extends ApiVerb {
+    @ParentCommand private @Nullable TemplateCommand parent;
+
+    @Option(names = "-diff", description = "Prints the difference to the present file instead.")
+    private boolean diff;
+
+    @Parameters(paramLabel = "FILE", description = "A file with the key templates.")
+    private Path file;
+
+    @Override
+    protected void run() throws IOException, InterruptedException {
+      List<Template> templates = Objects.requireNonNull(parent).read(file);
+      if (templates.isEmpty()) {
+        throw new ApiException(file + " declares no template.");
+      }
+      for (Template each : templates) {
+        Map<String, Source.Found> found = new HashMap<>();
+        DataEndpoint.targets(each)
+            .forEach(it -> found.putAll(client().get(it).as(Source.Answer.class).found()));
+        try {
+          Rendering rendering = Rendering.of(each, found);
+          rendering.omitted().forEach(this::warn);
+          print(each, rendering.text(), templates.size() > 1);
+        } catch (Rendering.Stuck e) {
+          warn(each.path() + " would stay as it is: " + e.getMessage());
+          failIf(true);
+        }
+      }
+    }
+
+    private void print(Template of, String text, boolean titled)
+        throws IOException, InterruptedException {
+      if (!diff) {
+        out().print((titled ? "==> " + of.path() + " <==\n" : "") + text);
+        out().flush();
+        return;
+      }
+      Process process =
+          new ProcessBuilder(
+                  "diff", "-uN", "--label", of.path(), "--label", "rendered", of.path(), "-")
+              .inheritIO()
+              .redirectInput(ProcessBuilder.Redirect.PIPE)
+              .start();
+      try (OutputStream in = process.getOutputStream()) {
+        in.write(text.getBytes(StandardCharsets.UTF_8));
+      }
+      failIf(process.waitFor() > 1);
+    }
+  }
+
+  /**
+   * {@code template plan}: the root helper runs this when a declaration has changed, and reads the
+   * result as shell variables. It asks no agent.
+   */
+  @Command(
+      name = "plan",
+      hidden = true,
+      description = "Writes the helper's instructions into a directory.")
+  static final class Plan extends Verb {
+    @ParentCommand private @Nullable TemplateCommand parent;
+
+    @Parameters(index = "0", paramLabel = "DIRECTORY")
+    private Path directory;
+
+    @Parameters(index = "1..*", paramLabel = "FILE")
+    private List<Path> files = new ArrayList<>();
+
+    /** Lists the refused files in {@code refused}, so that their earlier instructions stay. */
+    @Override
+    protected void run() throws IOException {
+      List<String> refused = new ArrayList<>();
+      for (Path file : files) {
+        try {
+          FileTrust.Violation violation = FileTrust.ofRoot(file);
+          if (violation != null) {
+            throw new ApiException(
+                "%s is refused: %s; run %s"
+                    .formatted(file, violation.reason(), violation.remedy()));
+          }
+          for (Template each : Objects.requireNonNull(parent).read(file)) {
+            write(file, each);
+          }
+        } catch (ApiException e) {
+          warn(String.valueOf(e.getMessage()));
+          refused.add(file.toString());
+        }
+      }
+      Files.write(directory.resolve("refused"), refused);
+    }
+
+    /** As in the agent, the first declaration of a path counts. */
+    private void write(Path source, Template of) throws IOException {
+      Path plan = directory.resolve(of.id() + ".plan");
+      if (Files.exists(plan)) {
+        return;
+      }
+      Template.Installation how = of.installation();
+      Files.write(
+          plan,
+          List.of(
+              "source=" + ShellWords.of(source.toString()),
+              "path=" + ShellWords.of(of.path()),
+              "owner=" + ShellWords.of(how.owner()),
+              "group=" + ShellWords.of(how.group()),
+              "mode=" + ShellWords.of(how.mode()),
+              "validate=(" + ShellWords.of(how.validate().reveal()) + ")",
+              "reload=(" + ShellWords.of(how.reload().reveal()) + ")"));
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package io.discovery.templates;
+
+import io.discovery.api.parts.AgentParts;
+import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.document.secret.CommandLine;
+import io.discovery.os.FileFailure;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renders the declared templates whenever their sources change, and has the helper write them.
+ * Templates with the same reload command are given to it together, at most once in their interval.
+ */
+final class TemplateLoop {
+  private static final Duration POLL = Duration.ofMillis(250);
+
+  /** The pause before a failed write, validation or reload is repeated doubles from this one. */
+  private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+
+  /** The helper also runs this often without a change, to undo edits by hand. */
+  private static final Duration RESYNC = Duration.ofMinutes(1);
+
+  private static final System.Logger LOG = System.getLogger("io.discovery.templates");
+
+  private final AgentParts agent;
+  private final RequestForwarder api;
+  private final Helper helper;
+  private final Scheduler scheduler;
+  private final Loop loop;
+  private final TemplateCheck check;
+  private final Map<Template, Follower> followers = new LinkedHashMap<>();
+
+  /** When each reload command may run again. */
+  private final Map<Object, Long> reloadAt = new HashMap<>();
+
+  private volatile List<Template> declared = List.of();
+  private volatile List<Follower.State> states = List.of();
+  private @Nullable List<Template> followed;
+  private long triggeredAt;
+  private Duration retry = FIRST_RETRY;
+
+  TemplateLoop(AgentParts agent, RequestForwarder api, Helper helper, Scheduler scheduler) {
+    this.agent = agent;
+    this.api = api;
+    this.helper = helper;
+    this.scheduler = scheduler;
+    loop = scheduler.loop("templates", this::step);
+    check = new TemplateCheck(agent.local());
+  }
+
+  /** Any thread. */
+  void use(List<Template> templates) {
+    declared = templates;
+    loop.wake();
+  }
+
+  /** Any thread. */
+  List<Follower.State> states() {
+    return states;
+  }
+
+  private Duration step() {
+    long now = scheduler.nanos();
+    boolean changed = follow(declared);
+    followers.values().forEach(each -> each.receive(now));
+    changed |= offer(now);
+    followers.values().stream()
+        .flatMap(each -> each.feeds.stream())
+        .forEach(feed -> feed.follow(now, api, agent.node(), loop));
+    if (changed) {
+      retry = FIRST_RETRY;
+      trigger(now);
+    }
+    publish(followers.values().stream().map(each -> each.state(now, helper)).toList(), now);
+    boolean unconfirmed = followers.values().stream().anyMatch(Follower::isUnconfirmed);
+    Duration pause = unconfirmed && retry.compareTo(RESYNC) < 0 ? retry : RESYNC;
+    if (!followers.isEmpty() && now - triggeredAt >= pause.toNanos()) {
+      retry = pause.multipliedBy(2);
+      trigger(now);
+    }
+    if (followers.isEmpty()) {
+      return Loop.UNTIL_WOKEN;
+    }
+    boolean waits =
+        followers.values().stream().anyMatch(each -> each.isWaiting() || each.hasNews());
+    return unconfirmed || waits ? POLL : TemplateCheck.REPEAT;
+  }
+
+  /** Returns whether the declarations have changed. */
+  private boolean follow(List<Template> templates) {
+    if (templates.equals(followed)) {
+      return false;
+    }
+    followed = templates;
+    followers.values().stream()
+        .filter(each -> !templates.contains(each.template))
+        .forEach(each -> each.feeds.forEach(Feed::cancel));
+    followers.keySet().retainAll(templates);
+    templates.forEach(each -> followers.computeIfAbsent(each, Follower::new));
+    try {
+      helper.keepOnly(templates.stream().map(Template::id).toList());
+    } catch (IOException e) {
+      warn(e);
+    }
+    return true;
+  }
+
+  /** Returns whether the helper has got a new content. */
+  private boolean offer(long now) {
+    reloadAt.values().removeIf(at -> at <= now);
+    Map<Object, Long> next = new HashMap<>();
+    for (Follower each : followers.values()) {
+      Template template = each.template;
+      CommandLine reload = template.installation().reload();
+      Object command = reload.isEmpty() ? template.path() : reload;
+      Long waits = reloadAt.get(command);
+      if (each.hasNews() && waits != null) {
+        loop.wakeWithin(scheduler.until(waits));
+      } else if (each.hasNews() && each.offer(helper)) {
+        next.merge(command, now + template.interval().toNanos(), Math::max);
+      }
+    }
+    reloadAt.putAll(next);
+    return !next.isEmpty();
+  }
+
+  private void trigger(long now) {
+    triggeredAt = now;
+    try {
+      helper.trigger();
+    } catch (IOException e) {
+      warn(e);
+    }
+  }
+
+  private void warn(IOException e) {
+    LOG.log(
+        System.Logger.Level.WARNING,
+        "helper not reached why=" + FileFailure.why(e, helper.rendered()));
+  }
+
+  private void publish(List<Follower.State> next, long now) {
+    for (Follower.State each : next) {
+      if (!each.problem().isEmpty() && !states.contains(each)) {
+        LOG.log(
+            System.Logger.Level.WARNING,
+            "template stuck path=" + each.path() + " why=" + each.problem());
+      }
+    }
+    states = next;
+    check.report(next, now);
+  }
+
+  void close() {
+    loop.close();
+  }
+}

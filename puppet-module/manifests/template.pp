@@ -1,0 +1,154 @@
+# @summary Declares a file that follows the catalog, such as the pool of a load balancer.
+#
+# Puppet creates the file without instances if it is missing, so that its consumer can start. From then on the
+# agent's helper writes its content.
+#
+# @example An upstream of nginx
+#   discovery::template { '/etc/nginx/conf.d/web.conf':
+#     format       => 'nginx_upstream',
+#     service      => 'web',
+#     validate_cmd => ['nginx', '-t'],
+#     reload       => ['systemctl', 'reload', 'nginx'],
+#   }
+#
+# @example A template of your own
+#   discovery::template { '/etc/app/peers':
+#     content => "{{#peers}}{{endpoint}}\n{{/peers}}",
+#     data    => { 'peers' => { 'service' => 'app', 'tags' => ['blue'] } },
+#   }
+#
+# @param ensure
+#   Whether the file exists.
+# @param path
+#   The file. Its directory must exist, and the path must have no symbolic link.
+# @param format
+#   A format that needs no template.
+# @param content
+#   A Mustache template, instead of `format`.
+# @param service
+#   The service whose instances the file has; a content knows them as `instances`.
+# @param query
+#   A prepared query, instead of `service`.
+# @param tags
+#   The tags that an instance must have; with a leading `!`, that it must not have.
+# @param filter
+#   A filter as for `/v1/health/service`.
+# @param datacenter
+#   The datacenter of the instances. Default: that of the agent.
+# @param healthy
+#   Whether only healthy instances count. Default: true, except for `nftables_set`, `hosts` and `prometheus`.
+# @param min_instances
+#   With fewer instances, the file stays as it is. Default: 1.
+# @param data
+#   Further sources for a content, by name: `service`, `query`, `nodes`, `key` or `prefix`, with their keys.
+# @param escape
+#   How a content writes values. Default: `word`.
+# @param pool_name
+#   The name of the backend, upstream, database or set. Default: that of the service, with `_` for other signs.
+# @param options
+#   Text for the end of each server's line, or of pgbouncer's database.
+# @param directives
+#   Lines for the beginning of the backend or upstream.
+# @param initial_content
+#   The file until the first answer. Default: the format without instances, or nothing.
+# @param owner
+#   The owner of the file.
+# @param group
+#   Its group.
+# @param mode
+#   Its mode.
+# @param validate_cmd
+#   Must accept a content before it replaces the file. The argument `%` is the new file; without one, the command
+#   sees the new content at `path`.
+# @param reload
+#   Runs after the file has changed.
+# @param interval
+#   The shortest time between two reloads. Default: 3s.
+#
+define discovery::template (
+  Enum['present', 'absent']                $ensure          = 'present',
+  Discovery::Absolute_path                 $path            = $title,
+  Optional[Discovery::Template_format]     $format          = undef,
+  Optional[Discovery::Secret_string]       $content         = undef,
+  Optional[Discovery::Id]                  $service         = undef,
+  Optional[Discovery::Id]                  $query           = undef,
+  Optional[Array[Discovery::Tag, 0, 256]]  $tags            = undef,
+  Optional[String[1]]                      $filter          = undef,
+  Optional[Discovery::Id]                  $datacenter      = undef,
+  Optional[Boolean]                        $healthy         = undef,
+  Optional[Integer[0]]                     $min_instances   = undef,
+  Optional[Hash[Pattern[/\A\w+\z/], Hash]] $data            = undef,
+  Optional[Enum['word', 'json', 'none']]   $escape          = undef,
+  Optional[Pattern[/\A[A-Za-z][\w.-]*\z/]] $pool_name       = undef,
+  Optional[Discovery::Secret_string]       $options         = undef,
+  Optional[Array[String[1]]]               $directives      = undef,
+  Optional[String]                         $initial_content = undef,
+  String[1]                                $owner           = 'root',
+  String[1]                                $group           = 'root',
+  Pattern[/\A0?[0-7]{3}\z/]                $mode            = '0644',
+  Optional[Array[String[1], 1]]            $validate_cmd    = undef,
+  Optional[Array[String[1], 1]]            $reload          = undef,
+  Optional[Discovery::Duration]            $interval        = undef,
+) {
+  include discovery
+
+  if $ensure == 'absent' {
+    $declaration = undef
+    file { $path:
+      ensure  => absent,
+      require => Discovery::Definition["template ${title}"],
+    }
+  } else {
+    $what = "discovery: Discovery::Template['${title}']"
+    if ($format =~ Undef) == ($content =~ Undef) {
+      fail("${what} needs exactly one of format and content")
+    }
+    $selected = [$service, $query].filter |$each| { $each =~ NotUndef }
+    if $selected.length > 1 or ($selected.empty and ($format or ! $data)) {
+      fail("${what} needs exactly one of service and query, or a content with data")
+    }
+    if $discovery::ensure == 'present' {
+      include discovery::template_helper
+    }
+    $pool = $pool_name.lest || { $selected.join.regsubst(/[^A-Za-z0-9_]/, '_', 'G') }
+    file { $path:
+      ensure  => file,
+      replace => false,
+      owner   => $owner,
+      group   => $group,
+      mode    => $mode,
+      content => $initial_content.lest || { discovery::empty_template($format, $pool) },
+      before  => Discovery::Definition["template ${title}"],
+    }
+    $template = {
+      'path'          => $path,
+      'format'        => $format,
+      'content'       => $content,
+      'service'       => $service,
+      'query'         => $query,
+      'tags'          => $tags,
+      'filter'        => $filter,
+      'datacenter'    => $datacenter,
+      'healthy'       => $healthy,
+      'min_instances' => $min_instances,
+      'data'          => $data,
+      'escape'        => $escape,
+      'name'          => $pool_name,
+      'options'       => $options,
+      'directives'    => $directives,
+      'owner'         => $owner,
+      'group'         => $group,
+      'mode'          => $mode,
+      'validate_cmd'  => $validate_cmd,
+      'reload'        => $reload,
+      'interval'      => $interval.then |$length| { discovery::duration($length) },
+    }.filter |$_key, $value| { $value =~ NotUndef }
+    $declaration = discovery::content({ 'templates' => [$template] })
+  }
+
+  discovery::definition { "template ${title}":
+    kind    => 'template',
+    id      => "${path.split('/')[-1].regsubst(/[^A-Za-z0-9._-]/, '_', 'G')[0, 64]}-${sha256($path)[0, 8]}",
+    content => $declaration,
+  }
+}

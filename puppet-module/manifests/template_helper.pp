@@ -1,0 +1,28 @@
+# @summary Tells the helper for templates where the configuration is, if that is not the usual place.
+#
+# @api private
+class discovery::template_helper {
+  $dir = $discovery::config_dir
+  $file = "${dir}/${discovery::config_name}"
+  if $discovery::packaged and $file != '/etc/discovery/agent.json' {
+    $drop_ins = '/etc/systemd/system/discovery-templates.service.d'
+    discovery::directory { $drop_ins: }
+    -> file { "${drop_ins}/places.conf":
+      ensure  => file,
+      owner   => 'root',
+      group   => 'root',
+      mode    => '0644',
+      content => @("UNIT"),
+        # From Puppet, class discovery.
+        [Service]
+        ExecStart=
+        ExecStart=/usr/libexec/discovery/apply-templates '${file}' '${dir}/puppet.d' '${dir}/conf.d'
+        | UNIT
+    }
+    ~> exec { 'discovery: systemd reads the unit for templates':
+      command     => '/usr/bin/systemctl daemon-reload',
+      onlyif      => '/usr/bin/test -d /run/systemd/system',
+      refreshonly => true,
+    }
+  }
+}
