@@ -1,0 +1,39 @@
+# frozen_string_literal: true
+
+require 'spec_helper'
+
+describe 'discovery::template' do
+  path = '/etc/nginx/conf.d/web.conf'
+  file = definition_file("template_web.conf-#{Digest::SHA256.hexdigest(path)[0, 8]}")
+  let(:title) { path }
+
+  with_params(format: 'nginx_upstream', service: 'web-eu', min_instances: 0, healthy: false, reload: %w[nginx -s reload], interval: 5) do
+    it 'declares the file' do
+      template = { path: path, format: 'nginx_upstream', service: 'web-eu', min_instances: 0, healthy: false, owner: 'root',
+                   group: 'root', mode: '0644', reload: %w[nginx -s reload], interval: '5s' }
+      expect(content(file)).to eq json(templates: [template])
+    end
+
+    it 'creates it without instances, and leaves its content to the helper' do
+      expect(subject).to contain_file(path).with_replace(false).with_content("upstream web_eu {\n  server 127.0.0.1:1 down;\n}\n")
+    end
+  end
+
+  with_params(content: '{{limit}}', data: { limit: { key: 'a' } }, initial_content: '1') do
+    it { is_expected.to contain_file(path).with_content('1') }
+  end
+
+  with_params(ensure: 'absent') do
+    it { is_expected.to contain_file(path).with_ensure('absent') }
+    it { is_expected.to contain_file(file).with_ensure('absent') }
+  end
+
+  context 'with another directory of the configuration' do
+    let(:pre_condition) { "class { 'discovery': config_dir => '/srv/discovery' }" }
+    let(:params) { { format: 'json', service: 'web' } }
+
+    it { expect(content('/etc/systemd/system/discovery-templates.service.d/places.conf')).to include("'/srv/discovery/puppet.d'") }
+  end
+
+  refuses({ service: 'web' } => 'exactly one of format and content', { format: 'json' } => 'exactly one of service and query')
+end
