@@ -6,7 +6,9 @@
 
 require 'net/http'
 
-def now = Process.clock_gettime(Process::CLOCK_MONOTONIC)
+def now
+  Process.clock_gettime(Process::CLOCK_MONOTONIC)
+end
 
 Net::HTTP.start('127.0.0.1', 8500) do |http|
   if ARGV.first == 'burst'
