@@ -120,8 +120,7 @@ class TemplatesTest {
         "{'Node': 'other', 'Address': '192.0.2.9', 'Service': {'Service': 'web', 'Port': 80, "
             + service
             + "}}";
-    assertEquals(
-        200, balancer.status("root", "PUT", "/v1/catalog/register", body.replace('\'', '"')));
+    assertEquals(200, web.status("root", "PUT", "/v1/catalog/register", body.replace('\'', '"')));
   }
 
   private void textOfAnotherNodeAddsNoDirective() {
@@ -143,7 +142,7 @@ class TemplatesTest {
     String during = sh("discovery rolling -service=web -- cat " + UPSTREAM);
     assertTrue(during.contains(web.address()) && !during.contains(balancer.address()), during);
     sh("discovery services deregister -id=web");
-    balancer.status("root", "PUT", "/v1/catalog/deregister", "{\"Node\": \"other\"}");
+    web.status("root", "PUT", "/v1/catalog/deregister", "{\"Node\": \"other\"}");
     await("grep -c server " + UPSTREAM + " | sed s/^/count=/", "count=1");
   }
 

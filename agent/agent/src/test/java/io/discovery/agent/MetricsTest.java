@@ -48,6 +48,7 @@ class MetricsTest {
           Metric.SNAPSHOT_AGE,
           Metric.SNAPSHOT_BYTES,
           Metric.SNAPSHOT_OVERDUE,
+          Metric.TEMPLATE_STUCK,
           Metric.WATCH_RUNS);
 
   @TempDir Path definitions;

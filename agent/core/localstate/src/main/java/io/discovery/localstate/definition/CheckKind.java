@@ -1,5 +1,6 @@
 package io.discovery.localstate.definition;
 
+import io.discovery.catalog.Check;
 import io.discovery.document.Problem;
 import io.discovery.document.secret.CommandLine;
 import io.discovery.document.secret.Headers;
@@ -22,7 +23,7 @@ public sealed interface CheckKind {
       case H2Ping _ -> "h2ping";
       case Http _ -> "http";
       case OsService _ -> "os_service";
-      case Puppet _ -> "puppet";
+      case Puppet _ -> Check.PUPPET;
       case Refused _ -> "refused";
       case Resolver _ -> Resolver.TYPE;
       case Script _ -> "script";

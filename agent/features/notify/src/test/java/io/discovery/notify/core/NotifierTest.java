@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Incident;
+import io.discovery.catalog.Turn;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.OptionalLong;
@@ -32,6 +33,29 @@ class NotifierTest {
       site.service(node, "puppetmaster", true);
     }
     assertEquals(NOTHING, site.pass(60));
+  }
+
+  @Test
+  void aFailedRestartAndItsPuppetRunAreOneMessage() {
+    site.turn("a", Turn.State.FAILED, false);
+    site.service("a", "puppetmaster", false);
+    site.puppetRun("a", false);
+    assertEquals(
+        List.of("[WARNING] puppetmaster: 1 of 3 down (a), 2 still answer"), site.pass(HOUR));
+    assertTrue(site.messages.getFirst().toString().contains("restart by Puppet (version 7)"));
+    site.service("a", "puppetmaster", true);
+    site.turn("a", Turn.State.DONE, false);
+    assertEquals(1, site.pass(120).size());
+    assertEquals(List.of("[URGENT] agent: nobody answers, 1 of 1 down (a)"), site.pass(HOUR));
+  }
+
+  @Test
+  void aMachineThatRebootsInItsTurnIsReportedOnlyWhenItIsOverdue() {
+    site.turn("a", Turn.State.HELD, true);
+    site.machine("a", false);
+    assertEquals(NOTHING, site.pass(590));
+    assertEquals(
+        List.of("[WARNING] a is unreachable; puppetmaster (2 still answer)"), site.pass(60));
   }
 
   @Test

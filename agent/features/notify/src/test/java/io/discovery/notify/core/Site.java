@@ -11,8 +11,10 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.CommandCodec;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.Node;
+import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Turn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +57,19 @@ final class Site {
 
   void service(String node, String name, boolean passing) {
     register(node, List.of(Service.of(name, name, 80)), "check:" + name, name, passing, "tcp");
+  }
+
+  void puppetRun(String node, boolean passing) {
+    register(
+        node, List.of(Service.of("agent", "agent", 0)), "puppet", "agent", passing, Check.PUPPET);
+  }
+
+  /** Declares the node's only turn, for puppetmaster, with ten minutes for a reboot. */
+  void turn(String node, Turn.State wanted, boolean reboot) {
+    Turn.Request request =
+        new Turn.Request(
+            "1", List.of("puppetmaster"), reboot, wanted, "Puppet", "version 7", 600_000, "");
+    apply(new RollingCommands.Declare(node, state.rolling().of(node).version(), List.of(request)));
   }
 
   void machine(String node, boolean alive) {
