@@ -60,6 +60,16 @@ class TwoDatacentersTest {
     rome.getFirst().drop("web.json", "{\"service\": {\"name\": \"web\", \"port\": 82}}");
   }
 
+  private void aTemplateReadsTheOtherDatacenter() throws IOException {
+    String template =
+        """
+        {"templates": [{"path": "/etc/x", "service": "web", "datacenter": "rome", "content": "{{#instances}}{{port}}{{/instances}}"}]}
+        """;
+    Path file = Files.writeString(Distribution.directory("template").resolve("t.json"), template);
+    Command render = paris.getLast().command("template", "render", file.toString());
+    assertEquals("82", render.run().requireSuccess().out());
+  }
+
   private TwoSites sites() {
     return Objects.requireNonNull(network);
   }
@@ -173,6 +183,7 @@ class TwoDatacentersTest {
   @Test
   @Order(3)
   void blockingQueriesAndLongAnswersCrossTheLine() throws Exception {
+    aTemplateReadsTheOtherDatacenter();
     for (String mode : List.of("", "&stale")) {
       String path = "/v1/health/service/db" + mode.length() + "?dc=paris" + mode;
       long index = client().http().get(path).requireSuccess().index();

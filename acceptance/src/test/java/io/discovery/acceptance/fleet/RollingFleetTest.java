@@ -67,6 +67,7 @@ class RollingFleetTest {
         assertEquals(List.of(), smtp.mails);
 
         aBadCommitStops(smtp);
+        puppetsDaemonTakesATurn();
         aNodeControlsOnlyItsOwnTurns();
         theDocumentedTimerAsksOnlyIfARebootIsRequired();
 
@@ -261,6 +262,17 @@ class RollingFleetTest {
     awaitPool("repaired");
     assertEquals(0, waiting.puppet().status());
     assertFalse(down.run("discovery", "rolling", "status").out().contains("pending"));
+  }
+
+  private void puppetsDaemonTakesATurn() {
+    Node node = nodes.get(1);
+    commit("return 200", "daemon");
+    node.run("systemctl", "start", "puppet").requireSuccess();
+    String journal =
+        Eventually.await(
+            "its run ends", () -> node.journal("puppet"), it -> it.contains("Applied catalog"));
+    node.run("systemctl", "stop", "puppet").requireSuccess();
+    assertTrue(journal.contains("Restarted; the checks pass"), journal);
   }
 
   private void theDocumentedTimerAsksOnlyIfARebootIsRequired() throws IOException {

@@ -126,7 +126,8 @@ class TemplatesTest {
   private void textOfAnotherNodeAddsNoDirective() {
     String text = "'x; }\\n evil \\' {'";
     register("'ID': 'odd', 'Tags': [%1$s], 'Meta': {'zone': %1$s}".formatted(text));
-    register("'ID': 'bad', 'Address': " + text);
+    // The catalog refuses a line break in an address.
+    register("'ID': 'bad', 'Address': " + text.replace("\\n", ""));
     await("curl -s localhost:8500/v1/agent/checks", "other/bad is left out");
     for (String file :
         List.of(UPSTREAM, "/etc/haproxy/web.cfg", "/etc/pgbouncer/web.ini", "/etc/web.nft")) {
@@ -140,7 +141,8 @@ class TemplatesTest {
     sh("discovery services register -name=web -port=80");
     await("cat " + UPSTREAM, balancer.address());
     String during = sh("discovery rolling -service=web -- cat " + UPSTREAM);
-    assertTrue(during.contains(web.address()) && !during.contains(balancer.address()), during);
+    assertTrue(
+        during.contains(web.address() + ":") && !during.contains(balancer.address() + ":"), during);
     sh("discovery services deregister -id=web");
     web.status("root", "PUT", "/v1/catalog/deregister", "{\"Node\": \"other\"}");
     await("grep -c server " + UPSTREAM + " | sed s/^/count=/", "count=1");

@@ -1,0 +1,73 @@
+package io.discovery.acceptance;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.acceptance.Command.Finished;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The sources of templates, as {@code template render} and a client agent read them. */
+class TemplateSourcesTest {
+  private static final String TEMPLATE =
+      """
+      {"templates": [{
+        "path": "/etc/pool", "service": "web", "tags": ["!old"], "interval": "0s",
+        "content": "{{#instances}}{{id}} {{/instances}}| {{#f}}{{id}} {{/f}}| {{#q}}{{id}} {{/q}}| {{#n}}{{node}} {{/n}}| {{k}} | {{#p}}{{key}}={{value}}{{^-last}},{{/-last}}{{/p}}",
+        "data": {
+          "f": {"service": "web", "filter": "Service.Port != 1", "healthy": false},
+          "q": {"query": "old-web", "datacenter": "home"},
+          "n": {"nodes": true, "filter": "Node == client"},
+          "k": {"key": "app/a"},
+          "p": {"prefix": "app/"}
+        }}]}
+      """;
+
+  @Test
+  void everyKindOfSourceIsRenderedAndFollowed() throws IOException {
+    Path rendered = Distribution.directory("rendered");
+    try (Servers servers = new Servers("template-sources", 1, 1)) {
+      Http server = servers.start().ready().http();
+      String helper = "\"template_helper\": {\"rendered_dir\": \"%s\"}".formatted(rendered);
+      Agent client = servers.client("client", helper).ready();
+      for (String service :
+          List.of(
+              "'ID': 'b', 'Port': 1",
+              "'ID': 'a', 'Port': 2, 'Tags': ['old']",
+              "'ID': 'down', 'Port': 3, 'Check': {'TTL': '1h'}")) {
+        String body = "{'Name': 'web', " + service + "}";
+        client.http().put("/v1/agent/service/register", body.replace('\'', '"')).requireSuccess();
+      }
+      String query = "{'Name': 'old-web', 'Service': {'Service': 'web', 'Tags': ['old']}}";
+      server.send("POST", "/v1/query", query.replace('\'', '"')).requireSuccess();
+      String file = client.drop("pool.json", TEMPLATE).toString();
+      Finished early = client.command("template", "render", file).run();
+      assertEquals(1, early.status());
+      assertEquals("/etc/pool would stay as it is: the key app/a does not exist\n", early.err());
+
+      server.put("/v1/kv/app/b", "2").requireSuccess();
+      server.put("/v1/kv/app/a", "one two").requireSuccess();
+      String expected = "b | a down | a | client | one%20two | a=one%20two,b=2";
+      assertEquals(
+          expected, client.command("template", "render", file).run().requireSuccess().out());
+      String diff =
+          client.command("template", "render", file, "-diff").run().requireSuccess().out();
+      assertTrue(diff.contains("\n+" + expected), diff);
+      Eventually.await("the content", () -> content(rendered), expected::equals);
+
+      client.http().put("/v1/agent/check/pass/service:down", "").requireSuccess();
+      Eventually.await("the change", () -> content(rendered), it -> it.startsWith("b down |"));
+    }
+  }
+
+  private static String content(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return Files.readString(
+          files.filter(it -> it.toString().matches(".*/[0-9a-f]{16}")).findFirst().orElseThrow());
+    }
+  }
+}
