@@ -23,6 +23,7 @@ import io.discovery.catalog.Node;
 import io.discovery.catalog.NodeCoordinate;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.QueryCommands;
+import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.Session;
 import io.discovery.catalog.Snapshot;
@@ -101,6 +102,9 @@ class NodeCertificateTest {
         new AlertCommands.Delivery("message", "contact", true, null),
         new GitCommands.Reset("source"),
         new QueryCommands.Delete("query"),
+        new RollingCommands.Declare(OTHER, 0, List.of()),
+        new RollingCommands.Release(OTHER, new RollingCommands.Decision("", "", "")),
+        new RollingCommands.Pause(new RollingCommands.Decision("", "", "")),
         new Command.GossipKeysSet(0, GossipKeys.NONE),
         new Command.AutopilotSet(AutopilotSettings.DEFAULT, OptionalLong.empty()),
         transaction(new Operation.Subject.OfNode(OWN), new Command.DeregisterNode(OTHER)),
