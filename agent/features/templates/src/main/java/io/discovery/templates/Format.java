@@ -67,7 +67,7 @@ enum Format {
 
   /** The file for instances without an {@link #objection}. */
   String render(Template of, List<Member> members) {
-    String options = of.options().isEmpty() ? "" : " " + of.options();
+    String options = of.options().isEmpty() ? "" : " " + of.options().reveal();
     return switch (this) {
       case HAPROXY_BACKEND -> lines(haproxy(of, members, options));
       case NGINX_UPSTREAM -> lines(nginx(of, members, options));

@@ -76,7 +76,7 @@ final class OwnContent {
           }
         };
     try {
-      compiler(of.escape()).compile(of.content()).execute(context, out);
+      compiler(of.escape()).compile(of.content().reveal()).execute(context, out);
       return out.toString();
     } catch (MustacheException | UnsupportedOperationException e) {
       // The second is for a partial.

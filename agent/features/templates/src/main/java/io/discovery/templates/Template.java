@@ -2,6 +2,7 @@ package io.discovery.templates;
 
 import io.discovery.catalog.Sha256;
 import io.discovery.document.secret.CommandLine;
+import io.discovery.document.secret.Secret;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -20,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 record Template(
     String path,
     @Nullable Format format,
-    String content,
+    Secret content,
     Escape escape,
     String name,
-    String options,
+    Secret options,
     List<String> directives,
     Map<String, Source> sources,
     Installation installation,

@@ -7,6 +7,7 @@ import io.discovery.config.schema.Entries;
 import io.discovery.config.schema.FollowedKey;
 import io.discovery.document.Fields;
 import io.discovery.document.SecretFields;
+import io.discovery.document.secret.Secret;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -58,7 +59,7 @@ final class TemplateKeys {
           "write one without . and .., such as /etc/nginx/conf.d/web.conf");
     }
     Format format = fields.has("format") ? word(fields, "format", Format.JSON) : null;
-    String content = fields.text("content", "");
+    String content = SecretFields.text(fields, "content").reveal();
     if ((format == null) == content.isEmpty()) {
       fields.refuse(
           "", "needs exactly one of format and content", "write \"format\": \"nginx_upstream\"");
@@ -73,6 +74,10 @@ final class TemplateKeys {
       fields.refuse(
           "name", "is no name for a pool or set", "write a letter, then letters, digits and _");
     }
+    Secret options = SecretFields.text(fields, "options");
+    if (!options.reveal().matches(LINE)) {
+      fields.refuse("options", "has a control character", "write one line");
+    }
     List<String> directives = fields.textList("directives");
     if (!directives.stream().allMatch(each -> each.matches(LINE))) {
       fields.refuse("directives", "has a control character", "write each directive as one line");
@@ -80,10 +85,10 @@ final class TemplateKeys {
     return new Template(
         path,
         format,
-        content,
+        Secret.of(content),
         word(fields, "escape", Escape.WORD),
         name,
-        shaped(fields, "options", "", LINE, "one line"),
+        options,
         directives,
         sources,
         new Template.Installation(

@@ -114,6 +114,17 @@ class RenderingTest {
   }
 
   @Test
+  void aRefusalQuotesNoSecret() throws DocumentException {
+    Problems problems = new Problems("test.json");
+    String keys =
+        "'service': 'web', 'content': 's3cr3t {{#a}}', 'options': 's3cr3t\\n"
+            + "', 'reload': ['x', 's3cr3t']";
+    String printed = read(keys, problems).toString() + problems.all();
+    assertEquals(2, problems.all().size());
+    assertFalse(printed.contains("s3cr3t"), printed);
+  }
+
+  @Test
   void aContentCannotGrowWithoutBound() {
     String keys =
         "'service': 'web', 'content': '"
