@@ -128,7 +128,8 @@ class OtherLayoutsTest {
     node.shell("cmp /etc/discovery/tls/cert.pem /etc/puppetlabs/puppet/ssl/certs/aio.*.pem")
         .requireSuccess();
     String findings = node.run("discovery", "doctor").out();
-    assertTrue(findings.matches("(?sm).*^ok +puppet [^\\n]*not read: /var/lib/puppet/ssl.*"), findings);
+    assertTrue(
+        findings.matches("(?sm).*^ok +puppet [^\\n]*not read: /var/lib/puppet/ssl.*"), findings);
     assertFalse(findings.matches("(?sm).*^problem .*"), findings);
   }
 
