@@ -198,19 +198,6 @@ class TemplatesTest {
     String reloads = balancer.read("/run/reloads");
     assertTrue(reloads.lines().count() <= limit, reloads);
     System.out.println("500 changes cause " + reloads.lines().count() + " reloads");
-
-    balancer.status(
-        "root",
-        "PUT",
-        "/v1/agent/service/register",
-        "{\"Name\": \"fast\", \"Check\": {\"TTL\": \"1h\"}}");
-    declare(
-        "'path': '/srv/fast', 'service': 'fast', 'min_instances': 0, 'interval': '0s', 'content':"
-            + " '{{#instances}}up{{/instances}}'");
-    await("ls /srv", "fast");
-    if (Boolean.getBoolean("templates.latency")) {
-      System.out.print(sh("ruby /srv/changes.rb latency"));
-    }
   }
 
   private void theAgentsUserControlsNoPathAndNoCommand() {
@@ -221,15 +208,17 @@ class TemplatesTest {
     sh("cd /etc/discovery/conf.d; chown discovery taken.new; mv taken.new taken.json");
     await("journalctl -u discovery-templates", "taken.json is refused");
 
+    declare("'path': '/srv/plain', 'service': 'web', 'format': 'json'");
+    await("ls /srv", "plain");
     sh("echo secret >/srv/secret; chmod 600 /srv/secret");
     sh(
         """
-        id=$(printf /srv/fast | sha256sum | cut -c-16)
+        id=$(printf /srv/plain | sha256sum | cut -c-16)
         cd /run/discovery-rendered
         runuser -u discovery -- sh -c "ln -sf /srv/secret $id; echo x >0123456789abcdef; date >changed"
         """);
     awaitStuck("cannot be read");
-    assertFalse(balancer.read("/srv/fast").contains("secret"));
+    assertFalse(balancer.read("/srv/plain").contains("secret"));
 
     sh("ln -s /srv/secret /srv/link");
     declare("'path': '/srv/link', 'service': 'web', 'format': 'json'");
