@@ -11,12 +11,12 @@ def now
 end
 
 def latency(http, service, file, passing)
-  # consul-template pauses after an answer, and our helper has ended by then.
+  # consul-template pauses after an answer.
   sleep(0.5)
   start = now
   http.put("/v1/agent/check/#{passing ? 'pass' : 'fail'}/service:#{service}", '').value
-  sleep(0.002) until File.read(file).include?('up') == passing
-  ((now - start) * 1000).round
+  sleep(0.0005) until File.read(file).include?('up') == passing
+  ((now - start) * 1000).round(1)
 end
 
 Net::HTTP.start('127.0.0.1', 8500) do |http|

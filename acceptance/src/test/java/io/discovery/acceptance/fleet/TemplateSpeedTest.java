@@ -56,6 +56,7 @@ class TemplateSpeedTest {
               .requireSuccess()
               .out();
       System.out.print(figures);
+      System.out.print("memory of the helper in KiB: " + node.shell("ps -o rss= -C ruby").out());
       assertEquals(2, figures.lines().count(), figures);
     }
   }

@@ -215,7 +215,8 @@ class TemplatesTest {
         """
         id=$(printf /srv/plain | sha256sum | cut -c-16)
         cd /run/discovery-rendered
-        runuser -u discovery -- sh -c "ln -sf /srv/secret $id; echo x >0123456789abcdef; date >changed"
+        runuser -u discovery -- sh -c "ln -sf /srv/secret $id; echo x >0123456789abcdef"
+        runuser -u discovery -- ruby -rsocket -e 'UNIXSocket.new("/run/discovery-templates.socket")'
         """);
     awaitStuck("cannot be read");
     assertFalse(balancer.read("/srv/plain").contains("secret"));
@@ -239,5 +240,6 @@ class TemplatesTest {
     balancer.puppet().requireSuccess();
     await("ls " + UPSTREAM, "No such file");
     await("ls /etc/web.nft", "No such file");
+    await("systemctl is-active discovery-templates.service", "inactive");
   }
 }

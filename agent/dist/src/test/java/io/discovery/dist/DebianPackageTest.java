@@ -73,7 +73,10 @@ class DebianPackageTest {
     expected.put("/usr/share/selinux/packages/discovery.cil", plain);
     expected.put("/usr/libexec/discovery/announce-restart", program);
     expected.put("/usr/libexec/discovery/apply-templates", program);
-    expected.put("/usr/lib/systemd/system/discovery-templates.path", plain);
+    expected.put("/usr/lib/systemd/system/discovery-templates.socket", plain);
+    for (String part : List.of("command", "plans", "target")) {
+      expected.put("/usr/libexec/discovery/templates/" + part + ".rb", plain);
+    }
     expected.put("/usr/lib/systemd/system/discovery-templates.service", plain);
     expected.put("/usr/libexec/discovery/", directory);
     expected.put("/usr/libexec/discovery/puppet-state", program);

@@ -1,19 +1,21 @@
 package io.discovery.templates;
 
 import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Collection;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
  * The files that agent and root helper exchange. The agent writes contents and nothing else; the
  * helper answers with a status for each.
  */
-record Helper(Path rendered, Path state) {
+record Helper(Path rendered, Path state, Path socket) {
   /**
    * What the helper has done.
    *
@@ -40,10 +42,12 @@ record Helper(Path rendered, Path state) {
     }
   }
 
-  /** Starts the helper: its path unit watches this file. */
+  /** Wakes the helper, which systemd starts if necessary. Never waits for it. */
   void trigger() throws IOException {
-    Files.createDirectories(rendered);
-    Files.writeString(rendered.resolve("changed"), UUID.randomUUID() + "\n");
+    try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+      channel.configureBlocking(false);
+      channel.connect(UnixDomainSocketAddress.of(socket));
+    }
   }
 
   /** Not synced: the directory does not outlast a boot. */

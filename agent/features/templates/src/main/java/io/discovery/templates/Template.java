@@ -41,7 +41,7 @@ record Template(
     return digest(path).substring(0, 16);
   }
 
-  /** SHA-256, as {@code sha256sum} prints it. */
+  /** SHA-256, in hexadecimal digits. */
   static String digest(String text) {
     return HexFormat.of().formatHex(Sha256.of(text.getBytes(StandardCharsets.UTF_8)));
   }

@@ -1,6 +1,6 @@
 package io.discovery.templates;
 
-import io.discovery.catalog.ShellWords;
+import io.discovery.api.json.Json;
 import io.discovery.command.AgentProgram;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -112,25 +113,53 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
   }
 
   /**
-   * {@code template plan}: the root helper runs this when a declaration has changed, and reads the
-   * result as shell variables. It asks no agent.
+   * {@code template plan}: the root helper runs this when a declaration has changed. It asks no
+   * agent.
    */
-  @Command(
-      name = "plan",
-      hidden = true,
-      description = "Writes the helper's instructions into a directory.")
+  @Command(name = "plan", hidden = true, description = "Writes the helper's instructions as JSON.")
   static final class Plan extends Verb {
     @ParentCommand private @Nullable TemplateCommand parent;
 
-    @Parameters(index = "0", paramLabel = "DIRECTORY")
-    private Path directory;
+    @Parameters(index = "0", paramLabel = "OUTPUT")
+    private Path output;
 
     @Parameters(index = "1..*", paramLabel = "FILE")
     private List<Path> files = new ArrayList<>();
 
-    /** Lists the refused files in {@code refused}, so that their earlier instructions stay. */
+    /**
+     * What the helper reads.
+     *
+     * @param refused the files whose earlier instructions stay
+     */
+    record Result(List<Instruction> plans, List<String> refused) {}
+
+    /** How to write one file. */
+    record Instruction(
+        String id,
+        String source,
+        String path,
+        String owner,
+        String group,
+        String mode,
+        List<String> validate,
+        List<String> reload) {
+      static Instruction of(Path source, Template of) {
+        Template.Installation how = of.installation();
+        return new Instruction(
+            of.id(),
+            source.toString(),
+            of.path(),
+            how.owner(),
+            how.group(),
+            how.mode(),
+            how.validate().reveal(),
+            how.reload().reveal());
+      }
+    }
+
     @Override
     protected void run() throws IOException {
+      Map<String, Instruction> plans = new LinkedHashMap<>();
       List<String> refused = new ArrayList<>();
       for (Path file : files) {
         try {
@@ -140,34 +169,16 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
                 "%s is refused: %s; run %s"
                     .formatted(file, violation.reason(), violation.remedy()));
           }
-          for (Template each : Objects.requireNonNull(parent).read(file)) {
-            write(file, each);
-          }
+          // As in the agent, the first declaration of a path counts.
+          Objects.requireNonNull(parent)
+              .read(file)
+              .forEach(each -> plans.putIfAbsent(each.id(), Instruction.of(file, each)));
         } catch (ApiException e) {
           warn(String.valueOf(e.getMessage()));
           refused.add(file.toString());
         }
       }
-      Files.write(directory.resolve("refused"), refused);
-    }
-
-    /** As in the agent, the first declaration of a path counts. */
-    private void write(Path source, Template of) throws IOException {
-      Path plan = directory.resolve(of.id() + ".plan");
-      if (Files.exists(plan)) {
-        return;
-      }
-      Template.Installation how = of.installation();
-      Files.write(
-          plan,
-          List.of(
-              "source=" + ShellWords.of(source.toString()),
-              "path=" + ShellWords.of(of.path()),
-              "owner=" + ShellWords.of(how.owner()),
-              "group=" + ShellWords.of(how.group()),
-              "mode=" + ShellWords.of(how.mode()),
-              "validate=(" + ShellWords.of(how.validate().reveal()) + ")",
-              "reload=(" + ShellWords.of(how.reload().reveal()) + ")"));
+      Files.writeString(output, Json.text(new Result(List.copyOf(plans.values()), refused)));
     }
   }
 }

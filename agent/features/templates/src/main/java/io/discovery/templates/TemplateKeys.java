@@ -31,13 +31,16 @@ final class TemplateKeys {
       new ConfigSection()
           .describe(
               "template_helper",
-              "Directories shared with the helper for templates: rendered_dir, state_dir.");
+              "Paths shared with the helper for templates: rendered_dir, state_dir, socket.");
 
   static final ConfigKey<String> RENDERED_DIR =
       SECTION.text("template_helper.rendered_dir", "/run/discovery-rendered");
 
   static final ConfigKey<String> STATE_DIR =
       SECTION.text("template_helper.state_dir", "/var/lib/discovery-templates");
+
+  static final ConfigKey<String> SOCKET =
+      SECTION.text("template_helper.socket", "/run/discovery-templates.socket");
 
   static final FollowedKey<Entries<Template>> TEMPLATES =
       SECTION.localEntries(

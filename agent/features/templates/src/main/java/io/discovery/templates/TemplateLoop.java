@@ -7,6 +7,7 @@ import io.discovery.os.FileFailure;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -71,13 +72,13 @@ final class TemplateLoop {
     boolean changed = follow(declared);
     followers.values().forEach(each -> each.receive(now));
     changed |= offer(now);
-    followers.values().stream()
-        .flatMap(each -> each.feeds.stream())
-        .forEach(feed -> feed.follow(now, api, agent.node(), loop));
     if (changed) {
       retry = FIRST_RETRY;
       trigger(now);
     }
+    followers.values().stream()
+        .flatMap(each -> each.feeds.stream())
+        .forEach(feed -> feed.follow(now, api, agent.node(), loop));
     publish(followers.values().stream().map(each -> each.state(now, helper)).toList(), now);
     boolean unconfirmed = followers.values().stream().anyMatch(Follower::isUnconfirmed);
     Duration pause = unconfirmed && retry.compareTo(RESYNC) < 0 ? retry : RESYNC;
@@ -107,7 +108,7 @@ final class TemplateLoop {
     try {
       helper.keepOnly(templates.stream().map(Template::id).toList());
     } catch (IOException e) {
-      warn(e);
+      warn(e, helper.rendered());
     }
     return true;
   }
@@ -136,14 +137,12 @@ final class TemplateLoop {
     try {
       helper.trigger();
     } catch (IOException e) {
-      warn(e);
+      warn(e, helper.socket());
     }
   }
 
-  private void warn(IOException e) {
-    LOG.log(
-        System.Logger.Level.WARNING,
-        "helper not reached why=" + FileFailure.why(e, helper.rendered()));
+  private void warn(IOException e, Path of) {
+    LOG.log(System.Logger.Level.WARNING, "helper not reached why=" + FileFailure.why(e, of));
   }
 
   private void publish(List<Follower.State> next, long now) {

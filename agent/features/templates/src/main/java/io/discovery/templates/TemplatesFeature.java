@@ -77,7 +77,8 @@ public final class TemplatesFeature implements Feature {
         Helper helper =
             new Helper(
                 Path.of(host.config().get(TemplateKeys.RENDERED_DIR)),
-                Path.of(host.config().get(TemplateKeys.STATE_DIR)));
+                Path.of(host.config().get(TemplateKeys.STATE_DIR)),
+                Path.of(host.config().get(TemplateKeys.SOCKET)));
         // The last template may have been removed while the agent was down.
         if (declared.isEmpty()
             && !host.parts().local().view().services().containsKey(TemplateCheck.SERVICE)) {

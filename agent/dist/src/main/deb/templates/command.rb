@@ -1,0 +1,31 @@
+# frozen_string_literal: true
+
+module Discovery
+  # Why a file stays as it is, in words for the operator.
+  class Problem < StandardError
+    # Without the name of the C function, which Ruby adds to the message of a system call.
+    def self.text(error)
+      error.message.sub(/ @ \w+/, '')
+    end
+  end
+
+  # Runs a command of a declaration, without a shell.
+  module Command
+    TIMEOUT_SECONDS = 60
+    MAX_OUTPUT_BYTES = 1000
+
+    # Returns nil, or the status and the end of the output of a command that has failed.
+    def self.failure(what, words)
+      # No pipe: a daemon that the command starts would keep it open. In memory, because the disk may be full.
+      File.open('/run', File::RDWR | File::TMPFILE, 0o600) do |output|
+        pid = spawn('timeout', '--kill-after=5', TIMEOUT_SECONDS.to_s, *words, in: File::NULL, out: output, err: output)
+        status = Process.wait2(pid).last
+        next if status.success?
+
+        output.seek([output.size - MAX_OUTPUT_BYTES, 0].max)
+        text = output.read(MAX_OUTPUT_BYTES).to_s.force_encoding('UTF-8').scrub.strip
+        "#{what} has failed with status #{status.exitstatus || (128 + status.termsig)}: #{text}"
+      end
+    end
+  end
+end
