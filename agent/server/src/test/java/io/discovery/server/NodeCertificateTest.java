@@ -17,8 +17,10 @@ import io.discovery.catalog.CertificateSelector;
 import io.discovery.catalog.Check;
 import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.ExternalCommands;
 import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.GossipKeys;
+import io.discovery.catalog.Mirrored;
 import io.discovery.catalog.Node;
 import io.discovery.catalog.NodeCoordinate;
 import io.discovery.catalog.Operation;
@@ -102,6 +104,12 @@ class NodeCertificateTest {
         new AlertCommands.Delivery("message", "contact", true, null),
         new GitCommands.Reset("source"),
         new QueryCommands.Delete("query"),
+        new ExternalCommands.Declare(OTHER, List.of(), List.of()),
+        new ExternalCommands.Assign(List.of()),
+        new ExternalCommands.Report(OTHER, 0, List.of()),
+        new ExternalCommands.Intervene(
+            OTHER, Mirrored.marker("", false, CheckStatus.CRITICAL, ""), 0, 0),
+        new ExternalCommands.EndIntervention(OTHER, "_node_maintenance", 0),
         new RollingCommands.Declare(OTHER, 0, List.of()),
         new RollingCommands.Release(OTHER, new RollingCommands.Decision("", "", "")),
         new RollingCommands.Pause(new RollingCommands.Decision("", "", "")),

@@ -4,6 +4,7 @@ import io.discovery.catalog.AclState;
 import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Check;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.ExternalCommands;
 import io.discovery.catalog.GitCommands;
 import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Operation;
@@ -75,6 +76,12 @@ public record AuditedChange(String action, String object, long oldIndex) {
       case QueryCommands.Delete c -> query("query.delete", "", c.id(), before);
       case QueryCommands.Declare c -> one("query.declare", c.server(), Optional.empty());
       case Command.Rolling c -> rolling(c, before);
+      case ExternalCommands.Declare c -> one("external.declare", c.server(), Optional.empty());
+      case ExternalCommands.Intervene c ->
+          one("check.write", c.node() + "/" + c.check().id(), Optional.empty());
+      case ExternalCommands.EndIntervention c ->
+          one("check.delete", c.node() + "/" + c.checkId(), Optional.empty());
+      case ExternalCommands.Assign _, ExternalCommands.Report _ -> List.of();
       case GitCommands.Reset c -> one("git.reset", c.source(), Optional.empty());
       case GitCommands.Forget c -> one("git.forget", c.source(), Optional.empty());
       case Command.RestoreBegin _, Command.RestorePart _, Command.SessionExpire _, Command.Git _ ->

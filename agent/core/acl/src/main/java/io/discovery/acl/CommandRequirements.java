@@ -4,6 +4,7 @@ import io.discovery.catalog.AclRule.Level;
 import io.discovery.catalog.AclRule.Resource;
 import io.discovery.catalog.Check;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.ExternalCommands;
 import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.PreparedQuery;
@@ -54,6 +55,8 @@ public final class CommandRequirements {
         || command instanceof Command.Git
         || command instanceof Command.Alert
         || command instanceof Command.Query
+        || command instanceof ExternalCommands.Declare
+        || command instanceof ExternalCommands.Assign
         || command instanceof Command.GossipKeysSet;
   }
 
@@ -85,6 +88,7 @@ public final class CommandRequirements {
       case RollingCommands.Declare c -> write(Resource.NODE, c.node());
       case RollingCommands.Release c -> write(Resource.NODE, c.node());
       case RollingCommands.Pause _, RollingCommands.Resume _ -> write(Resource.OPERATOR, "");
+      case Command.External c -> external(c);
       case Command.GossipKeysSet _ -> write(Resource.KEYRING, "");
       case Command.AutopilotSet _, Command.Alert _ -> write(Resource.OPERATOR, "");
       case Command.Transaction c -> c.operations().forEach(this::operation);
@@ -101,6 +105,20 @@ public final class CommandRequirements {
         .get(id)
         .map(found -> Requirement.write(Resource.SESSION, found.value().node()))
         .orElse(new Requirement.Prefix(Resource.SESSION, "", Level.WRITE));
+  }
+
+  private void external(Command.External command) {
+    switch (command) {
+      case ExternalCommands.Declare _, ExternalCommands.Assign _ -> write(Resource.OPERATOR, "");
+      // The results count only for the checks that are assigned to that node.
+      case ExternalCommands.Report c -> write(Resource.NODE, c.runner());
+      case ExternalCommands.Intervene c ->
+          writeOnNode(c.node(), serviceName(c.node(), c.check().serviceId()), false);
+      case ExternalCommands.EndIntervention c -> {
+        Check check = check(c.node(), c.checkId());
+        writeOnNode(c.node(), check == null ? "" : serviceName(c.node(), check.serviceId()), false);
+      }
+    }
   }
 
   private void query(Command.Query command) {

@@ -51,6 +51,10 @@ public final class Apply {
   /** Executes a command, either by itself or as part of a transaction at the same index. */
   static ApplyResult execute(Snapshot before, long index, long time, Command command) {
     Snapshot at = before.at(index, time);
+    String refusal = ExternalEntries.refusal(at, command);
+    if (refusal != null) {
+      return ApplyResult.refused(at, refusal);
+    }
     return switch (command) {
       case Command.Register c -> registry(at, change -> change.register(c));
       case Command.DeregisterNode c -> registry(at, change -> change.removeNode(c.node()));
@@ -75,6 +79,7 @@ public final class Apply {
       case Command.Alert c -> AlertState.apply(at, c);
       case Command.Query c -> QueryChange.apply(at, c);
       case Command.Rolling c -> RollingChange.apply(at, c);
+      case Command.External c -> ExternalChange.apply(at, c);
       case Command.Git c -> GitChange.apply(at, c);
       case Command.Transaction c -> TransactionApplier.apply(at, c);
       case Command.RestoreBegin c -> Restore.begin(at, c);
@@ -97,7 +102,7 @@ public final class Apply {
     return before.at(index, before.clusterTime()).withFeatureLevel(level);
   }
 
-  private static ApplyResult registry(Snapshot at, Function<RegistryChange, Command.Result> step) {
+  static ApplyResult registry(Snapshot at, Function<RegistryChange, Command.Result> step) {
     RegistryChange change = new RegistryChange(at.registry(), at.index(), at.featureLevel());
     Command.Result result = step.apply(change);
     if (result instanceof Command.Result.Refused) {

@@ -81,6 +81,22 @@ public record Check(
         "");
   }
 
+  /** The same check with another result. */
+  public Check withResult(CheckStatus found, String text) {
+    return new Check(
+        id,
+        name,
+        found,
+        notes,
+        text,
+        serviceId,
+        serviceName,
+        serviceTags,
+        type,
+        definitionDigest,
+        externalDefinition);
+  }
+
   /** The same check with this {@link #externalDefinition}. */
   public Check withExternalDefinition(String json) {
     return new Check(

@@ -227,6 +227,14 @@ public sealed interface Command {
           RollingCommands.Resume,
           RollingCommands.Release {}
 
+  /** A change of {@link ExternalState}. */
+  sealed interface External extends Command
+      permits ExternalCommands.Declare,
+          ExternalCommands.Assign,
+          ExternalCommands.Report,
+          ExternalCommands.Intervene,
+          ExternalCommands.EndIntervention {}
+
   /** A change of {@link AclState}. No such command contains a secret. */
   sealed interface Acl extends Command {}
 

@@ -68,6 +68,7 @@ public final class CommandCodec {
       case Command.Acl c -> entry.setAcl(AclCodec.encode(c));
       case Command.Alert c -> entry.setAlert(AlertCodec.encode(c));
       case Command.Query c -> entry.setQuery(QueryCodec.encode(c));
+      case Command.External c -> entry.setExternal(ExternalCodec.encode(c));
       case Command.Rolling c -> entry.setRolling(RollingCodec.encode(c));
       case Command.Git c -> entry.setGit(GitCodec.encode(c));
       case Command.Transaction c -> entry.setTransaction(TransactionCodec.encode(c));
@@ -184,6 +185,7 @@ public final class CommandCodec {
       case ACL -> AclCodec.decode(entry.getAcl());
       case ALERT -> AlertCodec.decode(entry.getAlert());
       case QUERY -> QueryCodec.decode(entry.getQuery());
+      case EXTERNAL -> ExternalCodec.decode(entry.getExternal());
       case ROLLING -> RollingCodec.decode(entry.getRolling());
       case GIT -> GitCodec.decode(entry.getGit());
       case TRANSACTION -> TransactionCodec.decode(entry.getTransaction());

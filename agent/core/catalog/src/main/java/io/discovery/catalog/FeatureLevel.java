@@ -23,9 +23,9 @@ public final class FeatureLevel {
    * Command.Query}); 9: templated policies of tokens and roles; transactions with {@link
    * Operation.Expected.PresenceOrEmpty}, or with more than {@link
    * Command.Transaction#BATCH_OPERATIONS} operations; 10: rolling restarts ({@link
-   * Command.Rolling}).
+   * Command.Rolling}); 11: external services ({@link Command.External}).
    */
-  public static final int SUPPORTED = 10;
+  public static final int SUPPORTED = 11;
 
   /** The first level with access control. */
   public static final int ACCESS_CONTROL = 5;
@@ -47,6 +47,9 @@ public final class FeatureLevel {
 
   /** The first level with rolling restarts. */
   public static final int ROLLING = 10;
+
+  /** The first level with external services. */
+  public static final int EXTERNAL = 11;
 
   private FeatureLevel() {}
 
@@ -78,6 +81,7 @@ public final class FeatureLevel {
       case Command.Alert _ -> ALERTS;
       case Command.Query _ -> QUERIES;
       case Command.Rolling _ -> ROLLING;
+      case Command.External _ -> EXTERNAL;
     };
   }
 

@@ -40,7 +40,12 @@ public record FilteredState(Snapshot snapshot, boolean filtered) {
       case Topic.SessionsOf t -> sessions(empty, state.sessions().onNode(t.node()), visible);
       case Topic.OfSession t ->
           sessions(empty, state.sessions().get(t.id()).stream().toList(), visible);
-      case Topic.Leader _, Topic.Acls _, Topic.Queries _, Topic.TurnsOf _ ->
+      case Topic.Leader _,
+          Topic.Acls _,
+          Topic.Queries _,
+          Topic.TurnsOf _,
+          Topic.Externals _,
+          Topic.RunnerOf _ ->
           new FilteredState(empty, true);
     };
   }

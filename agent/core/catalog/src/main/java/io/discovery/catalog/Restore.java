@@ -97,6 +97,7 @@ final class Restore {
                 .with((PendingRestore) null)
                 .with(ReindexedState.at(index, restored.registry()))
                 .with(restored.queries().restored(index, restored.sessions()))
+                .with(restored.external().restored(index))
                 .with(RestoredAcls.at(index, before.acl(), restored.acl()))
                 .with(
                     ReindexedState.at(index, locks.keys()),

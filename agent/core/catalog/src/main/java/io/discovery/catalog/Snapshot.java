@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param alerts open incidents and undelivered notifications
  * @param queries prepared queries; the same object until one of them changes
  * @param rolling turns and pauses of rolling restarts; a restore leaves them as they are
+ * @param external services on machines without an agent, and who checks them
  * @param upgraded whether the cluster reached {@link FeatureLevel#ACCESS_CONTROL} from an older
  *     level; see {@link #isUpgraded}
  * @param restoring a restore in progress; readers do not see it
@@ -41,6 +42,7 @@ public record Snapshot(
     AlertState alerts,
     QueryState queries,
     RollingState rolling,
+    ExternalState external,
     boolean upgraded,
     @Nullable PendingRestore restoring) {
   /** The state before the first entry. */
@@ -61,6 +63,7 @@ public record Snapshot(
           AlertState.EMPTY,
           QueryState.EMPTY,
           RollingState.EMPTY,
+          ExternalState.EMPTY,
           false,
           null);
 
@@ -134,6 +137,12 @@ public record Snapshot(
     return next.finish();
   }
 
+  Snapshot with(ExternalState another) {
+    Copy next = new Copy(this);
+    next.external = another;
+    return next.finish();
+  }
+
   Snapshot with(GossipKeys keys) {
     Copy next = new Copy(this);
     next.gossipKeys = keys;
@@ -189,6 +198,8 @@ public record Snapshot(
           case Topic.Queries _ -> queries.index();
           case Topic.OfQuery t -> QueryView.index(this, t);
           case Topic.TurnsOf t -> rolling.of(t.node()).index();
+          case Topic.Externals _ -> external.index();
+          case Topic.RunnerOf t -> external.runner(t.node()).index();
           case Topic.Leader _ -> termStart;
         };
     return Math.max(1, changed);
@@ -211,6 +222,7 @@ public record Snapshot(
     AlertState alerts;
     QueryState queries;
     RollingState rolling;
+    ExternalState external;
     boolean upgraded;
     @Nullable PendingRestore restoring;
 
@@ -230,6 +242,7 @@ public record Snapshot(
       alerts = of.alerts;
       queries = of.queries;
       rolling = of.rolling;
+      external = of.external;
       upgraded = of.upgraded;
       restoring = of.restoring;
     }
@@ -251,6 +264,7 @@ public record Snapshot(
           alerts,
           queries,
           rolling,
+          external,
           upgraded,
           restoring);
     }

@@ -55,6 +55,7 @@ public final class SnapshotCodec {
     parts.add(AlertCodec.records(snapshot.alerts()));
     parts.add(QueryCodec.records(snapshot.queries()));
     parts.add(RollingCodec.records(snapshot.rolling()));
+    parts.add(ExternalCodec.records(snapshot.external()));
     GitCodec.records(snapshot.git()).forEach(parts::add);
     parts.add(RestoreCodec.records(snapshot));
     return new RecordIterator(parts);
@@ -92,6 +93,7 @@ public final class SnapshotCodec {
         .setAclBootstrapIndex(s.acl().bootstrapIndex())
         .setQueriesIndex(s.queries().index())
         .setRollingFloor(s.rolling().floor())
+        .setExternalIndex(s.external().index())
         .setUpgraded(s.upgraded())
         .setGossipKeys(
             s.gossipKeys().version() == 0
@@ -106,7 +108,7 @@ public final class SnapshotCodec {
     records += (long) s.sessions().all().size() + s.lockDelays().until().size();
     records += AclCodec.recordCount(s.acl()) + GitCodec.recordCount(s.git());
     records += AlertCodec.recordCount(s.alerts()) + s.queries().byId().size();
-    records += RollingCodec.recordCount(s.rolling());
+    records += RollingCodec.recordCount(s.rolling()) + ExternalCodec.recordCount(s.external());
     for (NodeEntry entry : s.registry().nodes().values()) {
       records += 1L + entry.services().size() + entry.checks().size();
     }
@@ -171,6 +173,7 @@ public final class SnapshotCodec {
     private AlertState alerts = AlertState.EMPTY;
     private QueryState queries = QueryState.EMPTY;
     private RollingState rolling = RollingState.EMPTY;
+    private ExternalState external = ExternalState.EMPTY;
     private final boolean mayRestore;
     private RestoreCodec.@Nullable Decoder restoring;
 
@@ -206,6 +209,7 @@ public final class SnapshotCodec {
       alerts = stopped.partial().alerts();
       queries = stopped.partial().queries();
       rolling = stopped.partial().rolling();
+      external = stopped.partial().external();
     }
 
     /**
@@ -234,6 +238,7 @@ public final class SnapshotCodec {
         case GIT -> git = GitCodec.plus(git, record.getGit(), keys);
         case QUERY -> queries = QueryCodec.plus(queries, record);
         case ROLLING -> rolling = RollingCodec.plus(rolling, record.getRolling());
+        case EXTERNAL -> external = ExternalCodec.plus(external, record.getExternal());
         case NODE -> node(record);
         case SERVICE -> service(record);
         case CHECK -> check(record);
@@ -383,6 +388,7 @@ public final class SnapshotCodec {
           alerts,
           queries.at(h.getQueriesIndex()),
           rolling.withFloor(h.getRollingFloor()),
+          external.at(h.getExternalIndex()),
           h.getUpgraded(),
           restoring == null ? null : restoring.finish());
     }

@@ -88,6 +88,16 @@ public sealed interface Topic {
     }
   }
 
+  /** The declarations of external services, their runners and their interventions. */
+  record Externals() implements Topic {}
+
+  /** The external checks that one node has to run. */
+  record RunnerOf(String node) implements Topic {
+    public RunnerOf {
+      node = FoldedNames.fold(node);
+    }
+  }
+
   /** All policies, roles and tokens. */
   record Acls() implements Topic {}
 

@@ -129,6 +129,7 @@ public final class TopicView {
         AlertState.EMPTY,
         QueryState.EMPTY,
         RollingState.EMPTY,
+        ExternalState.EMPTY,
         of.upgraded(),
         null);
   }

@@ -8,4 +8,9 @@ package io.discovery.catalog;
  */
 public record Weights(int passing, int warning) {
   public static final Weights DEFAULT = new Weights(1, 1);
+
+  /** The weights while an operator has set this one. */
+  public Weights overridden(int weight) {
+    return new Weights(weight, Math.min(weight, warning));
+  }
 }

@@ -56,9 +56,13 @@ final class Checks {
     return states.keySet();
   }
 
-  /** Sets the definition of a check; null if the check must not be active. */
+  /**
+   * Sets the definition of a check; null if the check must not be active.
+   *
+   * @param held the check in the catalog
+   */
   void declare(
-      String id, @Nullable CheckDefinition definition, @Nullable NodeEntry held, StepContext step) {
+      String id, @Nullable CheckDefinition definition, @Nullable Check held, StepContext step) {
     CheckState old = states.get(id);
     if (definition == null) {
       retire(old, step);
@@ -78,7 +82,7 @@ final class Checks {
           && old.checksTheSameAs(definition)) {
         fresh.continueFrom(old);
       }
-      boolean known = remember(fresh, held);
+      boolean known = held != null && fresh.continueFrom(held);
       schedule.begin(fresh, known || !catalogSeen, step.now);
     }
     changed.accept(id);
@@ -104,7 +108,8 @@ final class Checks {
     catalogSeen = true;
     for (Map.Entry<String, CheckState> entry : states.entrySet()) {
       CheckState state = entry.getValue();
-      if (remember(state, held)) {
+      Check known = held(held, entry.getKey());
+      if (known != null && state.continueFrom(known)) {
         step.touchedChecks.add(entry.getKey());
       } else if (!state.measured && state.definition.kind().runs()) {
         schedule.due(state, step.now);
@@ -112,9 +117,26 @@ final class Checks {
     }
   }
 
-  private static boolean remember(CheckState state, @Nullable NodeEntry held) {
-    Versioned<Check> check = held == null ? null : held.checks().get(state.definition.id());
-    return check != null && state.continueFrom(check.value());
+  /** The check in a node's entry of the catalog. */
+  static @Nullable Check held(@Nullable NodeEntry node, String id) {
+    Versioned<Check> check = node == null ? null : node.checks().get(id);
+    return check == null ? null : check.value();
+  }
+
+  /** Handles a timer of one check or run. */
+  void handle(ScheduledEvent due, StepContext step) {
+    switch (due) {
+      case ScheduledEvent.Run run -> schedule.due(active(run.checkId()), step.now);
+      case ScheduledEvent.Recheck again -> schedule.runNow(active(again.checkId()));
+      case ScheduledEvent.Slow slow -> schedule.markSlow(slow.run(), step.now);
+      case ScheduledEvent.Overdue overdue -> overdue(overdue.run(), step);
+      case ScheduledEvent.OutputShown shown -> show(active(shown.checkId()), step.now);
+      default -> throw new IllegalStateException("invariant broken: no timer of a check: " + due);
+    }
+  }
+
+  private CheckState active(String id) {
+    return Objects.requireNonNull(states.get(id), "only an active check has timers");
   }
 
   void start(StepContext step) {
@@ -190,11 +212,6 @@ final class Checks {
     }
   }
 
-  /** Handles a run that takes long. */
-  void markSlow(long run, long now) {
-    schedule.markSlow(run, now);
-  }
-
   /** Handles {@link Input.RunChecks}. */
   void runNow(Collection<String> ids, boolean discard, StepContext step) {
     for (String id : ids) {
@@ -206,10 +223,6 @@ final class Checks {
         schedule.runNow(state);
       }
     }
-  }
-
-  void retry(String id) {
-    schedule.runNow(Objects.requireNonNull(states.get(id), "an active check runs"));
   }
 
   /**
@@ -229,7 +242,7 @@ final class Checks {
   }
 
   /** Handles a run without a result long after its timeout. */
-  void overdue(long run, StepContext step) {
+  private void overdue(long run, StepContext step) {
     step.stop(run);
     String why = "No result, although the timeout of the check has passed";
     step.warn("check run lost run=" + run + "; it is cancelled and counts as critical");
@@ -273,10 +286,6 @@ final class Checks {
     countChange(state, status, step);
     found(state, status, output, step);
     applyConfirmed(state, status, output, step);
-  }
-
-  void runDue(String id, long now) {
-    schedule.due(Objects.requireNonNull(states.get(id), "an active check runs"), now);
   }
 
   private void result(CheckState state, CheckStatus status, String output, StepContext step) {
@@ -336,11 +345,6 @@ final class Checks {
             + id
             + "; it has been critical for longer than its deregister_critical_service_after");
     return serviceId;
-  }
-
-  /** Handles the end of the pause after the last change of the output. */
-  void outputShown(String id, long now) {
-    show(Objects.requireNonNull(states.get(id), "an active check shows output"), now);
   }
 
   private void show(CheckState state, long now) {

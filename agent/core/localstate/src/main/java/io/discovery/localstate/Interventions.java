@@ -1,9 +1,7 @@
 package io.discovery.localstate;
 
 import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Service;
-import io.discovery.catalog.Weights;
 import io.discovery.localstate.intervention.Intervention;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -133,8 +131,7 @@ final class Interventions {
     if (one == null) {
       return declared;
     }
-    int warning = Math.min(one.weight(), declared.weights().warning());
-    return declared.withWeights(new Weights(one.weight(), warning));
+    return declared.withWeights(declared.weights().overridden(one.weight()));
   }
 
   /**
@@ -147,44 +144,6 @@ final class Interventions {
     if (one == null || (service == null && !key.serviceId().isEmpty())) {
       return null;
     }
-    return switch (key.kind()) {
-      case MAINTENANCE ->
-          check(
-              one,
-              service,
-              key.serviceId().isEmpty() ? "Node Maintenance Mode" : "Service Maintenance Mode",
-              CheckStatus.CRITICAL,
-              "under maintenance " + one.authorAndExpiry(),
-              Check.MAINTENANCE);
-      case WEIGHT ->
-          check(
-              one,
-              service,
-              "Service Weight",
-              CheckStatus.PASSING,
-              (one.weight() == 0 ? "drained " : "weight " + one.weight() + " ")
-                  + one.authorAndExpiry(),
-              Check.WEIGHT);
-    };
-  }
-
-  private static Check check(
-      Intervention one,
-      @Nullable Service service,
-      String name,
-      CheckStatus status,
-      String output,
-      String type) {
-    return new Check(
-        one.key().checkId(),
-        name,
-        status,
-        one.reason().isEmpty() ? "no reason given" : one.reason(),
-        output,
-        one.key().serviceId(),
-        service == null ? "" : service.name(),
-        service == null ? List.of() : service.tags(),
-        type,
-        0);
+    return one.check(service);
   }
 }

@@ -99,14 +99,15 @@ public final class LocalState {
 
   private void handle(ScheduledEvent due, StepContext step) {
     switch (due) {
-      case ScheduledEvent.Run run -> checks.runDue(run.checkId(), step.now);
-      case ScheduledEvent.Recheck again -> checks.retry(again.checkId());
-      case ScheduledEvent.Slow slow -> checks.markSlow(slow.run(), step.now);
+      case ScheduledEvent.Run _,
+          ScheduledEvent.Recheck _,
+          ScheduledEvent.Slow _,
+          ScheduledEvent.Overdue _,
+          ScheduledEvent.OutputShown _ ->
+          checks.handle(due, step);
       case ScheduledEvent.DeregisterCritical end ->
           ownership.deregisterCritical(checks.serviceToDeregister(end.checkId(), step), step);
-      case ScheduledEvent.Overdue overdue -> checks.overdue(overdue.run(), step);
       case ScheduledEvent.Expiry expiry -> checks.expired(expiry.checkId(), step);
-      case ScheduledEvent.OutputShown shown -> checks.outputShown(shown.checkId(), step.now);
       case ScheduledEvent.Settled settled -> settle(settled.serviceId());
       case ScheduledEvent.Announced announced -> announcements.due(announced.serviceId(), step);
       case ScheduledEvent.Ended ended ->
@@ -364,7 +365,8 @@ public final class LocalState {
     String serviceId = definition == null ? "" : definition.serviceId();
     boolean waits = !serviceId.isEmpty() && !services.has(serviceId);
     pending = waits ? pending.plus(id, serviceId) : pending.minus(id);
-    checks.declare(id, waits ? null : definition, antiEntropy.catalog().entry(), step);
+    checks.declare(
+        id, waits ? null : definition, Checks.held(antiEntropy.catalog().entry(), id), step);
     aliases.declare(id, waits ? null : definition);
     if (services.isSettling(serviceId)) {
       settle(serviceId);

@@ -6,7 +6,9 @@ import io.discovery.localstate.CommandOutcome;
 import io.discovery.simulator.agents.ServerConnection;
 import io.discovery.simulator.world.RandomSource;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,10 @@ final class AgentServerConnection implements ServerConnection {
   private final Cluster cluster;
   private final RandomSource random;
   private final Map<Long, Consumer<CommandOutcome>> callbacks = new HashMap<>();
+
+  /** The calls whose sender takes a conflict as a refusal. */
+  private final Set<Long> conditional = new HashSet<>();
+
   private long nextCall;
   private long cutUntil;
   private int target;
@@ -53,6 +59,9 @@ final class AgentServerConnection implements ServerConnection {
   public void submit(Command command, Consumer<CommandOutcome> callback) {
     long call = nextCall++;
     callbacks.put(call, callback);
+    if (command instanceof Command.External) {
+      conditional.add(call);
+    }
     if (!isCut()) {
       cluster.clientNetwork().send(slot, target, new Call.Write(call, command));
     }
@@ -77,6 +86,7 @@ final class AgentServerConnection implements ServerConnection {
 
   private void complete(long call, CommandOutcome outcome) {
     Consumer<CommandOutcome> callback = callbacks.remove(call);
+    conditional.remove(call);
     if (callback != null) {
       if (outcome instanceof CommandOutcome.Failed) {
         changeServer();
@@ -90,6 +100,10 @@ final class AgentServerConnection implements ServerConnection {
       complete(
           answer.number(),
           switch (answer) {
+            case Call.Applied applied
+                when applied.result() instanceof Command.Result.Conflict
+                    && conditional.contains(answer.number()) ->
+                new CommandOutcome.Refused("conflict");
             case Call.Applied applied ->
                 applied.result() instanceof Command.Result.Refused no
                     ? new CommandOutcome.Refused(no.why())

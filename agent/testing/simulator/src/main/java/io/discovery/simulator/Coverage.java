@@ -118,6 +118,10 @@ public final class Coverage {
     TURNS_FAILED,
     /** Reboots in a turn. */
     REBOOTS,
+    /** Log entries that assign external checks. */
+    CHECKS_MOVED,
+    /** Changed results of external checks. */
+    EXTERNAL_RESULTS,
     /** Clusters that were recovered from surviving servers. */
     RECOVERIES,
     /** Recoveries that were reported to be lossless. */

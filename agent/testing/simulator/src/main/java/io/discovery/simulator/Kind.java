@@ -25,7 +25,9 @@ enum Kind {
   /**
    * As {@link #LOCKS}, but with machines that restart their services in turns, instead of locks.
    */
-  ROLLING(3_000_000_000L, 2, 0, 0, 120);
+  ROLLING(3_000_000_000L, 2, 0, 0, 120),
+  /** As {@link #LOCKS}, but with machines that check external services, instead of locks. */
+  EXTERNAL(4_000_000_000L, 2, 0, 0, 120);
 
   private static final long NANOS = 1_000_000_000;
 
@@ -49,14 +51,18 @@ enum Kind {
       return REGISTERS;
     }
     if (seed >= ROLLING.firstSeed) {
-      return ROLLING;
+      return seed < EXTERNAL.firstSeed ? ROLLING : EXTERNAL;
     }
     return seed < AGENTS.firstSeed ? LOCKS : AGENTS;
   }
 
   /** The feature level of the first servers and of the cluster at first. */
   int firstLevel() {
-    return this == ROLLING ? FeatureLevel.ROLLING : 1;
+    return switch (this) {
+      case ROLLING -> FeatureLevel.ROLLING;
+      case EXTERNAL -> FeatureLevel.EXTERNAL;
+      default -> 1;
+    };
   }
 
   /** The smallest seed of this kind. */

@@ -74,6 +74,7 @@ final class SimulationRun {
   private final List<LockClient> lockClients = new ArrayList<>();
   private final @Nullable Agents agents;
   private final @Nullable RollingMachines rolling;
+  private final @Nullable ExternalMachines external;
   private long values;
 
   SimulationRun(long seed, BugSeams seams, boolean traced) {
@@ -99,6 +100,8 @@ final class SimulationRun {
     agents = kind.agents() > 0 ? agents(seams) : null;
     rolling =
         kind == Kind.ROLLING ? new RollingMachines(cluster, FIRST_LOCK_CLIENT, coverage) : null;
+    external =
+        kind == Kind.EXTERNAL ? new ExternalMachines(cluster, FIRST_LOCK_CLIENT, coverage) : null;
   }
 
   private Agents agents(BugSeams seams) {
@@ -154,6 +157,9 @@ final class SimulationRun {
     if (rolling != null) {
       rolling.stopFaults();
     }
+    if (external != null) {
+      external.stopFaults();
+    }
     if (agents != null) {
       agents.stopChanges();
     }
@@ -165,6 +171,9 @@ final class SimulationRun {
     awaitRecovery();
     if (rolling != null) {
       within(RollingMachines.MAX_COMPLETION_NANOS, rolling::unfinished);
+    }
+    if (external != null) {
+      within(ExternalMachines.MAX_AGREEMENT_NANOS, external::disagreement);
     }
     awaitAgreement(MAX_AGREEMENT_NANOS, false);
     if (agents != null && world.random().oneIn(ONE_IN_RUNS_COMPARES)) {

@@ -51,7 +51,8 @@ final class Trace {
       case Command.SessionExpire _,
           Command.SessionDestroy _,
           Command.DeregisterNode _,
-          Command.Rolling _ ->
+          Command.Rolling _,
+          Command.External _ ->
           command.toString();
       default -> command.getClass().getSimpleName();
     };

@@ -156,6 +156,7 @@ enum LockBug implements BugSeams {
             now.alerts(),
             now.queries(),
             now.rolling(),
+            now.external(),
             now.upgraded(),
             now.restoring());
     return new ApplyResult(next, applied.result(), applied.changed());

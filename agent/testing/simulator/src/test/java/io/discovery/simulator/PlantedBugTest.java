@@ -57,6 +57,7 @@ class PlantedBugTest {
     planted.addAll(List.of(LockBug.values()));
     planted.addAll(List.of(AgentBug.values()));
     planted.addAll(List.of(RollingBug.values()));
+    planted.addAll(List.of(ExternalBug.values()));
     assertDetected(
         planted,
         bug -> search(bug, kind(bug), (first, most) -> SimulationRunner.search(bug, first, most)));
@@ -99,6 +100,7 @@ class PlantedBugTest {
       case LockBug _ -> Kind.LOCKS;
       case AgentBug _ -> Kind.AGENTS;
       case RollingBug _ -> Kind.ROLLING;
+      case ExternalBug _ -> Kind.EXTERNAL;
       default -> Kind.REGISTERS;
     };
   }

@@ -89,6 +89,7 @@ enum ServerBug implements BugSeams {
               applied.next().alerts(),
               applied.next().queries(),
               applied.next().rolling(),
+              applied.next().external(),
               applied.next().upgraded(),
               null);
       return new ApplyResult(next, applied.result(), applied.changed());
@@ -122,6 +123,7 @@ enum ServerBug implements BugSeams {
               applied.next().alerts(),
               applied.next().queries(),
               applied.next().rolling(),
+              applied.next().external(),
               applied.next().upgraded(),
               pending);
       return new ApplyResult(next, applied.result(), applied.changed());

@@ -195,6 +195,7 @@ public enum ShellBug {
         state.alerts(),
         state.queries(),
         state.rolling(),
+        state.external(),
         state.upgraded(),
         state.restoring());
   }

@@ -25,24 +25,28 @@ final class CheckSteps {
   private final @Nullable QuerySelection query;
   private final boolean onlyPassing;
   private final boolean protectedNow;
+  private final boolean external;
 
   /**
    * @param query what a prepared query selects; null for the name of a service
    * @param protectedNow whether the protect threshold keeps the instance in answers although it is
    *     unhealthy
+   * @param external whether the node has no agent
    */
   CheckSteps(
       String node,
       Service service,
       ExplanationInput evidence,
       @Nullable QuerySelection query,
-      boolean protectedNow) {
+      boolean protectedNow,
+      boolean external) {
     this.node = node;
     this.service = service;
     this.evidence = evidence;
     this.query = query;
     this.onlyPassing = query == null ? evidence.here().onlyPassing() : query.onlyPassing();
     this.protectedNow = protectedNow;
+    this.external = external;
   }
 
   ExplanationStep of(Measured measured) {
@@ -118,7 +122,7 @@ final class CheckSteps {
   }
 
   private String on() {
-    return ", on " + node;
+    return external ? " " + ShellWords.of("-node", node) : ", on " + node;
   }
 
   private ExplanationStep measured(Measured measured) {
@@ -191,7 +195,9 @@ final class CheckSteps {
   private String remedyNow(Measured measured) {
     Check check = measured.check();
     if (measured.kind() == null) {
-      return "read its output; the agent on " + node + " has the details";
+      return external
+          ? ExternalSteps.REMEDY
+          : "read its output; the agent on " + node + " has the details";
     }
     if (measured.sinceResult() == ServiceReport.UNKNOWN && check.output().isEmpty()) {
       return measured.kind() instanceof CheckKind.Ttl

@@ -63,8 +63,18 @@ final class InstanceSteps {
         Link.REGISTRATION.fine(
             "it is in the catalog, last changed at index " + instance.service().modifyIndex()));
     MirrorSteps.of(instance, evidence.now()).ifPresent(steps::add);
+    boolean external = !whole && ExternalSteps.applyTo(instance);
+    if (external) {
+      steps.add(ExternalSteps.of(node));
+    }
     CheckSteps checks =
-        checks(node, service, selection.selectsForProtection(rules.judged(instance)));
+        new CheckSteps(
+            node,
+            service,
+            evidence,
+            question.selection(),
+            selection.selectsForProtection(rules.judged(instance)),
+            external);
     for (Versioned<Check> check : instance.checks()) {
       if (!Mirrored.isMarker(check.value()) || hasFinding(check.value())) {
         steps.add(checks.of(measured(check.value(), own)));
@@ -96,17 +106,15 @@ final class InstanceSteps {
     return Measured.unknown(check, "");
   }
 
-  private CheckSteps checks(String node, Service service, boolean protectedNow) {
-    return new CheckSteps(node, service, evidence, question.selection(), protectedNow);
-  }
-
   /** Explains an instance that is declared on this node, but not in the catalog. */
   InstanceExplanation unregistered(ServiceReport.Declared declared) {
     ExplanationInput.LocalNode here = evidence.here();
     List<ExplanationStep> steps = new ArrayList<>();
     steps.add(DefinitionLocations.definition(declared, evidence.files()));
     steps.add(registration(declared));
-    CheckSteps checks = checks(here.node(), declared.service(), false);
+    CheckSteps checks =
+        new CheckSteps(
+            here.node(), declared.service(), evidence, question.selection(), false, false);
     declared.checks().forEach(each -> steps.add(checks.of(each)));
     steps.addAll(answer.ofDefinition(declared.service()));
     String own = declared.service().address();

@@ -65,6 +65,7 @@ public final class RemoteAgentReports {
         && chain.datacenter().isEmpty()
         && chain.steps().stream().anyMatch(step -> step.stops() && !step.link().isOfAnswer())
         && !MirrorSteps.isIn(chain)
+        && !ExternalSteps.isIn(chain)
         && chain.steps().stream()
             .noneMatch(
                 step ->

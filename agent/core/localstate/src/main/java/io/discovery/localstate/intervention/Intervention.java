@@ -1,6 +1,10 @@
 package io.discovery.localstate.intervention;
 
+import io.discovery.catalog.Check;
+import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.Service;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +71,45 @@ public record Intervention(
       }
       return null;
     }
+  }
+
+  /**
+   * The check that represents it in the catalog.
+   *
+   * @param service null for the node
+   */
+  public Check check(@Nullable Service service) {
+    return switch (key.kind()) {
+      case MAINTENANCE ->
+          check(
+              service,
+              key.serviceId().isEmpty() ? "Node Maintenance Mode" : "Service Maintenance Mode",
+              CheckStatus.CRITICAL,
+              "under maintenance " + authorAndExpiry(),
+              Check.MAINTENANCE);
+      case WEIGHT ->
+          check(
+              service,
+              "Service Weight",
+              CheckStatus.PASSING,
+              (weight == 0 ? "drained " : "weight " + weight + " ") + authorAndExpiry(),
+              Check.WEIGHT);
+    };
+  }
+
+  private Check check(
+      @Nullable Service service, String name, CheckStatus status, String output, String type) {
+    return new Check(
+        key.checkId(),
+        name,
+        status,
+        reason.isEmpty() ? "no reason given" : reason,
+        output,
+        key.serviceId(),
+        service == null ? "" : service.name(),
+        service == null ? List.of() : service.tags(),
+        type,
+        0);
   }
 
   /** Author and end: {@code by alice until 2026-12-17T14:30:00Z}. */

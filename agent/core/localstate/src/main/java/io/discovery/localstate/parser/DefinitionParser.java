@@ -114,6 +114,12 @@ public final class DefinitionParser {
         source, body, (fields, ids) -> ServiceReader.read(fields, ids, trust, Origin.REQUEST));
   }
 
+  /** Reads a service that a file declares under a key of its own. */
+  public static ServiceDefinition service(Fields fields) {
+    return ServiceReader.read(
+        fields, new DeclaredIds(fields.problems()), DefinitionPermissions.FULL, Origin.FILE);
+  }
+
   /**
    * Reads the body of {@code PUT /v1/agent/check/register}. Unknown keys are ignored with a notice.
    *

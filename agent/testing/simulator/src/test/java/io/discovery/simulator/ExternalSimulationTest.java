@@ -1,0 +1,33 @@
+package io.discovery.simulator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Simulates the checks of external services: runs of {@link Kind#EXTERNAL}. {@code
+ * -Dsimulator.runs=N} sets the number of runs, {@code -Dsimulator.first=N} the first one.
+ */
+class ExternalSimulationTest {
+  private static final long RUNS = Long.getLong("simulator.runs", 20);
+  private static final long FIRST = Kind.EXTERNAL.firstSeed() + Long.getLong("simulator.first", 1);
+
+  @Test
+  void onlyTheRunnerChangesAResultAndEveryCheckHasOneOnceFaultsStop() throws InterruptedException {
+    Coverage coverage = ParallelRuns.simulate(FIRST, RUNS);
+
+    System.out.print(coverage);
+    assertTrue(coverage.of(Coverage.Counter.CHECKS_MOVED) >= 3 * RUNS, coverage::toString);
+    assertTrue(coverage.of(Coverage.Counter.EXTERNAL_RESULTS) >= 20 * RUNS, coverage::toString);
+  }
+
+  @Test
+  void aSeedAlwaysGivesTheSameRun() {
+    List<String> once = SimulationRunner.trace(FIRST);
+
+    assertEquals(once, SimulationRunner.trace(FIRST));
+    assertEquals("no violation", once.getLast());
+  }
+}
