@@ -266,6 +266,16 @@
       </dependency>
       <dependency>
         <groupId>io.discovery</groupId>
+        <artifactId>discovery-inventory</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
+        <artifactId>discovery-external</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.discovery</groupId>
         <artifactId>discovery-watches</artifactId>
         <version>${project.version}</version>
       </dependency>

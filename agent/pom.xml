@@ -42,6 +42,8 @@
     <module>features/notify</module>
     <module>features/rolling</module>
     <module>features/templates</module>
+    <module>features/inventory</module>
+    <module>features/external</module>
     <module>features/watches</module>
     <module>features/snapshots</module>
     <module>features/datacenters</module>

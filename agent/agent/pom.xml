@@ -41,6 +41,14 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
+      <artifactId>discovery-inventory</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-external</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
       <artifactId>discovery-queries</artifactId>
     </dependency>
     <dependency>

@@ -3,7 +3,9 @@ package io.discovery.agent;
 import io.discovery.api.parts.Feature;
 import io.discovery.config.schema.FollowedValues;
 import io.discovery.doctor.DoctorFeature;
+import io.discovery.external.ExternalFeature;
 import io.discovery.git.GitFeature;
+import io.discovery.inventory.InventoryFeature;
 import io.discovery.migration.MigrationFeature;
 import io.discovery.notify.NotifyFeature;
 import io.discovery.queries.QueriesFeature;
@@ -23,7 +25,9 @@ public final class Features {
   public static final List<Feature> ALL =
       List.of(
           new DoctorFeature(),
+          new ExternalFeature(),
           new GitFeature(),
+          new InventoryFeature(),
           new MigrationFeature(),
           new NotifyFeature(),
           new QueriesFeature(),

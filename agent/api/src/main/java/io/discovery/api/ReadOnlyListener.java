@@ -21,10 +21,10 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Decides which requests the port {@code ui} passes on: only reads that the web page needs. Its
- * clients count as unprivileged local users, because the page is of little use without {@code why}.
- * These limits hold whatever the mode of access control and the client's token. Belongs to one
- * event loop.
+ * Decides which requests the port {@code ui} passes on: only reads that the web page and Prometheus
+ * need. Its clients count as unprivileged local users, because the page is of little use without
+ * {@code why}. These limits hold whatever the mode of access control and the client's token.
+ * Belongs to one event loop.
  */
 public final class ReadOnlyListener {
   private static final String KEYS = "/v1/kv/";
@@ -51,6 +51,7 @@ public final class ReadOnlyListener {
           "/v1/overview",
           "/v1/overview/nodes",
           "/v1/overview/services",
+          "/v1/sd/prometheus",
           "/v1/status/leader");
 
   /** Routes whose answers contain values of keys, or may quote them in an error. */

@@ -81,6 +81,8 @@ final class TrainingRequests {
           "/v1/rolling/status",
           "/v1/agent/rolling",
           "/v1/agent/templates",
+          "/v1/external/services",
+          "/v1/sd/prometheus",
           "/v1/no/such/path");
 
   private final TrainedAgent agent;

@@ -20,7 +20,7 @@ import java.util.Map;
  * Writes definitions in the format of definition files (Consul's JSON), so that reading them back
  * gives equal definitions. Pure.
  */
-final class DefinitionWriter {
+public final class DefinitionWriter {
   private static final JsonFactory JSON = new JsonFactory();
 
   private DefinitionWriter() {}
@@ -31,7 +31,7 @@ final class DefinitionWriter {
   }
 
   /** Declares a service with its checks. */
-  static byte[] service(ServiceDefinition definition) {
+  public static byte[] service(ServiceDefinition definition) {
     return line("service", json -> service(json, definition));
   }
 

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code /v1/agent}: decisions of operators about this node and its services. The parameters {@code
@@ -58,15 +59,18 @@ public record InterventionEndpoints(LocalAgent local) implements Endpoints {
 
   private void change(HttpExchange exchange, Intervention.Key key) {
     new LocalWrites(exchange, local.view()).service(key.serviceId());
-    Query query = exchange.query();
+    Intervention wanted = requested(key, exchange.query());
+    exchange.answerAfter(wanted == null ? local.endIntervention(key) : local.intervene(wanted));
+  }
+
+  /** The intervention that a request begins; null if it ends one. */
+  public static @Nullable Intervention requested(Intervention.Key key, Query query) {
     if (query.text("enable").isEmpty()) {
       throw HttpProblem.bad("Missing value for enable: write ?enable=true or ?enable=false");
     }
-    exchange.answerAfter(
-        query.flag("enable") ? local.intervene(requested(key, query)) : local.endIntervention(key));
-  }
-
-  private static Intervention requested(Intervention.Key key, Query query) {
+    if (!query.flag("enable")) {
+      return null;
+    }
     long now = System.currentTimeMillis();
     long until = time(query).map(time -> now + time.toMillis()).orElse(Intervention.NO_EXPIRY);
     return new Intervention(

@@ -14,8 +14,8 @@ import java.util.Map;
  * Both parameters can be repeated; all must match then. Of several values for one key, the last
  * counts.
  */
-record InstanceFilter(List<String> tags, Map<String, String> meta) {
-  static InstanceFilter of(Query query) {
+public record InstanceFilter(List<String> tags, Map<String, String> meta) {
+  public static InstanceFilter of(Query query) {
     Map<String, String> meta = new HashMap<>();
     for (String pair : query.all("node-meta")) {
       String[] parts = pair.split(":", 2);
@@ -33,7 +33,7 @@ record InstanceFilter(List<String> tags, Map<String, String> meta) {
     return meta.isEmpty() || node.value().meta().entrySet().containsAll(meta.entrySet());
   }
 
-  boolean matches(Instance instance) {
+  public boolean matches(Instance instance) {
     for (String tag : tags) {
       if (instance.service().value().tags().stream().noneMatch(tag::equalsIgnoreCase)) {
         return false;

@@ -18,6 +18,8 @@ final class HclBlocks {
           "checks",
           "configentries.bootstrap",
           "datacenters",
+          "externalservices",
+          "externalservices.checks",
           "gitsync",
           "policies",
           "queries",
@@ -33,7 +35,15 @@ final class HclBlocks {
 
   /** Blocks that may be repeated although JSON has one object there, with the key of their list. */
   private static final Map<String, String> PLURALS =
-      Map.of("check", "checks", "service", "services", "services.check", "checks");
+      Map.of(
+          "check",
+          "checks",
+          "service",
+          "services",
+          "services.check",
+          "checks",
+          "externalservices.check",
+          "checks");
 
   private final String source;
 

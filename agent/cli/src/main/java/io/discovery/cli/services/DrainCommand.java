@@ -25,7 +25,7 @@ public final class DrainCommand extends ApiVerb {
       names = "-service",
       required = true,
       paramLabel = "<id>",
-      description = "Id of the service on this node; required.")
+      description = "Id of the service on the node; required.")
   private String service;
 
   @Option(
@@ -39,22 +39,33 @@ public final class DrainCommand extends ApiVerb {
   @Option(names = "-disable", description = "Restores the weight of the definition.")
   private boolean disable;
 
+  @Option(
+      names = "-node",
+      paramLabel = "<name>",
+      description = "Another node, also one of external services; default this one.")
+  private String node = "";
+
   @Override
   protected void run() {
     String path = "/v1/agent/service/weight/" + ApiClient.encode(service);
     String wanted =
-        disable ? "?enable=false" : "?enable=true&weight=" + weight + intervention.query();
+        disable ? "enable=false" : "enable=true&weight=" + weight + intervention.query();
     if (!disable && weight == 0) {
-      LastInstances.warnings(client(), service).forEach(this::warn);
+      LastInstances.warnings(client(), node, service).forEach(this::warn);
     }
-    client().put(path + wanted);
+    String now = disable ? "the one in its definition" : Integer.toString(weight);
+    if (!node.isEmpty()) {
+      client().put(ApiClient.path("/v1/operator/weight/{}?service={}&", node, service) + wanted);
+      println("The weight of \"" + service + "\" on " + node + " is now " + now);
+      return;
+    }
+    client().put(path + "?" + wanted);
     InterventionEffect effect =
         new InterventionEffect(client(), new Intervention.Key(Intervention.Kind.WEIGHT, service));
     String pending = effect.awaitCatalog();
     if (!pending.isEmpty()) {
       throw new ApiException(pending);
     }
-    String now = disable ? "the one in its definition" : Integer.toString(weight);
     println("The weight of \"" + service + "\" is now " + now);
     if (disable) {
       effect.remaining().forEach(this::warn);

@@ -32,6 +32,12 @@ public final class MaintCommand extends ApiVerb {
       description = "Id of the service; default the whole node.")
   private String service = "";
 
+  @Option(
+      names = "-node",
+      paramLabel = "<name>",
+      description = "Another node, also one of external services; default this one.")
+  private String node = "";
+
   @Override
   protected void run() {
     if (enable && disable) {
@@ -40,23 +46,32 @@ public final class MaintCommand extends ApiVerb {
     if (!enable && intervention.given()) {
       throw usageError("-reason, -for and -author may only be provided with -enable.");
     }
-    if (!enable && !disable && !service.isEmpty()) {
-      throw usageError("-service requires either -enable or -disable.");
+    if (!enable && !disable && !(service.isEmpty() && node.isEmpty())) {
+      throw usageError(
+          (service.isEmpty() ? "-node" : "-service") + " requires either -enable or -disable.");
     }
     if (!enable && !disable) {
       list();
+      return;
+    }
+    String wanted = "enable=" + enable + (enable ? intervention.query() : "");
+    String now = "maintenance is now " + (enable ? "enabled" : "disabled");
+    String done = service.isEmpty() ? "Node " + now : "Service " + now + " for \"" + service + '"';
+    if (enable) {
+      LastInstances.warnings(client(), node, service).forEach(this::warn);
+    }
+    if (!node.isEmpty()) {
+      client()
+          .put(ApiClient.path("/v1/operator/maintenance/{}?service={}&", node, service) + wanted);
+      println(done + " on " + node);
       return;
     }
     String path =
         service.isEmpty()
             ? "/v1/agent/maintenance"
             : "/v1/agent/service/maintenance/" + ApiClient.encode(service);
-    if (enable) {
-      LastInstances.warnings(client(), service).forEach(this::warn);
-    }
-    client().put(path + "?enable=" + enable + (enable ? intervention.query() : ""));
-    String now = "maintenance is now " + (enable ? "enabled" : "disabled");
-    println(service.isEmpty() ? "Node " + now : "Service " + now + " for \"" + service + '"');
+    client().put(path + "?" + wanted);
+    println(done);
     report(
         new InterventionEffect(
             client(), new Intervention.Key(Intervention.Kind.MAINTENANCE, service)));

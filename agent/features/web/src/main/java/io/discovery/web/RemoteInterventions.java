@@ -1,25 +1,32 @@
 package io.discovery.web;
 
 import io.discovery.acl.Requirement;
+import io.discovery.api.agent.InterventionEndpoints;
 import io.discovery.api.http.Endpoints;
 import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.http.Permission;
+import io.discovery.api.http.ResponseContent;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.catalog.AclRule.Resource;
 import io.discovery.catalog.Check;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.ExternalCommands;
 import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Service;
 import io.discovery.catalog.Versioned;
+import io.discovery.localstate.intervention.Intervention;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code /v1/operator/maintenance/NODE} and {@code /v1/operator/weight/NODE}: {@link
  * InterventionEndpoints} on any node. A server checks the client's permission and passes the
- * request to the node's agent, which stores the decision and ends it in time.
+ * request to the node's agent, which stores the decision and ends it in time. For an external
+ * service, the catalog does both.
  */
 record RemoteInterventions(AgentParts agent) implements Endpoints {
   private static final List<String> PARAMETERS =
@@ -37,7 +44,10 @@ record RemoteInterventions(AgentParts agent) implements Endpoints {
   /** Of the instance with the id in {@code service}, or else of the whole node. */
   private void maintenance(HttpExchange exchange) {
     String id = exchange.query().text("service");
-    relay(exchange, id, id.isEmpty() ? "maintenance" : "service/maintenance/");
+    relay(
+        exchange,
+        new Intervention.Key(Intervention.Kind.MAINTENANCE, id),
+        id.isEmpty() ? "maintenance" : "service/maintenance/");
   }
 
   private void weight(HttpExchange exchange) {
@@ -45,10 +55,11 @@ record RemoteInterventions(AgentParts agent) implements Endpoints {
     if (id.isEmpty()) {
       throw HttpProblem.bad("Missing service ID: write ?service= and the id of an instance");
     }
-    relay(exchange, id, "service/weight/");
+    relay(exchange, new Intervention.Key(Intervention.Kind.WEIGHT, id), "service/weight/");
   }
 
-  private void relay(HttpExchange exchange, String id, String path) {
+  private void relay(HttpExchange exchange, Intervention.Key key, String path) {
+    String id = key.serviceId();
     String name = exchange.tail("Missing node name");
     NodeEntry node = agent.state().registry().node(name).orElse(null);
     Versioned<Service> service = node == null ? null : node.services().get(id);
@@ -66,8 +77,8 @@ record RemoteInterventions(AgentParts agent) implements Endpoints {
               .formatted(name, id));
     }
     if (!node.checks().containsKey(Check.SERF_HEALTH)) {
-      throw HttpProblem.bad(
-          "node \"%s\" has no agent; change its checks with /v1/catalog/register".formatted(name));
+      ofExternal(exchange, name, key, service == null ? null : service.value());
+      return;
     }
     StringBuilder target =
         new StringBuilder("/v1/agent/" + path + PercentEncoding.encode(id) + "?");
@@ -79,5 +90,27 @@ record RemoteInterventions(AgentParts agent) implements Endpoints {
           .append('&');
     }
     exchange.answerAfter(agent.remoteAgents().put(node.node().value().name(), target.toString()));
+  }
+
+  private void ofExternal(
+      HttpExchange exchange, String node, Intervention.Key key, @Nullable Service service) {
+    if (agent.state().external().servicesOn(node).isEmpty()) {
+      throw HttpProblem.bad(
+          "node \"%s\" has no agent; change its checks with /v1/catalog/register".formatted(node));
+    }
+    Intervention wanted = InterventionEndpoints.requested(key, exchange.query());
+    Command command =
+        wanted == null
+            ? new ExternalCommands.EndIntervention(node, key.checkId(), Intervention.NO_EXPIRY)
+            : new ExternalCommands.Intervene(
+                node, wanted.check(service), wanted.weight(), wanted.until());
+    exchange.after(
+        exchange.submit(agent.catalog(), command),
+        applied -> {
+          if (applied.result() instanceof Command.Result.Refused refused) {
+            throw HttpProblem.bad(refused.why());
+          }
+          exchange.answer(ResponseContent.EMPTY);
+        });
   }
 }

@@ -238,6 +238,13 @@ public enum Metric {
   TEMPLATE_STUCK(
       "discovery_template_stuck", Kind.GAUGE, "1 while a file cannot follow the catalog.", "path"),
 
+  EXTERNAL_CHECKS(
+      "discovery_external_checks", Kind.GAUGE, "Checks of external services that this agent runs."),
+  EXTERNAL_UNCHECKED(
+      "discovery_external_unchecked",
+      Kind.GAUGE,
+      "On servers: external services whose checks no machine runs."),
+
   WATCH_RUNS(
       "discovery_watch_runs_total",
       Kind.COUNTER,

@@ -1,0 +1,20 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.discovery</groupId>
+    <artifactId>discovery-agent-parent</artifactId>
+    <version>0.3.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>discovery-external</artifactId>
+  <name>discovery: services on machines without an agent</name>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-command</artifactId>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,113 @@
+package io.discovery.external;
+
+import io.discovery.acl.Caller;
+import io.discovery.acl.Requirement;
+import io.discovery.api.http.Endpoints;
+import io.discovery.api.http.HttpExchange;
+import io.discovery.api.http.HttpProblem;
+import io.discovery.api.http.Permission;
+import io.discovery.api.http.ReadOptions;
+import io.discovery.api.http.Route;
+import io.discovery.api.http.Routes;
+import io.discovery.api.http.TopicWait;
+import io.discovery.api.parts.AgentParts;
+import io.discovery.catalog.AclRule.Resource;
+import io.discovery.catalog.ExternalService;
+import io.discovery.catalog.ExternalState;
+import io.discovery.catalog.Service;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Topic;
+import io.discovery.external.ExternalJson.RunnerJson;
+import io.discovery.external.ExternalJson.ServiceJson;
+import io.discovery.localstate.ExternalAssignments;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * {@code /v1/external}, and the route by which the leader probes a runner.
+ *
+ * @param runner wakes this agent's runner
+ */
+record ExternalEndpoints(AgentParts agent, Supplier<RunnerJson> runner) implements Endpoints {
+  static final String PROBE = "/v1/agent/external";
+
+  @Override
+  public void addTo(Routes routes) {
+    routes
+        .at(PROBE, Route.Scope.ANY_AGENT)
+        .get(
+            "",
+            Permission.DIAGNOSTICS,
+            it -> it.json(runner.get()),
+            "Whether this agent can run external checks.");
+    routes
+        .at("/v1/external/", Route.Scope.CLUSTER)
+        .get(
+            "services",
+            Permission.SERVICE_READ,
+            this::services,
+            "External services and who checks them.")
+        .get(
+            "runner/",
+            Permission.NODE_WRITE,
+            this::assignments,
+            "The external checks that a node runs; blocks.");
+  }
+
+  private void services(HttpExchange exchange) {
+    exchange.requireWholeRegistry();
+    ReadOptions.of(exchange.query())
+        .whenCurrent(exchange, agent.catalog(), () -> exchange.json(all(agent.state()).toList()));
+  }
+
+  /** The definitions may contain secrets. */
+  private void assignments(HttpExchange exchange) {
+    String node = exchange.tail("Missing node name");
+    exchange.require(Requirement.write(Resource.NODE, node));
+    if (!(exchange.request().caller() instanceof Caller.Agent)) {
+      throw HttpProblem.denied(
+          "only the agent of "
+              + node
+              + " may read its external checks; discovery external lists them");
+    }
+    TopicWait.then(
+        exchange,
+        agent.catalog(),
+        () -> List.of(new Topic.RunnerOf(node)),
+        () -> exchange.json(ExternalAssignments.of(agent.state(), node)));
+  }
+
+  static Stream<ServiceJson> all(Snapshot state) {
+    return state.external().entries().values().stream().map(each -> json(state, each));
+  }
+
+  private static ServiceJson json(Snapshot state, ExternalState.Entry entry) {
+    ExternalService of = entry.service();
+    Service service = of.service();
+    return new ServiceJson(
+        of.node(),
+        service == null ? "" : service.name(),
+        service == null ? of.checks().getFirst().id() : service.id(),
+        of.file(),
+        List.copyOf(entry.declaredBy().keySet()),
+        entry.runner(),
+        entry.confirmer(),
+        problem(state, entry));
+  }
+
+  private static String problem(Snapshot state, ExternalState.Entry entry) {
+    ExternalService of = entry.service();
+    if (ExternalState.hasAgent(state.registry(), of.node())) {
+      return "the node has an agent, so the declaration has no effect; declare the service there";
+    }
+    if (!entry.runner().isEmpty() || of.checks().isEmpty()) {
+      return "";
+    }
+    String machines = of.runOn().isEmpty() ? "the servers" : String.join(", ", of.runOn());
+    return "none of %s answers the leader%s"
+        .formatted(
+            machines,
+            of.isLocal() ? " and has the declaration in its own files, as programs require" : "");
+  }
+}

@@ -1,0 +1,117 @@
+package io.discovery.external;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import io.discovery.api.json.Json;
+import io.discovery.catalog.Check;
+import io.discovery.catalog.ExternalService;
+import io.discovery.catalog.Mirrored;
+import io.discovery.catalog.NodeEntry;
+import io.discovery.catalog.Registry;
+import io.discovery.catalog.Versioned;
+import io.discovery.document.LogText;
+import io.discovery.localstate.definition.CheckDefinition;
+import io.discovery.localstate.parser.DefinitionParser;
+import io.discovery.localstate.parser.ParseResult;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Finds the checks that clients have registered with a definition for consul-esm, and that this
+ * server may run. Belongs to one thread.
+ */
+final class RegisteredChecks {
+  private static final System.Logger LOG = System.getLogger("io.discovery.external");
+
+  /** What is read of a definition. Nothing else can make the server do anything. */
+  private static final List<String> KEYS =
+      List.of(
+          "HTTP",
+          "Method",
+          "Body",
+          "Header",
+          "TLSServerName",
+          "TLSSkipVerify",
+          "TCP",
+          "TCPUseTLS",
+          "UDP",
+          "GRPC",
+          "GRPCUseTLS",
+          "H2PING",
+          "H2PingUseTLS",
+          "Interval",
+          "Timeout");
+
+  /** For a definition without one. */
+  private static final String INTERVAL = "30s";
+
+  private final AllowedTargets targets;
+  private Map<Given, Optional<ExternalDeclaration>> known = Map.of();
+
+  private record Given(String node, String id, String definition) {}
+
+  RegisteredChecks(AllowedTargets targets) {
+    this.targets = targets;
+  }
+
+  List<ExternalDeclaration> in(Registry registry) {
+    Map<Given, Optional<ExternalDeclaration>> found = new LinkedHashMap<>();
+    for (NodeEntry node : registry.nodes().values()) {
+      // An agent runs its own checks, and Consul those of a mirrored node.
+      if (node.checks().containsKey(Check.SERF_HEALTH) || Mirrored.markerOn(node, "") != null) {
+        continue;
+      }
+      for (Versioned<Check> each : node.checks().values()) {
+        Given given =
+            new Given(
+                node.node().value().name(), each.value().id(), each.value().externalDefinition());
+        if (!given.definition().isEmpty()) {
+          found.put(given, known.containsKey(given) ? known.get(given) : read(given));
+        }
+      }
+    }
+    known = found;
+    return found.values().stream().flatMap(Optional::stream).toList();
+  }
+
+  private Optional<ExternalDeclaration> read(Given given) {
+    Map<String, Object> body =
+        new TreeMap<>(
+            Json.read(
+                given.definition().getBytes(StandardCharsets.UTF_8),
+                new TypeReference<Map<String, Json.Raw>>() {}));
+    body.keySet().retainAll(KEYS);
+    body.putAll(Map.of("ID", given.id(), "Name", given.id()));
+    body.putIfAbsent("Interval", INTERVAL);
+    if (body.containsKey("HTTP")) {
+      body.put("DisableRedirects", true);
+    }
+    if (DefinitionParser.check(given.id(), Json.write(body), /* scriptChecks= */ false)
+            instanceof ParseResult.Accepted<CheckDefinition> accepted
+        && targets.allows(accepted.value().kind())) {
+      CheckDefinition check = accepted.value();
+      String digest = ExternalDeclaration.digest(given.node(), given.id(), given.definition());
+      return Optional.of(
+          new ExternalDeclaration(
+              new ExternalService(
+                  given.node(),
+                  "",
+                  null,
+                  List.of(ExternalDeclaration.initial(check)),
+                  List.of(),
+                  false,
+                  "",
+                  digest,
+                  ""),
+              List.of(check)));
+    }
+    LOG.log(
+        System.Logger.Level.WARNING,
+        "registered check not run node=%s check=%s; it is no valid network check, or external_check_targets lacks its host"
+            .formatted(LogText.value(given.node()), LogText.value(given.id())));
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,234 @@
+package io.discovery.external;
+
+import io.discovery.api.http.PercentEncoding;
+import io.discovery.api.json.Json;
+import io.discovery.api.parts.AgentParts;
+import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.forwarding.ForwardedRequest;
+import io.discovery.backend.forwarding.ForwardedResponse;
+import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.catalog.Command;
+import io.discovery.checks.CheckRun;
+import io.discovery.checks.CheckRunners;
+import io.discovery.external.ExternalJson.RunnerJson;
+import io.discovery.localstate.CommandOutcome;
+import io.discovery.localstate.ExternalAssignments;
+import io.discovery.localstate.ExternalChecks;
+import io.discovery.localstate.ExternalChecks.Event;
+import io.discovery.localstate.Output;
+import io.discovery.localstate.definition.CheckDefinition;
+import io.discovery.os.Failures;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs {@link ExternalChecks} on this machine. A probe of the leader starts it; it follows its
+ * assignments by one blocking query, and rests once the probes have ended.
+ */
+final class RunnerLoop {
+  private static final System.Logger LOG = System.getLogger("io.discovery.external");
+  private static final Duration RETRY = Duration.ofMillis(500);
+  private static final Duration REST_AFTER = Duration.ofMinutes(1);
+  private static final int MAX_BYTES = 256 << 20;
+
+  private final AgentParts agent;
+  private final RequestForwarder api;
+  private final CheckRunners runners;
+  private final Scheduler clock;
+  private final Loop loop;
+  private final ExternalChecks checks;
+
+  /** Bounded by the runs and requests in progress. */
+  private final Queue<Event> events = new ConcurrentLinkedQueue<>();
+
+  private final Map<Long, CheckRun> runs = new HashMap<>();
+  private @Nullable CompletableFuture<ForwardedResponse> asked;
+  private @Nullable CompletableFuture<ExternalAssignments> reading;
+  private @Nullable ExternalAssignments last;
+  private long retryAt;
+  private String warned = "";
+  private volatile long probedAt;
+  private volatile boolean ready;
+  private volatile int count;
+  private volatile List<String> digests = List.of();
+
+  RunnerLoop(AgentParts agent, RequestForwarder api, CheckRunners runners, Scheduler clock) {
+    this.agent = agent;
+    this.api = api;
+    this.runners = runners;
+    this.clock = clock;
+    checks = new ExternalChecks(agent.node(), agent.node().hashCode());
+    probedAt = clock.nanos();
+    loop = clock.loop("external-checks", this::step);
+  }
+
+  /** Sets the declarations that this machine has itself. Any thread. */
+  void use(List<ExternalDeclaration> own) {
+    Map<String, List<CheckDefinition>> byDigest = new HashMap<>();
+    own.stream()
+        .filter(each -> each.declared().isLocal())
+        .forEach(each -> byDigest.put(each.declared().digest(), each.checks()));
+    post(new Event.Copies(byDigest));
+    digests = List.copyOf(byDigest.keySet());
+  }
+
+  /** Answers a probe of the leader. Any thread. */
+  RunnerJson probed() {
+    probedAt = clock.nanos();
+    if (!ready) {
+      loop.wake();
+    }
+    return new RunnerJson(ready, count, digests);
+  }
+
+  /** Any thread. */
+  int count() {
+    return count;
+  }
+
+  private void post(Event event) {
+    events.add(event);
+    loop.wake();
+  }
+
+  private Duration step() {
+    receive();
+    for (Event each = events.poll(); each != null; each = events.poll()) {
+      apply(each);
+    }
+    long wakeAt = apply(new Event.TimePassed());
+    count = checks.count();
+    if (last != null && checks.needsAssignments()) {
+      failed("");
+    }
+    if (reading == null) {
+      read();
+    }
+    return clock.until(wakeAt);
+  }
+
+  private void receive() {
+    CompletableFuture<ExternalAssignments> done = reading;
+    if (done == null || !done.isDone()) {
+      return;
+    }
+    reading = null;
+    ready = !done.isCompletedExceptionally();
+    if (ready) {
+      last = done.join();
+      warned = "";
+      apply(new Event.Assigned(last));
+    } else {
+      failed(String.valueOf(done.exceptionNow().getMessage()));
+    }
+  }
+
+  private void read() {
+    long now = clock.nanos();
+    if (count == 0 && now - probedAt > REST_AFTER.toNanos()) {
+      ready = false;
+      last = null;
+      return;
+    }
+    if (now < retryAt) {
+      loop.wakeWithin(clock.until(retryAt));
+      return;
+    }
+    // A client that registers its check again resets the status, and that wakes no query.
+    boolean hasRegistered =
+        last != null && last.items().stream().anyMatch(ExternalAssignments.Item::registered);
+    String target =
+        "/v1/external/runner/%s?wait=%s&index=%s"
+            .formatted(
+                PercentEncoding.encode(agent.node()),
+                hasRegistered ? "10s" : "1m",
+                last == null ? 0 : last.index());
+    asked = api.ask(new ForwardedRequest("GET", target, List.of(), new byte[0], agent.node()));
+    reading =
+        asked.thenCompose(
+            it -> it.body().whole(MAX_BYTES).thenApply(body -> parse(it.status(), body)));
+    var _ = reading.whenComplete((_, _) -> loop.wake());
+  }
+
+  private static ExternalAssignments parse(int status, byte[] body) {
+    if (status != 200) {
+      throw new IllegalStateException(new String(body, StandardCharsets.UTF_8).strip());
+    }
+    return Json.read(body, ExternalAssignments.class);
+  }
+
+  /** Reads the assignments anew after a pause. A conflict, which is normal, has no reason. */
+  private void failed(String why) {
+    if (!why.isEmpty() && !why.equals(warned)) {
+      warned = why;
+      LOG.log(
+          System.Logger.Level.WARNING, "external checks not exchanged with the servers why=" + why);
+    }
+    if (asked != null) {
+      asked.cancel(false);
+    }
+    reading = null;
+    last = null;
+    retryAt = clock.nanos() + RETRY.toNanos();
+  }
+
+  /** Returns when the checks want their next step. */
+  private long apply(Event event) {
+    if (event instanceof Event.Finished run) {
+      runs.remove(run.run());
+    } else if (event instanceof Event.Settled(CommandOutcome.Failed failure)) {
+      failed(failure.why());
+    }
+    ExternalChecks.Effects effects = checks.step(clock.nanos(), event);
+    effects.stop().stream().map(runs::remove).filter(Objects::nonNull).forEach(CheckRun::cancel);
+    for (Output.Run each : effects.start()) {
+      runs.put(
+          each.number(),
+          runners.run(
+              each.check(),
+              result -> post(new Event.Finished(each.number(), result.status(), result.output()))));
+    }
+    effects
+        .notices()
+        .forEach(
+            each ->
+                LOG.log(
+                    each.warning() ? System.Logger.Level.WARNING : System.Logger.Level.INFO,
+                    each.text()));
+    if (effects.report() != null) {
+      var _ =
+          agent
+              .catalog()
+              .submit(effects.report())
+              .whenComplete(
+                  (applied, failure) -> post(new Event.Settled(outcome(applied, failure))));
+    }
+    return effects.wakeAt();
+  }
+
+  private static CommandOutcome outcome(
+      CatalogAccess.@Nullable Applied applied, @Nullable Throwable failure) {
+    if (applied == null) {
+      return new CommandOutcome.Failed(Failures.reason(Objects.requireNonNull(failure)));
+    }
+    return switch (applied.result()) {
+      case Command.Result.Done _ -> new CommandOutcome.Done(applied.index());
+      case Command.Result.Refused refused -> new CommandOutcome.Failed(refused.why());
+      case Command.Result.Conflict _ -> new CommandOutcome.Failed("");
+    };
+  }
+
+  void close() {
+    loop.close();
+  }
+}

@@ -1,0 +1,69 @@
+package io.discovery.inventory;
+
+import io.discovery.api.json.Json;
+import io.discovery.command.ApiClient;
+import io.discovery.command.ApiVerb;
+import io.discovery.command.Output;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code inventory}: follows Ansible's protocol for inventory scripts. */
+@Command(
+    name = "inventory",
+    description = {
+      "Prints the hosts of all services as an inventory of Ansible.",
+      "The group service_NAME has the healthy hosts of a service, registered_NAME all of them."
+    })
+public final class InventoryCommand extends ApiVerb {
+  @Option(
+      names = "-service",
+      paramLabel = "<name>",
+      description = "Only this service; can be repeated.")
+  private List<String> services = new ArrayList<>();
+
+  @Option(
+      names = "-tag",
+      paramLabel = "<tag>",
+      description = "Only instances with this tag; can be repeated.")
+  private List<String> tags = new ArrayList<>();
+
+  @Option(
+      names = "-filter",
+      paramLabel = "<expression>",
+      description = "Only instances that match, as for /v1/health/service.")
+  private String filter = "";
+
+  @Option(names = "-instances", description = "Prints a plain list of the instances instead.")
+  private boolean instances;
+
+  /** With the variables of all hosts in this answer, Ansible never asks with {@code --host}. */
+  @SuppressWarnings("UnusedVariable") // Ansible passes it
+  @Option(names = "-list", description = "Has no effect; Ansible passes it.")
+  private boolean list;
+
+  @Override
+  protected void run() {
+    StringBuilder target = new StringBuilder(ApiClient.path("/v1/sd/instances?filter={}", filter));
+    services.forEach(each -> target.append("&service=").append(ApiClient.encode(each)));
+    tags.forEach(each -> target.append("&tag=").append(ApiClient.encode(each)));
+    List<Member> members = new ArrayList<>();
+    for (Member each : client().get(target.toString()).list(Member.class)) {
+      if (Member.isHost(each.node()) && Member.isHost(each.nodeAddress())) {
+        members.add(each);
+      } else {
+        warn(
+            each.node()
+                + "/"
+                + each.id()
+                + " is left out: the name or address of its node is no host name or IP address");
+      }
+    }
+    Output.print(
+        Json.write(
+            instances ? members : AnsibleInventory.of(members), true, new ByteArrayOutputStream()),
+        out());
+  }
+}

@@ -1,0 +1,59 @@
+package io.discovery.inventory;
+
+import io.discovery.catalog.Addresses;
+import io.discovery.catalog.Instance;
+import io.discovery.catalog.InstanceSelection;
+import io.discovery.catalog.Node;
+import io.discovery.catalog.Service;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An element of {@code /v1/sd/instances}.
+ *
+ * @param address of the instance, or else of its node
+ * @param health passing, warning, critical, or maintenance, which includes a drain
+ * @param healthy whether DNS answers with it
+ */
+record Member(
+    String datacenter,
+    String node,
+    String nodeAddress,
+    Map<String, String> nodeMeta,
+    String service,
+    String id,
+    String address,
+    int port,
+    List<String> tags,
+    Map<String, String> meta,
+    String health,
+    boolean healthy) {
+  /** Any node can register any name and address; a tool gets only those that are nothing else. */
+  static boolean isHost(String text) {
+    return text.matches("[A-Za-z0-9][A-Za-z0-9_.-]{0,252}")
+        || (text.matches("[0-9A-Fa-f:.]+") && Addresses.literal(text) != null);
+  }
+
+  static Member of(String datacenter, Instance instance, boolean healthy) {
+    Node node = instance.node().value();
+    Service service = instance.service().value();
+    return new Member(
+        datacenter,
+        node.name(),
+        node.address(),
+        node.meta(),
+        service.name(),
+        service.id(),
+        instance.effectiveAddress(),
+        service.port(),
+        service.tags(),
+        service.meta(),
+        InstanceSelection.isOutOfService(instance) ? "maintenance" : instance.status().wireName(),
+        healthy);
+  }
+
+  /** A name that Prometheus takes in a label, and Ansible as a group. */
+  static String word(String text) {
+    return text.replaceAll("\\W", "_");
+  }
+}
