@@ -24,7 +24,7 @@
 function discovery::validation(
   Boolean $wanted,
   Discovery::Quotable_path $command,
-  Enum['service', 'check', 'watch', 'policy', 'git_sync', 'notify', 'query', 'datacenter', 'template', 'configuration'] $kind,
+  Enum['service', 'check', 'watch', 'policy', 'git_sync', 'notify', 'query', 'datacenter', 'template', 'external', 'configuration'] $kind,
 ) >> Hash[String[1], String[1]] {
   $missing = "/usr/bin/test ! -x '${command}'"
   # The class writes the whole configuration to one file, so no other file can resolve a contradiction
@@ -38,6 +38,7 @@ function discovery::validation(
     'query'         => '--as-configuration',
     'datacenter'    => '--as-configuration',
     'template'      => '--as-configuration',
+    'external'      => '--as-configuration',
     default         => '--as-definition',
   }
   $validate = "'${command}' validate ${as} '%'"

@@ -10,9 +10,9 @@
 #
 # @api private
 define discovery::definition (
-  Enum['service', 'check', 'watch', 'policy', 'git_sync', 'notify', 'query', 'datacenter', 'template'] $kind,
-  Discovery::Id                                                                                        $id,
-  Optional[Variant[String, Sensitive[String], Sensitive[Deferred]]]                                    $content = undef,
+  Enum['service', 'check', 'watch', 'policy', 'git_sync', 'notify', 'query', 'datacenter', 'template', 'external'] $kind,
+  Discovery::Id                                                                                                    $id,
+  Optional[Variant[String, Sensitive[String], Sensitive[Deferred]]]                                                $content = undef,
 ) {
   $escaped_id = discovery::file_name($id)
   $path = "${discovery::config_dir}/puppet.d/${kind}_${escaped_id}.json"

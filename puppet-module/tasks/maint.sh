@@ -1,0 +1,11 @@
+#!/bin/sh
+# Bolt passes each parameter as PT_NAME, and an undefined one as null. It shows only the standard output.
+# shellcheck disable=SC2154
+set -- "-$PT_action"
+for option in "-service=$PT_service" "-reason=$PT_reason" "-for=$PT_duration" "-author=$PT_author" "-node=$PT_node"; do
+    case ${option#*=} in
+        '' | null) ;;
+        *) set -- "$@" "$option" ;;
+    esac
+done
+exec discovery maint "$@" 2>&1

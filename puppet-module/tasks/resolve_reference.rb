@@ -1,0 +1,37 @@
+#!/usr/bin/env ruby
+# frozen_string_literal: true
+
+# The reference plugin of Bolt: the hosts of a service, as targets of an inventory.
+
+require 'json'
+require 'open3'
+
+def stop(message)
+  puts JSON.generate('_error' => { 'kind' => 'discovery/inventory', 'msg' => message, 'details' => {} })
+  exit 1
+end
+
+def instances(params)
+  options = { 'service' => params['service'], 'tag' => params['tags'], 'filter' => params['filter'],
+              'datacenter' => params['datacenter'], 'http-addr' => params['http_addr'] }
+  words = options.flat_map { |name, values| Array(values).map { |value| "-#{name}=#{value}" } }
+  out, err, status = Open3.capture3('discovery', 'inventory', '-instances', *words)
+  stop(err.force_encoding('UTF-8').scrub.strip) unless status.success?
+  warn err unless err.empty?
+  JSON.parse(out.force_encoding('UTF-8'))
+rescue Errno::ENOENT
+  stop('the command discovery is not on the PATH; install its package on this machine')
+end
+
+# Without metadata: Bolt would follow a key _plugin in it.
+def target(node, own, by_name)
+  address = own.first['NodeAddress']
+  address = "[#{address}]" if address.include?(':')
+  listed = own.map { |each| { 'id' => each['ID'], 'address' => each['Address'], 'port' => each['Port'], 'tags' => each['Tags'] } }
+  { 'name' => node, 'uri' => by_name ? node : address, 'vars' => { 'discovery_instances' => listed } }
+end
+
+params = JSON.parse($stdin.read.force_encoding('UTF-8'))
+selected = instances(params).select { |each| each['Healthy'] || params['healthy'] == false }
+targets = selected.group_by { |each| each['Node'] }.map { |node, own| target(node, own, params['connect_to'] == 'name') }
+puts JSON.generate('value' => targets)
