@@ -32,7 +32,9 @@ class TemplateSourcesTest {
     Path rendered = Distribution.directory("rendered");
     try (Servers servers = new Servers("template-sources", 1, 1)) {
       Http server = servers.start().ready().http();
-      String helper = "\"template_helper\": {\"rendered_dir\": \"%s\"}".formatted(rendered);
+      String helper =
+          "\"template_helper\": {\"rendered_dir\": \"%s\", \"socket\": \"%1$s/helper\"}"
+              .formatted(rendered);
       Agent client = servers.client("client", helper).ready();
       for (String service :
           List.of(

@@ -28,11 +28,7 @@ final class Alertmanager implements AutoCloseable {
   private Process launch() throws IOException {
     Path output = home.resolve("output");
     Process started =
-        new ProcessBuilder(
-                "src/main/sh/alertmanager",
-                Path.of("target/alertmanager").toAbsolutePath().toString(),
-                home.toString(),
-                "" + port)
+        new ProcessBuilder("src/main/sh/alertmanager", home.toString(), "" + port)
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();

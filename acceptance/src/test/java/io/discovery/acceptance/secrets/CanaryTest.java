@@ -93,6 +93,13 @@ class CanaryTest {
     changed.put("channels", Mistakes.with(Samples.object(notify.get("channels")), "file", file));
     changed.put("smtp", Map.of("port", postfix.port()));
     all.put("notify", changed);
+    all.put(
+        "template_helper",
+        Map.of(
+            "rendered_dir",
+            home.resolve("rendered").toString(),
+            "socket",
+            home.resolve("helper").toString()));
     all.put("ports", Map.of("ui", pagePort));
     all.put("ui_config", Map.of("show_values", true));
     return Mistakes.json(all);
@@ -145,7 +152,15 @@ class CanaryTest {
   /** Adds files with mistakes in the keys that a running server reads. */
   private static void misconfigure(Path home, Samples samples, Agent server) throws IOException {
     int count = 0;
-    for (String key : List.of("consul_mirror", "queries", "git_sync", "watches", "notify")) {
+    for (String key :
+        List.of(
+            "consul_mirror",
+            "queries",
+            "git_sync",
+            "watches",
+            "notify",
+            "external_services",
+            "templates")) {
       for (Object wrong : Mistakes.of(Map.of(key, samples.configuration().getOrDefault(key, "")))) {
         Files.writeString(home.resolve("wrong" + count++ + ".json"), Mistakes.json(wrong));
       }
@@ -182,7 +197,17 @@ class CanaryTest {
 
   private void requestAllRoutesAsNobody(int port) throws IOException {
     List<String> names =
-        List.of("", Samples.SERVICE, "consul", CLIENT, "external", "any", "file9", "service:file9");
+        List.of(
+            "",
+            Samples.SERVICE,
+            "consul",
+            CLIENT,
+            "server1",
+            "appliance",
+            "external",
+            "any",
+            "file9",
+            "service:file9");
     List<String> arguments = new ArrayList<>();
     var routes = ROUTE.matcher(Files.readString(PROJECT.resolve("docs/routes.md"))).results();
     for (var route : routes.toList()) {
