@@ -88,31 +88,32 @@ class PrometheusTest {
           Json.of("[]"),
           agent.http().get("/v1/sd/prometheus?filter=Service.Port==2").requireSuccess().json());
 
-      for (Json panel :
-          Json.of(Files.readString(EXAMPLES.resolve("dashboard.json"))).get("panels").elements()) {
-        for (Json each : panel.get("targets").elements()) {
-          String query =
-              each.get("expr")
-                  .text()
-                  .replace("$job", "discovery")
-                  .replace("$__rate_interval", "1m");
-          agent.dig().brief("db.service.consul", "A");
-          prometheus.await(
-              query + " has data",
-              () ->
-                  http.get(
-                          "/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8))
-                      .requireSuccess()
-                      .json()
-                      .get("data")
-                      .get("result")
-                      .elements(),
-              found -> !found.isEmpty());
-        }
-      }
+      everyQueryHasData(prometheus, http, agent);
 
       agent.remove("services.json");
       prometheus.await("the target is gone", () -> targets(http), List::isEmpty);
+    }
+  }
+
+  private static void everyQueryHasData(Tool prometheus, Http http, Agent agent)
+      throws IOException {
+    for (Json panel :
+        Json.of(Files.readString(EXAMPLES.resolve("dashboard.json"))).get("panels").elements()) {
+      for (Json each : panel.get("targets").elements()) {
+        String query =
+            each.get("expr").text().replace("$job", "discovery").replace("$__rate_interval", "1m");
+        agent.dig().brief("db.service.consul", "A");
+        prometheus.await(
+            query + " has data",
+            () ->
+                http.get("/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8))
+                    .requireSuccess()
+                    .json()
+                    .get("data")
+                    .get("result")
+                    .elements(),
+            found -> !found.isEmpty());
+      }
     }
   }
 

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,11 @@ class DebianPackageTest {
     entries.forEach((path, entry) -> modes.put(path, entry.mode));
     modes.keySet().removeIf(path -> path.matches("/|/(etc|usr)/|/usr/(bin|lib|libexec|share)/"));
     modes.keySet().removeIf(path -> path.matches(".*/(firewalld|selinux)/(.*/)?"));
+    assertEquals(expectedModes(), modes);
+    assertEquals("../lib/discovery/bin/discovery", entry(entries, "/usr/bin/discovery").target);
+  }
+
+  private static Map<String, String> expectedModes() {
     Map<String, String> expected = new TreeMap<>();
     String directory = "drwxr-xr-x";
     String closed = "drwxr-x---";
@@ -73,11 +79,9 @@ class DebianPackageTest {
     expected.put("/usr/share/selinux/packages/discovery.cil", plain);
     expected.put("/usr/libexec/discovery/announce-restart", program);
     expected.put("/usr/libexec/discovery/apply-templates", program);
-    expected.put("/usr/lib/systemd/system/discovery-templates.socket", plain);
-    for (String part : List.of("command", "plans", "target")) {
-      expected.put("/usr/libexec/discovery/templates/" + part + ".rb", plain);
-    }
-    expected.put("/usr/lib/systemd/system/discovery-templates.service", plain);
+    expected.put("/usr/libexec/discovery/templates/", directory);
+    Stream.of("command", "plans", "target")
+        .forEach(part -> expected.put("/usr/libexec/discovery/templates/" + part + ".rb", plain));
     expected.put("/usr/libexec/discovery/", directory);
     expected.put("/usr/libexec/discovery/puppet-state", program);
     expected.put("/usr/libexec/discovery/puppet-certificates", program);
@@ -86,11 +90,15 @@ class DebianPackageTest {
     expected.put("/usr/lib/discovery/runtime/bin/java", program);
     expected.put("/usr/lib/systemd/", directory);
     expected.put("/usr/lib/systemd/system/", directory);
-    expected.put("/usr/lib/systemd/system/discovery-puppet.path", plain);
-    expected.put("/usr/lib/systemd/system/discovery-puppet.service", plain);
-    expected.put("/usr/lib/systemd/system/discovery-tls.path", plain);
-    expected.put("/usr/lib/systemd/system/discovery-tls.service", plain);
-    expected.put("/usr/lib/systemd/system/discovery.service", plain);
+    Stream.of(
+            "-puppet.path",
+            "-puppet.service",
+            "-tls.path",
+            "-tls.service",
+            "-templates.socket",
+            "-templates.service",
+            ".service")
+        .forEach(unit -> expected.put("/usr/lib/systemd/system/discovery" + unit, plain));
     expected.put("/usr/share/discovery/", directory);
     expected.put("/usr/share/discovery/features", plain);
     expected.put("/usr/share/discovery/hardened.conf", plain);
@@ -102,8 +110,7 @@ class DebianPackageTest {
     expected.put("/usr/share/man/", directory);
     expected.put("/usr/share/man/man1/", directory);
     expected.put("/usr/share/man/man1/discovery.1.gz", plain);
-    assertEquals(expected, modes);
-    assertEquals("../lib/discovery/bin/discovery", entry(entries, "/usr/bin/discovery").target);
+    return expected;
   }
 
   @Test

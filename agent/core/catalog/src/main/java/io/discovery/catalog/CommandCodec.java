@@ -57,13 +57,7 @@ public final class CommandCodec {
           entry.setKvAcquire(lock(c.key(), c.value(), c.flags(), c.session()));
       case Command.KvRelease c ->
           entry.setKvRelease(lock(c.key(), c.value(), c.flags(), c.session()));
-      case Command.AutopilotSet c -> {
-        var set =
-            io.discovery.catalog.wire.AutopilotSet.newBuilder()
-                .setSettings(ModelCodec.encode(c.settings()));
-        c.cas().ifPresent(set::setCas);
-        entry.setAutopilotSet(set);
-      }
+      case Command.AutopilotSet c -> entry.setAutopilotSet(autopilot(c));
       case Command.GossipKeysSet c -> entry.setGossipKeysSet(gossipKeys(c));
       case Command.Acl c -> entry.setAcl(AclCodec.encode(c));
       case Command.Alert c -> entry.setAlert(AlertCodec.encode(c));
@@ -77,6 +71,14 @@ public final class CommandCodec {
       case Command.RestoreEnd c -> entry.setRestoreEnd(RestoreCodec.encode(c));
     }
     return entry.build().toByteArray();
+  }
+
+  private static io.discovery.catalog.wire.AutopilotSet.Builder autopilot(Command.AutopilotSet c) {
+    var set =
+        io.discovery.catalog.wire.AutopilotSet.newBuilder()
+            .setSettings(ModelCodec.encode(c.settings()));
+    c.cas().ifPresent(set::setCas);
+    return set;
   }
 
   private static io.discovery.catalog.wire.KvDelete.Builder kvDelete(Command.KvDelete c) {
