@@ -11,7 +11,8 @@ describe 'discovery::external_service' do
     let(:pre_condition) { "class { 'discovery': server => true, bootstrap_expect => 1 }" }
 
     with_params(node: 'db1.example.lan', port: 1433, checks: [check], confirm: true) do
-      it { expect(content(file)).to eq json(external_services: [{ id: 'db', name: 'db', port: 1433, checks: [check], node: 'db1.example.lan', confirm: true }]) }
+      service = { id: 'db', name: 'db', port: 1433, checks: [check], node: 'db1.example.lan', confirm: true }
+      it { expect(content(file)).to eq json(external_services: [service]) }
     end
 
     with_params(node: 'db1', ensure: 'absent') do

@@ -78,7 +78,8 @@ module Discovery
     end
 
     def files_in(directory)
-      Dir.children(directory, encoding: 'UTF-8').select(&:valid_encoding?).grep(/\A[^.].*\.(json|hcl|ya?ml)\z/i).sort.map { |name| "#{directory}/#{name}" }
+      names = Dir.children(directory, encoding: 'UTF-8').select(&:valid_encoding?)
+      names.grep(/\A[^.].*\.(json|hcl|ya?ml)\z/i).sort.map { |name| "#{directory}/#{name}" }
     end
 
     # Returns the plans and the refused files, or nil if the command has failed.

@@ -72,7 +72,8 @@ module Discovery
     def current?(content)
       File.open(@name, File::RDONLY | File::NOFOLLOW | File::NONBLOCK) do |file|
         stat = file.stat
-        stat.file? && [stat.uid, stat.gid, stat.mode & 0o7777, stat.size] == [*owner, mode, content.bytesize] && file.read(stat.size) == content
+        same = [stat.uid, stat.gid, stat.mode & 0o7777, stat.size] == [*owner, mode, content.bytesize]
+        stat.file? && same && file.read(stat.size) == content
       end
     rescue Errno::ENOENT
       false
@@ -90,7 +91,8 @@ module Discovery
 
     def validate
       new = File.expand_path(@new)
-      problem = @plan.validate.include?('%') ? Command.failure('validate_cmd', @plan.validate.map { |word| word == '%' ? new : word }) : validate_in_place(new)
+      words = @plan.validate.map { |word| word == '%' ? new : word }
+      problem = words == @plan.validate ? validate_in_place(new) : Command.failure('validate_cmd', words)
       raise Problem, problem if problem
     end
 

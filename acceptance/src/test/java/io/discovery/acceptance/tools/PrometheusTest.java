@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Debian's Prometheus, with the configuration of docs/metrics.md and the files in
+ * Debian's Prometheus, with the configuration of docs/prometheus.md and the files in
  * examples/monitoring.
  */
 class PrometheusTest {
@@ -121,7 +121,7 @@ class PrometheusTest {
     String documented =
         matches(
                 "(?s)```yaml\\n(scrape_configs:[^`]*http_sd_configs[^`]*)```",
-                Files.readString(Path.of("../docs/metrics.md")))
+                Files.readString(Path.of("../docs/prometheus.md")))
             .getFirst();
     String text =
         documented

@@ -45,6 +45,7 @@ final class RestoreSource {
             .withFeatureLevel(0)
             .with(ReindexedState.at(1, state.registry()))
             .with(state.queries().restored(1, state.sessions()))
+            .with(state.external().restored(1))
             .with(
                 ReindexedState.at(1, keys),
                 ReindexedState.at(1, state.sessions()),

@@ -56,7 +56,9 @@ final class ExplanationFixture {
 
   /** Adds an instance to the catalog. */
   ExplanationFixture registered(String node, Service service, Check... checks) {
-    Node on = new Node(node, "", "10.0.0." + node.length(), new TreeMap<>(), new TreeMap<>());
+    Node on =
+        new Node(
+            node, "id of " + node, "10.0.0." + node.length(), new TreeMap<>(), new TreeMap<>());
     instances.add(
         new Instance(
             at(on), at(service), List.of(checks).stream().map(ExplanationFixture::at).toList()));
