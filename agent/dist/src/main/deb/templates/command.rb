@@ -23,7 +23,7 @@ module Discovery
         next if status.success?
 
         output.seek([output.size - MAX_OUTPUT_BYTES, 0].max)
-        text = output.read(MAX_OUTPUT_BYTES).to_s.force_encoding('UTF-8').scrub.strip
+        text = String.new(output.read(MAX_OUTPUT_BYTES).to_s, encoding: 'UTF-8').scrub.strip
         "#{what} has failed with status #{status.exitstatus || (128 + status.termsig)}: #{text}"
       end
     end
