@@ -188,7 +188,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     loop.owner().cancelTimer(timer);
     var _ =
         servers
-            .call(ServerClient.GET_STATE, /* idempotent= */ true, /* waitForServer= */ false)
+            .state()
             .whenComplete((answer, failure) -> loop.runOnContext(_ -> polled(answer, failure)));
   }
 
@@ -212,6 +212,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     UUID cluster = Ids.decodeCluster(status.getCluster());
     boolean first = !contact.reachable();
     boolean changed = !which.equals(server);
+    boolean hadNoLeader = !changed && contact.status().getLeader().isEmpty();
     if (first) {
       LOG.log(System.Logger.Level.INFO, "server reached server=" + which);
       directory.reached(which);
@@ -221,8 +222,8 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     contact = new Contact(status, cluster, System.nanoTime(), true);
     servers.unreachable(false);
     servers.setMembers(status.getServersList());
-    if (status.getLeader().isEmpty()) {
-      // Another server may know the leader; if none does, this server is soon used again.
+    if (status.getLeader().isEmpty() && hadNoLeader) {
+      // No mere election, which must not make all agents move. Another server may know the leader.
       servers.avoid(which);
     }
     identities.resume(changed);

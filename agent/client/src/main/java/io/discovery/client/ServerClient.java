@@ -25,11 +25,12 @@ final class ServerClient {
   /** Consul's message, which clients recognize. */
   static final String NO_SERVER = "No known Consul servers";
 
-  /** Time after which a server without an answer counts as failed, ms. */
+  /** Time without an answer after which another server is asked as well, ms. */
   static final int ANSWER_MILLIS = 1_500;
 
   /** A call that every running server answers. */
-  static final Call GET_STATE = new Call(Call.Method.SERVER_STATE, "", ANSWER_MILLIS, new byte[0]);
+  private static final Call GET_STATE =
+      new Call(Call.Method.SERVER_STATE, "", ANSWER_MILLIS, new byte[0]);
 
   /** Timeout of an HTTP request, ms. */
   private static final int REQUEST_MILLIS = 30_000;
@@ -157,6 +158,19 @@ final class ServerClient {
     return answer;
   }
 
+  /** Asks for the state of a server. The one that answers is used from then on. */
+  CompletableFuture<Answer> state() {
+    Call call = withTokens(GET_STATE);
+    List<String> order = order();
+    return HedgedCall.start(order, (server, onLate) -> connections.call(server, call, onLate))
+        .thenApply(
+            answer -> {
+              answeredAt = System.nanoTime();
+              order.subList(0, order.indexOf(answer.server())).forEach(this::avoid);
+              return answer;
+            });
+  }
+
   /** Sends a call that may be repeated to any server. Cancelling the result cancels the call. */
   CompletableFuture<Reply> callAny(Call call) {
     CompletableFuture<Answer> answer =
@@ -190,7 +204,7 @@ final class ServerClient {
     return response;
   }
 
-  private static CommandFailure noServer() {
+  static CommandFailure noServer() {
     return new CommandFailure(CommandFailure.Kind.NO_SERVER, NO_SERVER);
   }
 

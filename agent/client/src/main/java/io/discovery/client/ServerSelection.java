@@ -31,7 +31,7 @@ final class ServerSelection {
    */
   ServerSelection(long seed, long now) {
     random = new Random(seed);
-    until = now + MIN_USE_NANOS;
+    until = end(now);
   }
 
   /**
@@ -82,10 +82,15 @@ final class ServerSelection {
     }
   }
 
+  /** Random, because agents that have started together must not all connect anew together. */
+  private long end(long now) {
+    return now + MIN_USE_NANOS + (long) (random.nextDouble() * MIN_USE_NANOS);
+  }
+
   /** Chooses again if the time of the current server is over. */
   void timePassed(long now) {
     if (now - until >= 0) {
-      until = now + MIN_USE_NANOS + (long) (random.nextDouble() * MIN_USE_NANOS);
+      until = end(now);
       shuffle();
     }
   }

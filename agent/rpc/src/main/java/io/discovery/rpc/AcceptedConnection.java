@@ -46,7 +46,7 @@ final class AcceptedConnection {
   private final Context loop;
   private final FrameReader reader;
   private final FrameWriter writer;
-  private final long helloTimer;
+  private final HelloTimer helloTimer;
 
   /** Whether the address of the peer may be that of a server. */
   private final boolean known;
@@ -94,23 +94,22 @@ final class AcceptedConnection {
           reader.handle(bytes);
           registry.receiving(this, reader.held(), reader.complete());
         });
-    helloTimer =
-        loop.owner()
-            .setTimer(
-                handshake.toMillis(),
-                _ -> {
-                  if (identified == null) {
-                    refuse("no hello was received within %d ms".formatted(handshake.toMillis()));
-                  }
-                });
+    helloTimer = new HelloTimer(loop.owner(), NettyChannels.of(socket), handshake, this::refuse);
+  }
+
+  Tls.Priority priority() {
+    if (handler.isServer(InetAddress.ofLiteral(address()))) {
+      return Tls.Priority.URGENT;
+    }
+    return known ? Tls.Priority.KNOWN : Tls.Priority.OTHER;
   }
 
   /**
-   * Returns the client to which the connection is counted. All unknown addresses count as one
-   * client, because one host may have many of them.
+   * Returns the client to which the connection is counted. Without TLS, all unknown addresses count
+   * as one client, because one host may have many of them.
    */
   String client() {
-    return known ? address() : "";
+    return known || tls != null ? address() : "";
   }
 
   String address() {
@@ -142,14 +141,14 @@ final class AcceptedConnection {
 
   /** Gives up a connection before its hello, because it is one of another datacenter. */
   void handedOver() {
-    loop.owner().cancelTimer(helloTimer);
+    helloTimer.cancel();
   }
 
   /** Called when the connection is closed. */
   void closed() {
     closed = true;
     reader.end();
-    loop.owner().cancelTimer(helloTimer);
+    helloTimer.cancel();
     List.copyOf(calls.values()).forEach(call -> call.cancel(false));
     CallFailure gone = new CallFailure(true, "its connection has ended");
     List.copyOf(reverseCalls.values()).forEach(call -> call.completeExceptionally(gone));
@@ -230,7 +229,7 @@ final class AcceptedConnection {
       refuse(full);
       return;
     }
-    loop.owner().cancelTimer(helloTimer);
+    helloTimer.cancel();
     identified = peer;
     reverseCallNode = frame.getHello().getAnswersFor();
     purpose = wanted;

@@ -22,11 +22,14 @@ final class ConnectionRegistry implements MetricValues.Source {
 
   /**
    * Maximum number of client agents: those of a datacenter with 10,000 agents and three servers,
-   * one of which is down; at most an eighth of the descriptors that the system allows.
+   * one of which is down; at most a quarter of the descriptors that the system allows.
    */
-  private static final int MAX_CLIENTS = OpenFiles.bound(5_000, 8);
+  private static final int MAX_CLIENTS = OpenFiles.bound(5_000, 4);
 
-  /** Maximum number of connections without a hello. */
+  /**
+   * Maximum number of connections without a hello. With TLS it holds for each address, because all
+   * client agents may wait for their handshakes.
+   */
   private static final int MAX_UNIDENTIFIED = 64;
 
   /**
@@ -46,8 +49,7 @@ final class ConnectionRegistry implements MetricValues.Source {
   private record Part(int bytes, long frames) {}
 
   private final int perClient;
-  private final ConnectionLimit<AcceptedConnection> unidentified =
-      new ConnectionLimit<>(MAX_UNIDENTIFIED, MAX_UNIDENTIFIED);
+  private final ConnectionLimit<AcceptedConnection> unidentified;
   private final ConnectionLimit<AcceptedConnection> servers;
   private final ConnectionLimit<AcceptedConnection> clients;
 
@@ -67,7 +69,10 @@ final class ConnectionRegistry implements MetricValues.Source {
    * @param perClient maximum number of connections of one address, for servers and client agents
    *     separately
    */
-  ConnectionRegistry(int perClient) {
+  ConnectionRegistry(int perClient, boolean tls) {
+    unidentified =
+        new ConnectionLimit<>(
+            MAX_UNIDENTIFIED, tls ? Math.max(MAX_UNIDENTIFIED, MAX_CLIENTS) : MAX_UNIDENTIFIED);
     this.perClient = perClient;
     servers = new ConnectionLimit<>(perClient, MAX_SERVERS);
     clients = new ConnectionLimit<>(perClient, MAX_CLIENTS);

@@ -12,6 +12,8 @@ import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ final class Connector {
           .setTcpKeepAlive(true)
           .setConnectTimeout(CONNECT_MILLIS);
   private final @Nullable Tls tls;
+  private final BooleanSupplier isClient;
   private final Resolver names = new Resolver("server-names");
   private @Nullable Client client;
   private volatile boolean closed;
@@ -45,8 +48,11 @@ final class Connector {
    * @param bindAddress local IP address of the connections; if empty or a wildcard, the system
    *     chooses it
    * @param tls null if connections are not encrypted
+   * @param isClient whether this is a client agent
    */
-  Connector(Supplier<Vertx> vertx, String bindAddress, @Nullable Tls tls) {
+  Connector(
+      Supplier<Vertx> vertx, String bindAddress, @Nullable Tls tls, BooleanSupplier isClient) {
+    this.isClient = isClient;
     this.vertx = vertx;
     this.tls = tls;
     if (!bindAddress.isEmpty() && !InetAddress.ofLiteral(bindAddress).isAnyLocalAddress()) {
@@ -81,8 +87,11 @@ final class Connector {
   /**
    * Connects to a server. Called on the event loop, which it does not block; the result arrives
    * there too.
+   *
+   * @param securing gets the connection before its handshake, which closing it ends
    */
-  void connect(String address, boolean negotiatedTls, Callback callback) {
+  void connect(
+      String address, boolean negotiatedTls, Consumer<NetSocket> securing, Callback callback) {
     if (closed) {
       callback.accept(null, "this agent is stopping");
       return;
@@ -101,6 +110,7 @@ final class Connector {
               } else if (tls == null || !(negotiatedTls || tls.settings().outgoing())) {
                 callback.accept(done.result(), "");
               } else {
+                securing.accept(done.result());
                 secure(tls, done.result(), callback);
               }
             });
@@ -110,11 +120,11 @@ final class Connector {
     return SocketAddress.inetSocketAddress(new InetSocketAddress(address, port));
   }
 
-  private static void secure(Tls tls, NetSocket socket, Callback callback) {
+  private void secure(Tls tls, NetSocket socket, Callback callback) {
     // The result of the handshake is reported below.
     socket.exceptionHandler(_ -> {});
     var _ =
-        tls.secureOutgoing(NettyChannels.of(socket))
+        tls.secureOutgoing(NettyChannels.of(socket), isClient.getAsBoolean())
             .thenAccept(why -> callback.accept(why.isEmpty() ? socket : null, why));
   }
 

@@ -35,7 +35,7 @@ public final class DatacenterPort {
       String bindAddress,
       Supplier<PeerIdentity> self,
       DatacenterHandler handler) {
-    connector = new Connector(vertx, bindAddress, null);
+    connector = new Connector(vertx, bindAddress, null, () -> false);
     this.self = self;
     this.handler = handler;
   }
@@ -49,6 +49,7 @@ public final class DatacenterPort {
             connector.connect(
                 address,
                 false,
+                _ -> {},
                 (socket, why) -> {
                   if (socket == null) {
                     result.completeExceptionally(new CallFailure(false, why));

@@ -32,9 +32,16 @@ final class PeerConnection {
   /** A peer that sends nothing for this time although it receives messages may have failed, ms. */
   static final long SILENCE_MILLIS = 3_000;
 
+  private static final long PATIENCE_STEP_MILLIS = 500;
+
   /** A call in progress. */
   private static final class Pending {
     final CompletableFuture<Reply> answer;
+
+    /** Runs at the timeout, after which the call goes on; null if the timeout ends it. */
+    @Nullable Runnable onLate;
+
+    boolean late;
 
     /** Whether a part of it may have reached the peer. */
     boolean sent;
@@ -99,7 +106,8 @@ final class PeerConnection {
   }
 
   /** Makes a call. The reply arrives on the event loop. */
-  void call(Call call, String datacenter, CompletableFuture<Reply> answer) {
+  void call(
+      Call call, String datacenter, CompletableFuture<Reply> answer, @Nullable Runnable onLate) {
     OutgoingConnection to = ready();
     if (calls.size() >= MAX_CALLS) {
       answer.completeExceptionally(new CallFailure(false, "too many calls are in progress"));
@@ -113,14 +121,18 @@ final class PeerConnection {
             (_, _) -> {
               loop.owner().cancelTimer(timer);
               if (answer.isCancelled()) {
-                loop.runOnContext(_ -> withdraw(id));
+                loop.runOnContext(_ -> cancelled(id));
               }
             });
     Pending pending = new Pending(answer);
+    pending.onLate = onLate;
     if (to == null) {
       calls.put(id, pending);
       waiting.add(frame);
-      dialer.retrySoon();
+      // Thousands of client agents must not all hurry.
+      if (!connections.self().client()) {
+        dialer.retrySoon();
+      }
       connect();
     } else if (to.writer.write(frame)) {
       pending.sent = true;
@@ -273,9 +285,25 @@ final class PeerConnection {
     return call;
   }
 
-  private void timedOut(long id) {
+  private void cancelled(long id) {
     Pending call = withdraw(id);
-    if (call == null) {
+    if (call != null && call.late && call.sent && isSilentFor(SILENCE_MILLIS)) {
+      lost("it does not answer");
+    }
+  }
+
+  private void timedOut(long id) {
+    Pending call = calls.get(id);
+    if (call != null && call.onLate != null) {
+      if (dialer.deservesPatience()) {
+        loop.owner().setTimer(PATIENCE_STEP_MILLIS, _ -> timedOut(id));
+      } else {
+        call.late = true;
+        call.onLate.run();
+      }
+      return;
+    }
+    if (call == null || withdraw(id) == null) {
       return;
     }
     if (!call.sent) {

@@ -79,7 +79,7 @@ public final class PeerConnections implements MetricValues.Source {
    */
   public PeerConnections(
       Supplier<Vertx> vertx, String bindAddress, Supplier<PeerIdentity> self, @Nullable Tls tls) {
-    this.connector = new Connector(vertx, bindAddress, tls);
+    this.connector = new Connector(vertx, bindAddress, tls, () -> self.get().client());
     this.self = self;
     tasks = new TaskBatch(all -> connector.loop().runOnContext(_ -> all.run()));
   }
@@ -197,6 +197,16 @@ public final class PeerConnections implements MetricValues.Source {
    * CallFailure}. The caller cancels the result if it no longer waits for it.
    */
   public CompletionStage<Reply> call(String address, Call call) {
+    return call(address, call, null);
+  }
+
+  /**
+   * The same, but a call with {@code onLate} goes on after its timeout. If it is cancelled then, a
+   * silent server's connection ends.
+   *
+   * @param onLate runs at the timeout, which a handshake in progress defers
+   */
+  public CompletableFuture<Reply> call(String address, Call call, @Nullable Runnable onLate) {
     CompletableFuture<Reply> answer = new CompletableFuture<>();
     calls.add(call.method());
     var _ =
@@ -209,7 +219,7 @@ public final class PeerConnections implements MetricValues.Source {
     tasks.add(
         () ->
             connection(address, ConnectionPurpose.CALLS)
-                .call(call, self.get().datacenter(), answer));
+                .call(call, self.get().datacenter(), answer, onLate));
     return answer;
   }
 
@@ -237,7 +247,7 @@ public final class PeerConnections implements MetricValues.Source {
               close(each.getKey());
             } else {
               connection(each.getKey(), ConnectionPurpose.CALLS)
-                  .call(probe, self.get().datacenter(), new CompletableFuture<>());
+                  .call(probe, self.get().datacenter(), new CompletableFuture<>(), null);
             }
           }
         });

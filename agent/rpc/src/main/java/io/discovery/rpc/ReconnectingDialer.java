@@ -1,5 +1,6 @@
 package io.discovery.rpc;
 
+import io.discovery.os.NettyChannels;
 import io.vertx.core.Context;
 import io.vertx.core.net.NetSocket;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,9 @@ final class ReconnectingDialer {
   /** Pause between two attempts at first, and while a call is waiting, ms. */
   private static final long FIRST_PAUSE_MILLIS = 50;
 
+  /** For so long, a server that is slow with a handshake counts as busy, ms. */
+  private static final long PATIENCE_MILLIS = 10_000;
+
   private static final long NO_TIMER = -1;
 
   private final String address;
@@ -23,11 +27,15 @@ final class ReconnectingDialer {
   private boolean connecting;
   private long pause = FIRST_PAUSE_MILLIS;
   private long notBefore;
+  private long patientUntil = Long.MIN_VALUE;
 
   /** Timer of the next attempt, if one is scheduled. */
   private long next = NO_TIMER;
 
   private boolean closed;
+
+  /** The connection whose handshake is in progress. */
+  private @Nullable NetSocket securing;
 
   /**
    * @param connected called once for each attempt
@@ -77,12 +85,26 @@ final class ReconnectingDialer {
   private void attempt() {
     next = NO_TIMER;
     if (!closed) {
-      connector.connect(address, negotiation.usesTls(), this::connected);
+      connector.connect(address, negotiation.usesTls(), this::securing, this::connected);
     }
+  }
+
+  private void securing(NetSocket socket) {
+    securing = socket;
+    patientUntil = PeerConnections.millis() + PATIENCE_MILLIS;
+  }
+
+  /**
+   * Whether a handshake has begun a short time ago. A server that is slow then is busy with the
+   * handshakes of others, and so are the other servers: a second one would add to their work.
+   */
+  boolean deservesPatience() {
+    return PeerConnections.millis() < patientUntil;
   }
 
   private void connected(@Nullable NetSocket socket, String why) {
     connecting = false;
+    securing = null;
     if (closed && socket != null) {
       var _ = socket.close();
     } else {
@@ -92,11 +114,13 @@ final class ReconnectingDialer {
 
   /** Resets the pause after a successful connection. */
   void reached() {
+    patientUntil = Long.MIN_VALUE;
     pause = FIRST_PAUSE_MILLIS;
   }
 
   /** Schedules the pause before the next attempt, after a failed attempt or a lost connection. */
   void failed() {
+    patientUntil = Long.MIN_VALUE;
     notBefore = PeerConnections.millis() + pause;
     pause = Math.min(2 * pause, maxPauseMillis);
   }
@@ -106,8 +130,11 @@ final class ReconnectingDialer {
     notBefore = PeerConnections.millis();
   }
 
-  /** Makes no further attempts. */
+  /** Makes no further attempts, and spares the server a handshake that still waits. */
   void close() {
     closed = true;
+    if (securing != null) {
+      NettyChannels.abort(securing);
+    }
   }
 }

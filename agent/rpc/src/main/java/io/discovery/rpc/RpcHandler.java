@@ -12,6 +12,13 @@ public interface RpcHandler {
   /** Returns whether a server may connect from that address if there are no certificates. */
   boolean admits(InetAddress address);
 
+  /**
+   * Returns whether the address is that of a server, whose handshake must not wait behind others.
+   */
+  default boolean isServer(InetAddress address) {
+    return false;
+  }
+
   /** Returns what a connection without a certificate proves. */
   default Caller identify(InetSocketAddress client, InetSocketAddress server) {
     return new Caller.Host(client.getAddress().getHostAddress(), admits(client.getAddress()));

@@ -53,7 +53,7 @@ public final class RpcServer implements MetricValues.Source {
       int connectionsPerClient,
       Duration handshake) {
     this.handshake = handshake;
-    registry = new ConnectionRegistry(connectionsPerClient);
+    registry = new ConnectionRegistry(connectionsPerClient, tls != null);
     this.self = self;
     this.handler = handler;
     this.tls = tls;
@@ -94,7 +94,7 @@ public final class RpcServer implements MetricValues.Source {
                 },
                 () -> {
                   if (tls != null) {
-                    tls.answer(channel, why -> refusals.add(from, why));
+                    tls.answer(channel, connection.priority(), why -> refusals.add(from, why));
                   }
                 }));
   }

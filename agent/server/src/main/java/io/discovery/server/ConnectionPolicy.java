@@ -38,7 +38,11 @@ final class ConnectionPolicy {
   }
 
   boolean admits(InetAddress address) {
-    return members.contains(address) || configured.contains(address) || found.contains(address);
+    return isServer(address) || found.contains(address);
+  }
+
+  boolean isServer(InetAddress address) {
+    return members.contains(address) || configured.contains(address);
   }
 
   /** Sets the addresses of the datacenter's members. */

@@ -66,6 +66,11 @@ final class ServerRpcHandler implements RpcHandler {
   }
 
   @Override
+  public boolean isServer(InetAddress address) {
+    return policy.isServer(address);
+  }
+
+  @Override
   public Caller identify(InetSocketAddress client, InetSocketAddress server) {
     return LocalUsers.isLocal(client, server)
             && !authorization.access().isTrusted(client.getAddress())

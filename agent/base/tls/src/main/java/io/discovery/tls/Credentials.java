@@ -3,6 +3,7 @@ package io.discovery.tls;
 import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -283,9 +284,17 @@ public final class Credentials {
             revoked);
   }
 
-  /** Creates the TLS engine of one connection. */
-  SSLEngine engine(boolean client) {
-    return engine(context, client);
+  /**
+   * Creates an engine. One that knows its server resumes the last session with it, which needs no
+   * signature. Sessions end with these credentials, so no revoked certificate has one.
+   *
+   * @param server null for the engine of a server
+   */
+  SSLEngine engine(@Nullable InetSocketAddress server) {
+    return server == null
+        ? configured(context.createSSLEngine(), false)
+        : configured(
+            context.createSSLEngine(server.getAddress().getHostAddress(), server.getPort()), true);
   }
 
   /**
@@ -295,7 +304,7 @@ public final class Credentials {
   SSLEngine engineForAnyName(boolean client) {
     try {
       SSLContext separate = context(keys, verifier == null ? null : verifier.withoutNames());
-      SSLEngine engine = engine(separate, client);
+      SSLEngine engine = configured(separate.createSSLEngine(), client);
       engine.setNeedClientAuth(true);
       return engine;
     } catch (GeneralSecurityException e) {
@@ -303,8 +312,7 @@ public final class Credentials {
     }
   }
 
-  private SSLEngine engine(SSLContext from, boolean client) {
-    SSLEngine engine = from.createSSLEngine();
+  private SSLEngine configured(SSLEngine engine, boolean client) {
     engine.setUseClientMode(client);
     SSLParameters parameters = engine.getSSLParameters();
     parameters.setProtocols(settings.protocols().toArray(String[]::new));

@@ -5,6 +5,7 @@ import io.netty.handler.ssl.SslHandler;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Arrays;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,14 @@ public record PeerCertificate(String certname, String role, String authRole) {
             CertificateNames.principal(chain[0]),
             extension(chain[0], PP_ROLE),
             extension(chain[0], PP_AUTH_ROLE));
+  }
+
+  /** Returns whether a certificate that the peer has sent is no longer valid. */
+  static boolean hasExpired(Channel channel) {
+    X509Certificate[] chain = chain(channel);
+    Instant now = Instant.now();
+    return chain != null
+        && Arrays.stream(chain).anyMatch(each -> each.getNotAfter().toInstant().isBefore(now));
   }
 
   /** Returns the certificates that the peer has sent, its own first; null if there is none. */

@@ -1,12 +1,12 @@
 package io.discovery.tls;
 
 import io.discovery.os.Failures;
-import io.discovery.runtime.Threads;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.security.SignatureException;
 import java.security.cert.CertPathBuilderException;
@@ -16,12 +16,13 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.PKIXReason;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 
 /**
@@ -34,12 +35,20 @@ public final class Tls {
   /** Maximum duration of a handshake, ms. */
   private static final long HANDSHAKE_MILLIS = 10_000;
 
-  /**
-   * Signs and verifies, which takes milliseconds each time. One thread does this for all
-   * connections, so that a client that opens connections all day uses no more than this thread, and
-   * never an event loop. The queue is bounded because the connections are.
-   */
-  private static final Executor HANDSHAKES = Threads.pool("handshakes", 1, Threads.UNBOUNDED);
+  /** The same for a client agent, which may have to wait behind all others. */
+  private static final long PATIENT_MILLIS = 60_000;
+
+  /** The order in which waiting handshakes begin. */
+  public enum Priority {
+    /** Those with servers. */
+    URGENT,
+    /** Those with members. */
+    KNOWN,
+    OTHER
+  }
+
+  private static final AttributeKey<HandshakeQueue.Handshake> HANDSHAKE =
+      AttributeKey.valueOf("handshake");
 
   /** Marks the connections of {@link #secureForAnyName}. */
   private static final AttributeKey<Boolean> ANY_NAME = AttributeKey.valueOf("anyName");
@@ -47,6 +56,7 @@ public final class Tls {
   private final String port;
   private final TlsSettings settings;
   private final Set<Channel> open = ConcurrentHashMap.newKeySet();
+  private final HandshakeQueue handshakes = new HandshakeQueue();
   private volatile Credentials inEffect;
 
   /** The files as last read, whether their content is in effect or not. Guarded by this. */
@@ -88,21 +98,56 @@ public final class Tls {
    * @param refused called with the reason if the handshake fails; the connection is closed then
    */
   public void answer(Channel channel, Consumer<String> refused) {
+    answer(channel, () -> handler(channel, false, Priority.OTHER, HANDSHAKE_MILLIS, refused));
+  }
+
+  /** The same for a connection of another agent, which may wait long for its turn. */
+  public void answer(Channel channel, Priority priority, Consumer<String> refused) {
+    answer(channel, () -> handler(channel, false, priority, PATIENT_MILLIS, refused));
+  }
+
+  private void answer(Channel channel, Supplier<SslHandler> handler) {
     if (settings.required()) {
-      channel.pipeline().addFirst(handler(channel, false, refused));
+      install(channel, handler.get());
     } else {
-      channel.pipeline().addFirst(new PlainOrTls(() -> handler(channel, false, refused)));
+      channel
+          .pipeline()
+          .addFirst(
+              new PlainOrTls(
+                  () -> {
+                    SslHandler made = handler.get();
+                    channel.pipeline().addFirst(channel.attr(HANDSHAKE).get());
+                    return made;
+                  }));
     }
+  }
+
+  private static void install(Channel channel, SslHandler handler) {
+    channel.pipeline().addFirst(channel.attr(HANDSHAKE).get(), handler);
+  }
+
+  /** Returns how long the connection's handshake has waited for this agent. */
+  public static Duration waited(Channel channel) {
+    HandshakeQueue.Handshake handshake = channel.attr(HANDSHAKE).get();
+    return handshake == null ? Duration.ZERO : handshake.waited();
   }
 
   /**
    * Adds TLS to an outgoing connection. Called on its event loop, on which the result completes:
    * with an empty string, or with the reason why the server is not accepted. The connection is
    * closed then.
+   *
+   * @param patient whether to wait for a server that has many handshakes to do
    */
-  public CompletionStage<String> secureOutgoing(Channel channel) {
+  public CompletionStage<String> secureOutgoing(Channel channel, boolean patient) {
     CompletableFuture<String> outcome = new CompletableFuture<>();
-    SslHandler handler = handler(channel, true, outcome::complete);
+    SslHandler handler =
+        handler(
+            channel,
+            true,
+            Priority.URGENT,
+            patient ? PATIENT_MILLIS : HANDSHAKE_MILLIS,
+            outcome::complete);
     handler.handshakeFuture().addListener(_ -> outcome.complete(""));
     channel.pipeline().addFirst(handler);
     return outcome;
@@ -116,7 +161,7 @@ public final class Tls {
    */
   public void secureForAnyName(Channel channel, boolean client, Consumer<String> refused) {
     channel.attr(ANY_NAME).set(true);
-    channel.pipeline().addFirst(handler(channel, client, refused));
+    install(channel, handler(channel, client, Priority.KNOWN, HANDSHAKE_MILLIS, refused));
   }
 
   /**
@@ -128,14 +173,21 @@ public final class Tls {
     return chain == null ? Set.of() : CertificateNames.all(chain[0]);
   }
 
-  private SslHandler handler(Channel channel, boolean client, Consumer<String> refused) {
+  private SslHandler handler(
+      Channel channel,
+      boolean client,
+      Priority priority,
+      long timeoutMillis,
+      Consumer<String> refused) {
     Credentials credentials = inEffect;
     SSLEngine engine =
         channel.hasAttr(ANY_NAME)
             ? credentials.engineForAnyName(client)
-            : credentials.engine(client);
-    SslHandler handler = new SslHandler(engine, false, HANDSHAKES);
-    handler.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS);
+            : credentials.engine(client ? (InetSocketAddress) channel.remoteAddress() : null);
+    HandshakeQueue.Handshake handshake = handshakes.add(channel, priority);
+    channel.attr(HANDSHAKE).set(handshake);
+    SslHandler handler = new SslHandler(engine, false, handshake);
+    handler.setHandshakeTimeoutMillis(timeoutMillis);
     open.add(channel);
     channel.closeFuture().addListener(_ -> open.remove(channel));
     handler
@@ -144,8 +196,8 @@ public final class Tls {
             done -> {
               if (!done.isSuccess()) {
                 refused.accept(reason(done.cause()));
-              } else if (credentials != inEffect) {
-                // The certificates were replaced during the handshake.
+              } else if (credentials != inEffect || PeerCertificate.hasExpired(channel)) {
+                // The certificates were replaced during the handshake, or it resumed a session.
                 verifyAgain(channel);
               }
             });

@@ -12,7 +12,8 @@
  * the previous credentials stay in effect. {@link io.discovery.tls.Tls} holds the credentials of
  * one port and adds TLS to its connections (the JDK's engine in Netty's handler); each connection
  * uses the credentials that are in effect when it begins. {@link io.discovery.tls.CertificateWatch}
- * reads the files again when they change.
+ * reads the files again when they change. Handshakes wait for one thread in a {@link
+ * io.discovery.tls.HandshakeQueue}.
  *
  * <p><b>Invariants.</b> No event loop reads a file, signs or verifies. Sessions are never resumed
  * across a change of certificates. After each change every open connection is checked again, and

@@ -1,16 +1,20 @@
 package io.discovery.tls;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.os.NettyChannels;
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -61,7 +65,7 @@ class TlsTest {
                 .connectHandler(
                     socket -> {
                       var channel = NettyChannels.of(socket);
-                      socket.handler(_ -> socket.write("you are " + certname(channel)));
+                      socket.handler(bytes -> socket.write(answer(channel, bytes.toString())));
                       tls.answer(channel, refused::add);
                     })
                 .listen(0, "127.0.0.1")
@@ -75,8 +79,12 @@ class TlsTest {
     final BlockingQueue<String> received = new LinkedBlockingQueue<>();
     private final NetSocket socket;
 
-    Client(@Nullable TlsSettings settings) throws IOException {
-      Tls tls = settings == null ? null : Tls.read("caller", settings);
+    Client(TlsSettings settings) throws IOException {
+      this(Tls.read("caller", settings));
+    }
+
+    /** Clients with the same {@link Tls} share their sessions. */
+    Client(@Nullable Tls tls) {
       CompletableFuture<NetSocket> connected = new CompletableFuture<>();
       vertx
           .createNetClient()
@@ -92,7 +100,7 @@ class TlsTest {
                 }
                 var channel = NettyChannels.of(opened);
                 var _ =
-                    tls.secureOutgoing(channel)
+                    tls.secureOutgoing(channel, false)
                         .thenAccept(
                             why -> {
                               if (!why.isEmpty()) {
@@ -226,14 +234,14 @@ class TlsTest {
   void aPortMayAcceptClientsWithAndWithoutTls() throws IOException {
     TlsFiles files = authority.files("server.test");
     listen(new TlsSettings(files, false, false, true, Set.of(), TlsSettings.PROTOCOLS, List.of()));
-    assertEquals("you are null", new Client(null).send("hello"));
+    assertEquals("you are null", new Client((Tls) null).send("hello"));
     assertEquals("you are a.test", new Client(client("a.test")).send("hello"));
   }
 
   @Test
   void aClientWithoutTlsIsRefusedIfTlsIsRequired() throws IOException {
     listen(server());
-    assertEquals("closed", new Client(null).send("hello"));
+    assertEquals("closed", new Client((Tls) null).send("hello"));
     assertTrue(next(refused).startsWith("it does not speak TLS"));
   }
 
@@ -260,6 +268,46 @@ class TlsTest {
     assertEquals(
         "the certificate of a.test is revoked",
         refusalOf(CredentialsTest.settings(withoutRevocations)));
+  }
+
+  @Test
+  void aClientResumesItsSessionUntilItsCertificateIsRevoked() throws IOException {
+    listen(server());
+    TlsFiles files = authority.issue("a.test");
+    Tls tls =
+        Tls.read(
+            "caller",
+            CredentialsTest.settings(
+                new TlsFiles(files.authorities(), files.certificate(), files.key(), "")));
+    Client first = new Client(tls);
+    assertEquals(first.send("since"), new Client(tls).send("since"));
+    assertEquals("you are a.test", new Client(tls).send("hello"));
+    authority.revokeLast();
+    assertEquals("closed", next(first.received));
+    assertNotEquals("you are a.test", new Client(tls).send("hello"));
+  }
+
+  @Test
+  void aSessionIsNotResumedWithAnExpiredCertificate() throws IOException {
+    listen(server());
+    authority.certifyFor(Duration.ofSeconds(2));
+    Tls tls = Tls.read("caller", client("a.test"));
+    assertTimeoutPreemptively(
+        Duration.ofSeconds(TIMEOUT_SECONDS),
+        () -> {
+          for (Client client = new Client(tls);
+              client.send("hello").startsWith("you are");
+              client = new Client(tls)) {
+            get(client.socket.close().toCompletionStage().toCompletableFuture());
+          }
+        });
+  }
+
+  private static String answer(Channel channel, String request) {
+    return request.equals("since")
+        ? "since "
+            + channel.pipeline().get(SslHandler.class).engine().getSession().getCreationTime()
+        : "you are " + certname(channel);
   }
 
   private static @Nullable String certname(Channel channel) {
