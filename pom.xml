@@ -686,10 +686,11 @@
         </plugins>
       </build>
     </profile>
-    <!-- for bench/jmh.sh; not part of the product or its tests -->
+    <!-- for bench/jmh.sh and bench/scale.py; not part of the product or its tests -->
     <profile>
       <id>bench</id>
       <modules>
+        <module>bench/generator</module>
         <module>bench/jmh</module>
       </modules>
     </profile>

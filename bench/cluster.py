@@ -3,6 +3,8 @@
 a check's result, and a killed leader. Needs wrk.
 
     bench/cluster.py [--seconds 6] [--warm 2] [--changes 100] [--kills 3] [--only-kills] [--ours COMMAND] [--peer COMMAND]
+
+With --tls, the servers use mutual TLS and the loads HTTPS. That needs python3-cryptography.
 """
 import argparse
 import http.client
@@ -14,9 +16,10 @@ import sys
 import tempfile
 import threading
 import time
+from pathlib import Path
 
 sys.dont_write_bytecode = True
-from agents import until  # noqa: E402
+from agents import free_port, until  # noqa: E402
 from members import Member, free_ports  # noqa: E402
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
@@ -50,12 +53,21 @@ LOADS = [
 ]
 
 
+def tls_keys(number: int) -> dict[str, object]:
+    """Returns the configuration of a server whose clients need no certificates."""
+    from authority import Authority
+    keys = Authority(Path(ROOT, "target/certificates-4096"), 4096).configuration(f"n{number}")
+    return {**keys, "verify_incoming": False, "verify_incoming_rpc": True}
+
+
 class Cluster:
     """Servers that have a leader."""
 
-    def __init__(self, command, home):
-        ports = free_ports()
-        self.members = [Member(command, home, number, ports, SERVERS) for number in range(SERVERS)]
+    def __init__(self, command, home, tls=False):
+        ports = free_ports() | ({"https": free_port()} if tls else {})
+        self.scheme = "https" if tls else "http"
+        self.members = [Member(command, home, number, ports, SERVERS, keys=tls_keys(number) if tls else None)
+                        for number in range(SERVERS)]
         self.leader = self.elected(self.members)
         self.follower = next(each for each in self.members if each is not self.leader)
 
@@ -79,7 +91,7 @@ class Cluster:
             script.write("" if path == request else request)
             script.flush()
             command = ["wrk", "-t1", f"-c{connections}", f"-d{seconds}", "--latency", "-s", script.name,
-                     f"http://{target.address}:{target.ports['http']}{path}"]
+                     f"{self.scheme}://{target.address}:{target.ports[self.scheme]}{path}"]
             before = sum(each.cpu() for each in self.members)
             output = subprocess.run(command, check=True, capture_output=True, text=True).stdout
             used = sum(each.cpu() for each in self.members) - before
@@ -152,7 +164,7 @@ def under_load(command, options):
     """Measures rates, latencies and costs of a cluster without faults."""
     figures = {}
     with tempfile.TemporaryDirectory(prefix="cluster-", ignore_cleanup_errors=True) as home:
-        cluster = Cluster(command, home)
+        cluster = Cluster(command, home, options.tls)
         try:
             for name, where, connections, request in LOADS:
                 cluster.load(where, connections, request, options.warm)
@@ -171,7 +183,7 @@ def killed_leaders(command, options):
     gaps, lost = [], 0
     for _ in range(options.kills):
         with tempfile.TemporaryDirectory(prefix="cluster-", ignore_cleanup_errors=True) as home:
-            cluster = Cluster(command, home)
+            cluster = Cluster(command, home, options.tls)
             try:
                 gap, gone = cluster.kill_leader()
             finally:
@@ -191,6 +203,7 @@ def main():
     """Measures discovery and Consul and prints a table."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--only-kills", action="store_true", help="leave out everything but the killed leaders")
+    parser.add_argument("--tls", action="store_true", help="mutual TLS between servers, and HTTPS for the loads")
     parser.add_argument("--seconds", type=int, default=6, help="duration of each load")
     parser.add_argument("--warm", type=int, default=WARM_S, help="seconds of each load before it is measured")
     parser.add_argument("--changes", type=int, default=100, help="number of status changes of a check")

@@ -42,9 +42,13 @@ class Member:
         for name, content in (("agent", config), ("web", {"service": {"name": "web", "port": 80}})):
             with open(os.path.join(definitions, name + ".json"), "w", encoding="utf-8") as out:
                 json.dump(content, out)
-        with open(os.path.join(directory, "log"), "wb") as log:
-            self.process = subprocess.Popen(
-                [command, "agent", f"-config-dir={definitions}"], stdout=log, stderr=log, start_new_session=True)
+        self.line, self.log = [command, "agent", f"-config-dir={definitions}"], os.path.join(directory, "log")
+        self.start()
+
+    def start(self) -> None:
+        """Starts the process, also after it was killed."""
+        with open(self.log, "ab") as log:
+            self.process = subprocess.Popen(self.line, stdout=log, stderr=log, start_new_session=True)
 
     def put(self, path, body=None):
         """Sends a PUT request; fails unless it succeeds."""
@@ -72,6 +76,11 @@ class Member:
         """Returns the value of a counter of the metrics; None if the agent has no such one."""
         counters = (self.get("/v1/agent/metrics") or {}).get("Counters", [])
         return next((each["Count"] for each in counters if each["Name"] == name), None)
+
+    def gauge(self, name: str) -> float:
+        """Returns the value of a gauge of the metrics, or 0."""
+        gauges = (self.get("/v1/agent/metrics") or {}).get("Gauges", [])
+        return float(next((each["Value"] for each in gauges if each["Name"] == name), 0))
 
     def cpu(self):
         """Returns the CPU time used so far, in seconds."""

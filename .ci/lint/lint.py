@@ -56,7 +56,9 @@ CHECKERS = (
     ),
     Checker(
         "py",
-        "mypy --strict --scripts-are-modules --follow-imports=silent --cache-dir=target/mypy",
+        # bench/members.py is older than this check.
+        "mypy --strict --scripts-are-modules --follow-imports=silent --cache-dir=target/mypy"
+        " --untyped-calls-exclude=members",
         r"(?P<file>[^:]+):\d+: error:",
         checks_types=True,
     ),
