@@ -56,6 +56,7 @@
     <junit.version>5.14.4</junit.version>
     <nullaway.version>0.14.3</nullaway.version>
     <selenium.version>4.53.0</selenium.version>
+    <swagger-parser.version>2.1.49</swagger-parser.version>
     <testcontainers.version>2.0.3</testcontainers.version>
 
     <!-- build -->
@@ -464,6 +465,11 @@
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
         <version>${json-schema-validator.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.swagger.parser.v3</groupId>
+        <artifactId>swagger-parser-v3</artifactId>
+        <version>${swagger-parser.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jruby</groupId>

@@ -17,19 +17,33 @@ import java.util.List;
  * in a Consul that has none, because tools ask for them beside the ordinary lists.
  */
 record AbsentEndpoints() implements Endpoints {
-  private static final String EMPTY = "Always empty: there is no service mesh.";
-
   @Override
   public void addTo(Routes routes) {
     routes
         .at("/v1/", Route.Scope.CLUSTER_OBJECTS)
-        .read("catalog/connect/", Permission.SERVICE_READ, this::nobody, EMPTY)
+        .read(
+            "catalog/connect/",
+            Permission.SERVICE_READ,
+            this::nobody,
+            "Service mesh proxies: always empty.")
         .filtered(InstanceJson.class)
-        .read("catalog/gateway-services/", Permission.SERVICE_READ, this::nobody, EMPTY)
+        .read(
+            "catalog/gateway-services/",
+            Permission.SERVICE_READ,
+            this::nobody,
+            "Services of a gateway: always empty.")
         .filtered(InstanceJson.class)
-        .read("health/connect/", Permission.SERVICE_READ, this::nobody, EMPTY)
+        .read(
+            "health/connect/",
+            Permission.SERVICE_READ,
+            this::nobody,
+            "Health of service mesh proxies: always empty.")
         .filtered(HealthJson.class)
-        .read("health/ingress/", Permission.SERVICE_READ, this::nobody, EMPTY)
+        .read(
+            "health/ingress/",
+            Permission.SERVICE_READ,
+            this::nobody,
+            "Health of ingress gateways: always empty.")
         .filtered(HealthJson.class)
         .absent(
             404,

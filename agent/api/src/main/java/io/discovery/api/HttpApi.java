@@ -11,6 +11,7 @@ import io.discovery.api.agent.ClusterSummaryEndpoint;
 import io.discovery.api.agent.InterventionEndpoints;
 import io.discovery.api.agent.MembershipEndpoints;
 import io.discovery.api.agent.MonitorEndpoint;
+import io.discovery.api.agent.OpenApiEndpoint;
 import io.discovery.api.agent.PuppetRunEndpoint;
 import io.discovery.api.agent.WhyEndpoint;
 import io.discovery.api.catalog.CatalogListEndpoints;
@@ -135,6 +136,7 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
                 new ClusterSummaryEndpoint(agent, System.nanoTime()),
                 new AgentMetricsEndpoint(agent.metrics()),
                 new MonitorEndpoint(),
+                new OpenApiEndpoint(),
                 new AgentTokenEndpoint(),
                 new MembershipEndpoints(agent),
                 new PuppetRunEndpoint(agent),

@@ -333,6 +333,7 @@ class ResponseWriterTest {
               || absent
               || Set.of(
                       "/v1/agent/version",
+                      "/v1/agent/openapi",
                       "/v1/catalog/datacenters",
                       "/v1/acl/token/self",
                       "/v1/git/webhook/")

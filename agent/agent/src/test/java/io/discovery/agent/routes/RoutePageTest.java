@@ -37,11 +37,14 @@ class RoutePageTest {
         }
       }
     }
-    Files.writeString(Path.of("target/routes.md"), expected);
-    assertEquals(expected.toString(), page, "cp agent/agent/target/routes.md docs/");
+    if ("write".equals(System.getProperty("pages"))) {
+      Files.writeString(PAGE, expected);
+    }
+    assertEquals(
+        expected.toString(), Files.readString(PAGE), "run ./test RoutePageTest -Dpages=write");
   }
 
-  private static String permission(Route row) {
+  static String permission(Route row) {
     return switch (row.permission()) {
       case NONE -> "none";
       case ACL_BOOTSTRAP -> "privileged client";

@@ -65,28 +65,44 @@ public record AclReads(CatalogAccess catalog) implements Endpoints {
     routes
         .at("/v1/acl/", Route.Scope.CLUSTER)
         .get("token/self", Permission.NONE, this::self, "The token of the request.")
-        .read("replication", Permission.ACL_READ, _ -> read(_ -> Replication.OFF), "Always off.")
+        .read(
+            "replication",
+            Permission.ACL_READ,
+            _ -> read(_ -> Replication.OFF),
+            "ACL replication: always off.")
         .read("token/", Permission.ACL_READ, this::token, "A token without its secret.")
-        .read("tokens", Permission.ACL_READ, this::tokens, "All tokens.")
-        .read("policy/", Permission.ACL_READ, this::policyById, "A policy.")
+        .read("tokens", Permission.ACL_READ, this::tokens, "All ACL tokens.")
+        .read("policy/", Permission.ACL_READ, this::policyById, "A policy by id.")
         .read("policy/name/", Permission.ACL_READ, this::policyByName, "A policy by name.")
-        .read("policies", Permission.ACL_READ, _ -> read(AclReads::policies), "All policies.")
-        .read("role/", Permission.ACL_READ, this::roleById, "A role.")
+        .read("policies", Permission.ACL_READ, _ -> read(AclReads::policies), "All ACL policies.")
+        .read("role/", Permission.ACL_READ, this::roleById, "A role by id.")
         .read("role/name/", Permission.ACL_READ, this::roleByName, "A role by name.")
-        .read("roles", Permission.ACL_READ, this::roles, "All roles.")
+        .read("roles", Permission.ACL_READ, this::roles, "All ACL roles.")
         .read(
             "templated-policies",
             Permission.ACL_READ,
             _ -> templates(),
             "All templates of policies.")
-        .read("templated-policy/name/", Permission.ACL_READ, this::template, "A template.")
+        .read(
+            "templated-policy/name/",
+            Permission.ACL_READ,
+            this::template,
+            "A policy template by name.")
         .post(
             "templated-policy/preview/",
             Permission.ACL_READ,
             this::preview,
             "The policy that a template generates.")
-        .read("auth-methods", Permission.ACL_READ, _ -> read(_ -> List.of()), "Always empty.")
-        .read("binding-rules", Permission.ACL_READ, _ -> read(_ -> List.of()), "Always empty.");
+        .read(
+            "auth-methods",
+            Permission.ACL_READ,
+            _ -> read(_ -> List.of()),
+            "Auth methods: always empty.")
+        .read(
+            "binding-rules",
+            Permission.ACL_READ,
+            _ -> read(_ -> List.of()),
+            "Binding rules: always empty.");
   }
 
   private static CatalogRead read(Function<AclState, Object> body) {

@@ -37,30 +37,42 @@ public record AgentCheckEndpoints(AgentParts agent) implements Endpoints {
   public void addTo(Routes routes) {
     routes
         .at("/v1/agent/", Route.Scope.AGENT_OBJECTS)
-        .get("checks", Permission.NODE_READ, this::list, "All checks.")
+        .get("checks", Permission.NODE_READ, this::list, "Checks of this agent.")
         .filtered(CheckJson.class);
     routes
         .at("/v1/agent/check/", Route.Scope.ANY_AGENT)
         .get("", Permission.NODE_READ, this::history, "Latest results of a check.")
         .in(Route.Scope.AGENT_OBJECTS)
-        .put("register", Permission.CATALOG_WRITE, this::register, "Adds a check.")
-        .put("deregister/", Permission.CATALOG_WRITE, this::deregister, "Removes a check.")
+        .put(
+            "register",
+            Permission.CATALOG_WRITE,
+            this::register,
+            "Registers a check on this agent.")
+        .put(
+            "deregister/",
+            Permission.CATALOG_WRITE,
+            this::deregister,
+            "Deregisters a check from this agent.")
         .put(
             "pass/",
             Permission.CATALOG_WRITE,
             report(CheckStatus.PASSING),
-            "Reports for a TTL check: passing.")
+            "Sets a TTL check to passing.")
         .put(
             "warn/",
             Permission.CATALOG_WRITE,
             report(CheckStatus.WARNING),
-            "Reports for a TTL check: warning.")
+            "Sets a TTL check to warning.")
         .put(
             "fail/",
             Permission.CATALOG_WRITE,
             report(CheckStatus.CRITICAL),
-            "Reports for a TTL check: critical.")
-        .put("update/", Permission.CATALOG_WRITE, this::update, "Reports with status and output.");
+            "Sets a TTL check to critical.")
+        .put(
+            "update/",
+            Permission.CATALOG_WRITE,
+            this::update,
+            "Sets a TTL check's status and output.");
   }
 
   private void list(HttpExchange exchange) {

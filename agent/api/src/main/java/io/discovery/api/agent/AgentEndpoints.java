@@ -50,18 +50,31 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
     Lifecycle process = agent.lifecycle();
     routes
         .at("/v1/agent/", Route.Scope.AGENT)
-        .get("self", Permission.AGENT_READ, this::self, "This agent, its statistics.")
-        .get("version", Permission.NONE, this::version, "The version.")
+        .get(
+            "self", Permission.AGENT_READ, this::self, "This agent's configuration and statistics.")
+        .get("version", Permission.NONE, this::version, "This agent's version.")
         .get(
             "definitions",
             Permission.DIAGNOSTICS,
             this::definitions,
             "Problems of definition files.")
-        .get("host", Permission.DIAGNOSTICS, HostInfo::answer, "Memory, CPUs, system, disk.")
-        .get("members", Permission.NODE_READ, this::members, "Gossip members.")
+        .get(
+            "host",
+            Permission.DIAGNOSTICS,
+            HostInfo::answer,
+            "This machine's memory, CPUs, system, disk.")
+        .get("members", Permission.NODE_READ, this::members, "Members of the gossip pool.")
         .filtered(MemberJson.class)
-        .put("reload", Permission.AGENT_WRITE, this::reload, "Reads all files again.")
-        .put("leave", Permission.AGENT_WRITE, this::leave, "Leaves the cluster, stops.")
+        .put(
+            "reload",
+            Permission.AGENT_WRITE,
+            this::reload,
+            "Reloads configuration and definition files.")
+        .put(
+            "leave",
+            Permission.AGENT_WRITE,
+            this::leave,
+            "Leaves the cluster and stops this agent.")
         .get(
             "restart",
             Permission.DIAGNOSTICS,

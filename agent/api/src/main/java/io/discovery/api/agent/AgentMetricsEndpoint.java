@@ -61,7 +61,11 @@ public record AgentMetricsEndpoint(MetricsCollector collector) implements Endpoi
   public void addTo(Routes routes) {
     routes
         .at("/v1/agent/", Route.Scope.AGENT)
-        .get("metrics", Permission.AGENT_READ, this::metrics, "Metrics, also for Prometheus.");
+        .get(
+            "metrics",
+            Permission.AGENT_READ,
+            this::metrics,
+            "This agent's metrics, also for Prometheus.");
   }
 
   private void metrics(HttpExchange exchange) {

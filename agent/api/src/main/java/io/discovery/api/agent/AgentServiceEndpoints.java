@@ -93,10 +93,26 @@ public record AgentServiceEndpoints(AgentParts agent) implements Endpoints {
         .get("services", Permission.SERVICE_READ, this::list, "Services of this agent.")
         .filtered(LocalServiceJson.class)
         .get("service/", Permission.SERVICE_READ, this::one, "One service of this agent.")
-        .get("health/service/id/", Permission.SERVICE_READ, this::healthById, "Its health.")
-        .get("health/service/name/", Permission.SERVICE_READ, this::healthByName, "Their health.")
-        .put("service/register", Permission.SERVICE_WRITE, this::register, "Adds a service.")
-        .put("service/deregister/", Permission.SERVICE_WRITE, this::deregister, "Removes it.");
+        .get(
+            "health/service/id/",
+            Permission.SERVICE_READ,
+            this::healthById,
+            "Health of one local instance.")
+        .get(
+            "health/service/name/",
+            Permission.SERVICE_READ,
+            this::healthByName,
+            "Health of a service's local instances.")
+        .put(
+            "service/register",
+            Permission.SERVICE_WRITE,
+            this::register,
+            "Registers a service on this agent.")
+        .put(
+            "service/deregister/",
+            Permission.SERVICE_WRITE,
+            this::deregister,
+            "Deregisters a service from this agent.");
   }
 
   private void list(HttpExchange exchange) {

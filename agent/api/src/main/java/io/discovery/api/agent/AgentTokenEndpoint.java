@@ -27,7 +27,7 @@ public record AgentTokenEndpoint() implements Endpoints {
   public void addTo(Routes routes) {
     routes
         .at("/v1/agent/", Route.Scope.AGENT)
-        .put("token/", Permission.AGENT_WRITE, this::set, "Sets a token.");
+        .put("token/", Permission.AGENT_WRITE, this::set, "Sets a token that this agent uses.");
   }
 
   private void set(HttpExchange exchange) {

@@ -36,11 +36,27 @@ public record InterventionEndpoints(LocalAgent local) implements Endpoints {
   public void addTo(Routes routes) {
     routes
         .at("/v1/agent/", Route.Scope.AGENT_OBJECTS)
-        .get("interventions", Permission.NODE_READ, this::list, "Maintenance modes and drains.")
+        .get(
+            "interventions",
+            Permission.NODE_READ,
+            this::list,
+            "This agent's maintenance modes and drains.")
         .in(Route.Scope.ANY_AGENT)
-        .put("maintenance", Permission.NODE_WRITE, this::ofNode, "Node maintenance.")
-        .put("service/maintenance/", Permission.SERVICE_WRITE, this::ofService, "Maintenance.")
-        .put("service/weight/", Permission.SERVICE_WRITE, this::weight, "Sets a DNS weight.");
+        .put(
+            "maintenance",
+            Permission.NODE_WRITE,
+            this::ofNode,
+            "Begins or ends this node's maintenance.")
+        .put(
+            "service/maintenance/",
+            Permission.SERVICE_WRITE,
+            this::ofService,
+            "Begins or ends a local instance's maintenance.")
+        .put(
+            "service/weight/",
+            Permission.SERVICE_WRITE,
+            this::weight,
+            "Overrides a local instance's DNS weight.");
   }
 
   private void ofNode(HttpExchange exchange) {

@@ -35,7 +35,7 @@ public final class MonitorEndpoint implements Endpoints {
   public void addTo(Routes routes) {
     routes
         .at("/v1/agent/", Route.Scope.AGENT)
-        .get("monitor", Permission.DIAGNOSTICS, this::monitor, "Streams the log.");
+        .get("monitor", Permission.DIAGNOSTICS, this::monitor, "Streams this agent's log.");
   }
 
   private void monitor(HttpExchange exchange) {

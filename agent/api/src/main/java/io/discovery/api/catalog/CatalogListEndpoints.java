@@ -43,16 +43,21 @@ public record CatalogListEndpoints(String datacenter) implements Endpoints {
   public void addTo(Routes routes) {
     routes
         .at("/v1/catalog/", Route.Scope.CLUSTER)
-        .read("nodes", Permission.NODE_READ, this::nodes, "All nodes.")
+        .read("nodes", Permission.NODE_READ, this::nodes, "All nodes of the catalog.")
         .filtered(NodeJson.class)
         .in(Route.Scope.CLUSTER_OBJECTS)
-        .read("services", Permission.SERVICE_READ, this::services, "Names of services, their tags.")
+        .read(
+            "services", Permission.SERVICE_READ, this::services, "Names and tags of all services.")
         .filtered(InstanceJson.class)
         .read("service/", Permission.SERVICE_READ, this::service, "Instances of a service.")
         .filtered(InstanceJson.class)
-        .read("node/", Permission.NODE_READ, this::node, "A node, its services by id.")
+        .read("node/", Permission.NODE_READ, this::node, "A node with its services by id.")
         .filtered(ServiceJson.class)
-        .read("node-services/", Permission.NODE_READ, this::nodeServices, "A node, its services.")
+        .read(
+            "node-services/",
+            Permission.NODE_READ,
+            this::nodeServices,
+            "A node with a list of its services.")
         .filtered(ServiceJson.class);
   }
 

@@ -35,8 +35,16 @@ public record CatalogWrites(AgentParts agent) implements Endpoints {
     RegistrationBody bodies = new RegistrationBody(agent.datacenter());
     routes
         .at("/v1/catalog/", Route.Scope.CLUSTER_OBJECTS)
-        .put("register", Permission.CATALOG_WRITE, write(bodies::register), "Adds objects.")
-        .put("deregister", Permission.CATALOG_WRITE, write(bodies::deregister), "Removes them.");
+        .put(
+            "register",
+            Permission.CATALOG_WRITE,
+            write(bodies::register),
+            "Registers a node, service or check.")
+        .put(
+            "deregister",
+            Permission.CATALOG_WRITE,
+            write(bodies::deregister),
+            "Deregisters a node, service or check.");
   }
 
   private Route.Handler write(Function<byte[], Command> reader) {

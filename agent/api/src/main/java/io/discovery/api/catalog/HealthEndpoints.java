@@ -62,7 +62,11 @@ public record HealthEndpoints(String datacenter) implements Endpoints {
         .filtered(CheckJson.class)
         .read("state/", Permission.NODE_READ, this::state, "Checks in a status.")
         .filtered(CheckJson.class)
-        .read("service/", Permission.SERVICE_READ, this::service, "Instances with their checks.")
+        .read(
+            "service/",
+            Permission.SERVICE_READ,
+            this::service,
+            "A service's instances with their checks.")
         .filtered(HealthJson.class);
   }
 

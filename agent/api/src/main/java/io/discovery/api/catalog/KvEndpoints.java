@@ -31,9 +31,9 @@ public record KvEndpoints(CatalogAccess catalog) implements Endpoints {
   public void addTo(Routes routes) {
     routes
         .at("/v1/kv/", Route.Scope.CLUSTER_OBJECTS)
-        .read("", Permission.KEY_READ, this::read, "An entry, a tree, or its keys.")
-        .put("", Permission.KEY_WRITE, this::put, "Stores a value.")
-        .delete("", Permission.KEY_WRITE, this::delete, "Deletes an entry or a tree.");
+        .read("", Permission.KEY_READ, this::read, "A key, or the keys below a prefix.")
+        .put("", Permission.KEY_WRITE, this::put, "Writes, locks or unlocks a key.")
+        .delete("", Permission.KEY_WRITE, this::delete, "Deletes a key or a prefix.");
   }
 
   /** Reads one entry, its raw value, all entries below a prefix, or only their keys. */

@@ -39,9 +39,9 @@ public record SessionEndpoints(AgentParts agent) implements Endpoints {
         .put("create", Permission.SESSION_WRITE, this::create, "Creates a session.")
         .put("destroy/", Permission.SESSION_WRITE, this::destroy, "Ends a session.")
         .put("renew/", Permission.SESSION_WRITE, this::renew, "Renews a session.")
-        .read("info/", Permission.SESSION_READ, this::info, "One session.")
+        .read("info/", Permission.SESSION_READ, this::info, "A session by id.")
         .read("node/", Permission.SESSION_READ, this::node, "The sessions of a node.")
-        .read("list", Permission.SESSION_READ, this::list, "All sessions.");
+        .read("list", Permission.SESSION_READ, this::list, "All sessions of the datacenter.");
   }
 
   private void create(HttpExchange exchange) {

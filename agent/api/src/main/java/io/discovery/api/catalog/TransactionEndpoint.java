@@ -48,7 +48,7 @@ public record TransactionEndpoint(CatalogWrites catalog, String datacenter) impl
   public void addTo(Routes routes) {
     routes
         .at("/v1/txn", Route.Scope.CLUSTER_OBJECTS)
-        .put("", Permission.TRANSACTION, this::run, "Runs a transaction.");
+        .put("", Permission.TRANSACTION, this::run, "Runs a transaction on keys and catalog.");
   }
 
   private void run(HttpExchange exchange) {

@@ -50,8 +50,12 @@ public record AutopilotEndpoints(AgentParts agent) implements Endpoints {
             "configuration",
             Permission.OPERATOR_READ,
             this::configuration,
-            "Settings for managing servers.")
-        .put("configuration", Permission.OPERATOR_WRITE, this::configure, "Changes them.")
+            "Autopilot's settings for managing servers.")
+        .put(
+            "configuration",
+            Permission.OPERATOR_WRITE,
+            this::configure,
+            "Changes autopilot's settings.")
         .get("health", Permission.OPERATOR_READ, this::health, "Health of each server.")
         .get("state", Permission.OPERATOR_READ, this::state, "Health and role of each server.");
   }

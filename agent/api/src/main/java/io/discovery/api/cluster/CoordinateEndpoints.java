@@ -43,8 +43,8 @@ public record CoordinateEndpoints(AgentParts agent) implements Endpoints {
   public void addTo(Routes routes) {
     routes
         .at("/v1/coordinate/", Route.Scope.CLUSTER)
-        .get("nodes", Permission.NODE_READ, it -> read(it, ""), "Coordinates of nodes.")
-        .get("node/", Permission.NODE_READ, this::node, "Coordinate of a node.")
+        .get("nodes", Permission.NODE_READ, it -> read(it, ""), "Network coordinates of nodes.")
+        .get("node/", Permission.NODE_READ, this::node, "Network coordinate of a node.")
         .in(Route.Scope.CLUSTER_BY_COMMANDS)
         .put(
             "update",
@@ -52,7 +52,11 @@ public record CoordinateEndpoints(AgentParts agent) implements Endpoints {
             this::update,
             "Sets the coordinate of a node without an agent.")
         .in(Route.Scope.AGENT)
-        .get("datacenters", Permission.NODE_READ, this::datacenters, "Coordinates of servers.");
+        .get(
+            "datacenters",
+            Permission.NODE_READ,
+            this::datacenters,
+            "Network coordinates of servers.");
   }
 
   private void node(HttpExchange exchange) {

@@ -35,7 +35,7 @@ public record DatacenterEndpoints(AgentParts agent) implements Endpoints {
   public void addTo(Routes routes) {
     routes
         .at("/v1/catalog/", Route.Scope.AGENT)
-        .get("datacenters", Permission.NONE, this::names, "Known datacenters.");
+        .get("datacenters", Permission.NONE, this::names, "Known datacenters, nearest first.");
     routes
         .at("/v1/operator/datacenters", Route.Scope.CLUSTER)
         .get("", Permission.OPERATOR_READ, this::list, "State of other datacenters.")

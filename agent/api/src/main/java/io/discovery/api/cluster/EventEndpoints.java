@@ -30,8 +30,8 @@ public record EventEndpoints(Gossip gossip) implements Endpoints {
   public void addTo(Routes routes) {
     routes
         .at("/v1/event/", Route.Scope.CLUSTER_BY_COMMANDS)
-        .put("fire/", Permission.EVENT_WRITE, this::fire, "Sends an event.")
-        .get("list", Permission.EVENT_READ, this::list, "Recent events.");
+        .put("fire/", Permission.EVENT_WRITE, this::fire, "Sends a user event.")
+        .get("list", Permission.EVENT_READ, this::list, "Recent user events.");
   }
 
   private void fire(HttpExchange exchange) {

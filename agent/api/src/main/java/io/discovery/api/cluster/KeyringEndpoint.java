@@ -39,17 +39,21 @@ public record KeyringEndpoint(AgentParts agent) implements Endpoints {
   public void addTo(Routes routes) {
     routes
         .at("/v1/operator/keyring", Route.Scope.CLUSTER_BY_COMMANDS)
-        .get("", Permission.KEYRING_READ, this::list, "Encryption keys.")
-        .post("", Permission.KEYRING_WRITE, this::install, "Installs a key.")
-        .put("", Permission.KEYRING_WRITE, this::use, "Changes the primary key.")
-        .delete("", Permission.KEYRING_WRITE, this::remove, "Removes a key.")
+        .get("", Permission.KEYRING_READ, this::list, "Installed gossip keys.")
+        .post("", Permission.KEYRING_WRITE, this::install, "Installs a gossip key.")
+        .put("", Permission.KEYRING_WRITE, this::use, "Changes the primary gossip key.")
+        .delete("", Permission.KEYRING_WRITE, this::remove, "Removes a gossip key.")
         .in(Route.Scope.CLUSTER)
-        .get("/rotation", Permission.KEYRING_READ, this::rotation, "Phase of the rotation.")
+        .get(
+            "/rotation",
+            Permission.KEYRING_READ,
+            this::rotation,
+            "Phase of the gossip key's rotation.")
         .put(
             "/rotation",
             Permission.KEYRING_WRITE,
             this::rotate,
-            "Replaces the key that the servers manage.");
+            "Replaces the gossip key that the servers manage.");
   }
 
   private void list(HttpExchange exchange) {

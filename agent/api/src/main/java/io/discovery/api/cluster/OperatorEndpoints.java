@@ -22,10 +22,22 @@ public record OperatorEndpoints(AgentParts agent) implements Endpoints {
   public void addTo(Routes routes) {
     routes
         .at("/v1/operator/raft/", Route.Scope.CLUSTER)
-        .get("configuration", Permission.OPERATOR_READ, this::configuration, "Raft servers.")
-        .delete("peer", Permission.OPERATOR_WRITE, this::remove, "Removes a server.")
-        .post("transfer-leader", Permission.OPERATOR_WRITE, this::transfer, "Changes leader.")
-        .put("transfer-leader", Permission.OPERATOR_WRITE, this::transfer, "Changes leader.");
+        .get(
+            "configuration",
+            Permission.OPERATOR_READ,
+            this::configuration,
+            "Servers in the Raft configuration.")
+        .delete("peer", Permission.OPERATOR_WRITE, this::remove, "Removes a server from Raft.")
+        .post(
+            "transfer-leader",
+            Permission.OPERATOR_WRITE,
+            this::transfer,
+            "Makes another server the leader.")
+        .put(
+            "transfer-leader",
+            Permission.OPERATOR_WRITE,
+            this::transfer,
+            "Makes another server the leader.");
   }
 
   private void configuration(HttpExchange exchange) {

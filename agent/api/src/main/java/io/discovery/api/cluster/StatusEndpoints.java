@@ -24,8 +24,12 @@ public record StatusEndpoints(AgentParts agent) implements Endpoints {
             "leader",
             Permission.NONE,
             it -> it.json(agent.catalog().published().leader()),
-            "The leader.")
-        .get("peers", Permission.NONE, it -> it.json(agent.servers().voters()), "The voters.");
+            "Address of the leader.")
+        .get(
+            "peers",
+            Permission.NONE,
+            it -> it.json(agent.servers().voters()),
+            "Addresses of the voting servers.");
   }
 
   /** Browsers are sent to the web page. */

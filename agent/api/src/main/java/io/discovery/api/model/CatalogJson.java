@@ -151,7 +151,7 @@ public interface CatalogJson {
     }
   }
 
-  /** A check, with its {@link ExternalDefinition}. */
+  /** A check. Its definition is what a client has registered with it in the catalog. */
   record CheckJson(
       String node,
       String checkId,
@@ -201,10 +201,14 @@ public interface CatalogJson {
    * An element of {@code /v1/health/service}.
    *
    * @param Protected whether the instance is unhealthy, but returned because too few are healthy.
-   *     Clients of Consul ignore this member; in lower case, its name is a keyword of Java
+   *     Clients of Consul ignore this member
    */
   record HealthJson(
-      NodeJson node, ServiceJson service, List<CheckJson> checks, @OmitEmpty boolean Protected) {
+      NodeJson node,
+      ServiceJson service,
+      List<CheckJson> checks,
+      // In lower case, the name is a keyword of Java.
+      @OmitEmpty boolean Protected) {
     public static HealthJson of(String datacenter, Instance instance, boolean isProtected) {
       List<CheckJson> checks = new ArrayList<>();
       for (var each : DrainCheck.addedToStored(instance.service().value(), instance.checks())) {

@@ -52,7 +52,7 @@ record ExternalEndpoints(AgentParts agent, Supplier<RunnerJson> runner) implemen
             "runner/",
             Permission.NODE_WRITE,
             this::assignments,
-            "The external checks that a node runs; blocks.");
+            "The external checks that a node runs.");
   }
 
   private void services(HttpExchange exchange) {

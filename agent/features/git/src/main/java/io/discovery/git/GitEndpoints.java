@@ -47,14 +47,27 @@ record GitEndpoints(AgentParts agent, @Nullable GitSync sources) implements Endp
   public void addTo(Routes routes) {
     routes
         .at("/v1/git/", Route.Scope.CLUSTER)
-        .get("status", Permission.KEY_READ, this::status, "Git sources of keys.")
-        .get("diff/", Permission.KEY_READ, this::diff, "What the newest commit would change.")
-        .get("history/", Permission.KEY_READ, this::history, "Earlier values of a key.")
-        .put("sync/", Permission.KEY_WRITE, this::sync, "Fetches now.")
-        .put("accept/", Permission.KEY_WRITE, this::accept, "Applies a commit that waits.")
-        .put("reset/", Permission.KEY_WRITE, this::reset, "Undoes edits by hand.")
-        .delete("source/", Permission.KEY_WRITE, this::forget, "Removes a source, not its keys.")
-        .post("webhook/", Permission.NONE, this::webhook, "Fetches, by a secret.")
+        .get("status", Permission.KEY_READ, this::status, "State of all Git sources.")
+        .get(
+            "diff/",
+            Permission.KEY_READ,
+            this::diff,
+            "What a Git source's newest commit would change.")
+        .get("history/", Permission.KEY_READ, this::history, "A key's earlier values in Git.")
+        .put("sync/", Permission.KEY_WRITE, this::sync, "Fetches a Git source now.")
+        .put(
+            "accept/",
+            Permission.KEY_WRITE,
+            this::accept,
+            "Applies a Git commit that awaits approval.")
+        .put("reset/", Permission.KEY_WRITE, this::reset, "Reverts edited keys of a Git source.")
+        .delete(
+            "source/", Permission.KEY_WRITE, this::forget, "Removes a Git source, not its keys.")
+        .post(
+            "webhook/",
+            Permission.NONE,
+            this::webhook,
+            "Fetches a Git source; needs its webhook secret.")
         .forwarding(WebhookSecret.HEADERS);
   }
 

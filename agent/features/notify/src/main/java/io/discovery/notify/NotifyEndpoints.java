@@ -37,9 +37,13 @@ record NotifyEndpoints(AgentParts agent, @Nullable Notifications notifications)
   public void addTo(Routes routes) {
     routes
         .at("/v1/notify/", Route.Scope.CLUSTER)
-        .get("status", Permission.SERVICE_READ, this::status, "Incidents, failed deliveries.")
+        .get(
+            "status",
+            Permission.SERVICE_READ,
+            this::status,
+            "Open incidents and failed notifications.")
         .put("ack/", Permission.OPERATOR_WRITE, this::acknowledge, "Acknowledges an incident.")
-        .put("test", Permission.OPERATOR_WRITE, this::test, "Sends a test message.");
+        .put("test", Permission.OPERATOR_WRITE, this::test, "Sends a test notification.");
   }
 
   /** From this server's own state, so that it also answers without a leader. */

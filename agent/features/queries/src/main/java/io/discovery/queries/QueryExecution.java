@@ -73,8 +73,12 @@ record QueryExecution(AgentParts agent) implements Endpoints {
             "execute",
             Permission.SERVICE_READ,
             this::execute,
-            "The instances that a query selects.")
-        .get("explain", Permission.QUERY_READ, this::explain, "The query that a name resolves to.");
+            "The instances that a prepared query selects.")
+        .get(
+            "explain",
+            Permission.QUERY_READ,
+            this::explain,
+            "The prepared query that a name resolves to.");
   }
 
   private void explain(HttpExchange exchange) {

@@ -26,7 +26,7 @@ record QueryReads() implements Endpoints {
     routes
         .at("/v1/query", Route.Scope.CLUSTER_OBJECTS)
         .read("", Permission.QUERY_READ, this::list, "All prepared queries.")
-        .read("/", Permission.QUERY_READ, this::one, "One query, by its id.");
+        .read("/", Permission.QUERY_READ, this::one, "A prepared query by id.");
   }
 
   private CatalogRead list(HttpExchange exchange) {

@@ -34,8 +34,8 @@ record QueryWrites(CatalogAccess catalog) implements Endpoints {
     routes
         .at("/v1/query", Route.Scope.CLUSTER_OBJECTS)
         .post("", Permission.QUERY_WRITE, this::create, "Creates a prepared query.")
-        .put("/", Permission.QUERY_WRITE, this::update, "Replaces a query.")
-        .delete("/", Permission.QUERY_WRITE, this::delete, "Deletes a query.");
+        .put("/", Permission.QUERY_WRITE, this::update, "Replaces a prepared query.")
+        .delete("/", Permission.QUERY_WRITE, this::delete, "Deletes a prepared query.");
   }
 
   private void create(HttpExchange exchange) {

@@ -31,11 +31,15 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
   public void addTo(Routes routes) {
     routes
         .at("/v1/rolling/", Route.Scope.CLUSTER)
-        .get("status", Permission.SERVICE_READ, this::status, "Rollouts, open turns and pauses.")
-        .get("node/", Permission.NODE_READ, this::node, "The open turns of a node; blocks.")
+        .get(
+            "status",
+            Permission.SERVICE_READ,
+            this::status,
+            "Rolling restarts, open turns and pauses.")
+        .get("node/", Permission.NODE_READ, this::node, "A node's open turns to restart.")
         .put("pause", Permission.OPERATOR_WRITE, this::pause, "Pauses rolling restarts.")
-        .put("resume", Permission.OPERATOR_WRITE, this::resume, "Ends such a pause.")
-        .put("release/", Permission.NODE_WRITE, this::release, "Ends the turns of a node.");
+        .put("resume", Permission.OPERATOR_WRITE, this::resume, "Resumes paused rolling restarts.")
+        .put("release/", Permission.NODE_WRITE, this::release, "Ends a node's turns to restart.");
   }
 
   /** Whether the client may learn about the turns of all nodes. */

@@ -41,9 +41,13 @@ record TurnEndpoints(AgentParts agent, TurnLoop turns) implements Endpoints {
   public void addTo(Routes routes) {
     routes
         .at("/v1/agent/rolling", Route.Scope.AGENT)
-        .get("", Permission.NODE_READ, this::list, "The open turns of this machine.")
-        .put("/begin", Permission.CATALOG_WRITE, this::begin, "Asks for a turn.")
-        .put("/turn/", Permission.CATALOG_WRITE, this::step, "Takes or awaits a step of a turn.");
+        .get("", Permission.NODE_READ, this::list, "This machine's open turns to restart.")
+        .put("/begin", Permission.CATALOG_WRITE, this::begin, "Requests a turn to restart.")
+        .put(
+            "/turn/",
+            Permission.CATALOG_WRITE,
+            this::step,
+            "Takes or awaits a step of a rolling restart.");
   }
 
   /** The author that the client names, or else the client. */

@@ -62,9 +62,9 @@ final class SnapshotEndpoints implements Endpoints {
   public void addTo(Routes routes) {
     routes
         .at("/v1/snapshot", Route.Scope.CLUSTER)
-        .get("", Permission.MANAGEMENT, this::save, "Saves the state.")
+        .get("", Permission.MANAGEMENT, this::save, "A snapshot of the cluster's state.")
         .in(Route.Scope.CLUSTER_BY_COMMANDS)
-        .put("", Permission.MANAGEMENT, this::restore, "Restores an archive.");
+        .put("", Permission.MANAGEMENT, this::restore, "Restores an uploaded snapshot.");
   }
 
   /** Sends an archive that is as current as other reads, at the speed of the client. */

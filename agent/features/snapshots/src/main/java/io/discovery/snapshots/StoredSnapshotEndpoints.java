@@ -53,8 +53,8 @@ record StoredSnapshotEndpoints(
     snapshots.addTo(routes);
     routes
         .at("/v1/snapshot/", Route.Scope.CLUSTER)
-        .get("list", Permission.MANAGEMENT, this::list, "Automatic snapshots.")
-        .put("restore/", Permission.MANAGEMENT, this::restore, "Restores a stored snapshot.");
+        .get("list", Permission.MANAGEMENT, this::list, "Automatic snapshots of all servers.")
+        .put("restore/", Permission.MANAGEMENT, this::restore, "Restores an automatic snapshot.");
   }
 
   private void list(HttpExchange exchange) {

@@ -24,7 +24,7 @@ record DataEndpoint(AgentParts agent) implements Endpoints {
   public void addTo(Routes routes) {
     routes
         .at("/v1/template/", Route.Scope.CLUSTER)
-        .get("data", Permission.SERVICE_READ, this::answer, "The sources of a template; blocks.");
+        .get("data", Permission.SERVICE_READ, this::answer, "The data that a template renders.");
   }
 
   /** The requests for the sources of a template, one for each datacenter. */

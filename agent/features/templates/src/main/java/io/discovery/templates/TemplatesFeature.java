@@ -53,7 +53,7 @@ public final class TemplatesFeature implements Feature {
               "templates",
               Permission.DIAGNOSTICS,
               it -> it.json(states()),
-              "Templates and their problems.");
+              "This agent's templates and their problems.");
     }
 
     @Override

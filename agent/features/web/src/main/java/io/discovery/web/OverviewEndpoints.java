@@ -94,7 +94,11 @@ record OverviewEndpoints(String node, HistoryRecorder recorder, boolean onlyPass
   public void addTo(Routes routes) {
     routes
         .at("/v1/overview", Route.Scope.CLUSTER_OBJECTS)
-        .read("", Permission.SERVICE_READ, _ -> read(this::problems), "What is wrong, worst first.")
+        .read(
+            "",
+            Permission.SERVICE_READ,
+            _ -> read(this::problems),
+            "Unhealthy services and nodes, worst first.")
         .read("/services", Permission.SERVICE_READ, this::services, "Services with their health.")
         .read("/nodes", Permission.NODE_READ, this::nodes, "Nodes with their health.");
     routes

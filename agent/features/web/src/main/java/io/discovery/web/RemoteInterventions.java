@@ -37,7 +37,10 @@ record RemoteInterventions(AgentParts agent) implements Endpoints {
     routes
         .at("/v1/operator/", Route.Scope.CLUSTER_OBJECTS)
         .put(
-            "maintenance/", Permission.CATALOG_WRITE, this::maintenance, "Maintenance on any node.")
+            "maintenance/",
+            Permission.CATALOG_WRITE,
+            this::maintenance,
+            "Begins or ends maintenance on any node.")
         .put("weight/", Permission.SERVICE_WRITE, this::weight, "Sets a DNS weight on any node.");
   }
 
