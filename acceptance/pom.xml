@@ -56,5 +56,10 @@
       <groupId>io.discovery</groupId>
       <artifactId>discovery-freeports</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

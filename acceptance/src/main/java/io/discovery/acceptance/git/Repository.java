@@ -6,17 +6,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A bare repository and a work tree that pushes to its branch main. */
-final class Repository {
+public final class Repository {
   private final Path bare;
   private final Path tree;
 
-  Repository(Path home) throws IOException {
+  public Repository(Path home) throws IOException {
     bare = home.resolve("origin.git");
     tree = Files.createDirectories(home.resolve("tree"));
     String _ = shell("git init -q -b main && git init -q --bare -b main ../origin.git");
   }
 
-  Path bare() {
+  public Path bare() {
     return bare;
   }
 
@@ -41,7 +41,7 @@ final class Repository {
   }
 
   /** Runs the commands, commits their changes, pushes, and returns the id of the commit. */
-  String push(String commands) {
+  public String push(String commands) {
     return shell(
             commands
                 + "\n"
