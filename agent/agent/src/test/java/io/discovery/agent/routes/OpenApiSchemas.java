@@ -1,6 +1,5 @@
 package io.discovery.agent.routes;
 
-
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
