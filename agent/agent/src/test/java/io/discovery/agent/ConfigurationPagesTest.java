@@ -5,15 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.config.ConfigReader;
 import io.discovery.config.schema.ConfigException.Kind;
+import io.discovery.config.schema.ConfigSchema.Row;
 import io.discovery.config.schema.ConfigSchema.Use;
 import io.discovery.config.schema.IgnoredKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,12 +38,17 @@ class ConfigurationPagesTest {
           .map(
               row ->
                   "| `%s` | %s | %s |\n"
-                      .formatted(String.join("`, `", row.paths()), row.why(), row.remedy()))
+                      .formatted(
+                          String.join("`, `", row.paths()),
+                          row.why(),
+                          row.remedy().replace("no change is needed", "")))
           .collect(
-              Collectors.joining("", "| keys | why | what to do |\n| --- | --- | --- |\n", ""));
+              Collectors.joining(
+                  "", "| keys | why | what to do, if anything |\n| --- | --- | --- |\n", ""));
     }
-    return AgentSchema.ALL.rows().stream()
+    return Stream.concat(AgentSchema.ALL.rows().stream(), AgentSchema.ALL.nestedRows().stream())
         .filter(key -> key.use() == use)
+        .sorted(Comparator.comparing(Row::name))
         .map(key -> "| `" + key.name() + "` | " + key.doc() + " |\n")
         .collect(Collectors.joining("", "| key | |\n| --- | --- |\n", ""));
   }
@@ -63,6 +71,19 @@ class ConfigurationPagesTest {
     assertEquals(
         List.of("acted_on", "not_acted_on", "protection"),
         KEYS.matcher(text).results().map(found -> found.group(2)).toList());
+  }
+
+  /** A nested object of uniform members, such as acl.tokens, has one row for all of them. */
+  @Test
+  void everyNestedKeyHasARow() {
+    List<String> rows = AgentSchema.ALL.nestedRows().stream().map(Row::name).toList();
+    assertEquals(
+        List.of(),
+        AgentSchema.ALL.paths().stream()
+            .filter(path -> path.contains("."))
+            .filter(path -> rows.stream().noneMatch(row -> (path + ".").startsWith(row + ".")))
+            .toList(),
+        "add doc(...) to the declarations of these keys");
   }
 
   private static Use use(String name) {

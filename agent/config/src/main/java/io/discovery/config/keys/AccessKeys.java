@@ -20,40 +20,45 @@ import java.util.Set;
 public final class AccessKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
-          .describe(
-              "access",
-              "Who may do what: mode, trusted_addresses, trusted_users, allowed_hosts,"
-                  + " allowed_origins, max_stale: docs/security.md.")
-          .describe(
-              "audit",
-              "Audit log: enabled (true), path (audit.log in data_dir), rotate_bytes (16 MiB),"
-                  + " rotate_max_files (3).");
+          .describe("access", "Who may do what: docs/security.md.")
+          .describe("access.trusted_users", "Local users who may write.")
+          .describe("access.allowed_hosts", "Further HTTP host names.")
+          .describe("access.allowed_origins", "Sites that may write.")
+          .describe("audit", "Audit log.");
 
   private static final ConfigKey<Optional<Boolean>> ENFORCING =
-      SECTION.key("access.mode", Optional.empty(), AccessKeys::enforcing);
+      SECTION
+          .key("access.mode", Optional.empty(), AccessKeys::enforcing)
+          .doc("enforcing or permissive.");
   private static final ConfigKey<List<AddressRange>> ADDRESSES =
-      SECTION.list("access.trusted_addresses", AccessKeys::ranges);
+      SECTION.list("access.trusted_addresses", AccessKeys::ranges).doc("Networks that may write.");
   private static final ConfigKey<List<String>> USERS = SECTION.texts("access.trusted_users");
   private static final ConfigKey<List<String>> HOSTS = SECTION.texts("access.allowed_hosts");
   private static final ConfigKey<List<String>> ORIGINS = SECTION.texts("access.allowed_origins");
   private static final ConfigKey<Duration> MAX_STALE =
-      SECTION.positive("access.max_stale", AccessConfig.MAX_STALE);
+      SECTION
+          .positive("access.max_stale", AccessConfig.MAX_STALE)
+          .doc("Policies' validity without a leader (24h).");
 
-  private static final ConfigKey<Boolean> AUDITS = SECTION.bool("audit.enabled", true);
+  private static final ConfigKey<Boolean> AUDITS =
+      SECTION.bool("audit.enabled", true).doc("Default: true.");
   private static final ConfigKey<String> AUDIT_PATH =
       SECTION
           .text("audit.path", "audit.log")
           .refuseIf(
               path -> path.isBlank() || path.contains("\0"),
               "is not the name of a file",
-              "write one such as /var/log/discovery/audit.log");
+              "write one such as /var/log/discovery/audit.log")
+          .doc("Default: data_dir/audit.log.");
   private static final ConfigKey<Long> ROTATE_BYTES =
-      SECTION.key(
-          "audit.rotate_bytes",
-          16L << 20,
-          (fields, name, before) -> fields.integer(name, before, 4 << 10, Long.MAX_VALUE));
+      SECTION
+          .key(
+              "audit.rotate_bytes",
+              16L << 20,
+              (fields, name, before) -> fields.integer(name, before, 4 << 10, Long.MAX_VALUE))
+          .doc("Default: 16 MiB.");
   private static final ConfigKey<Integer> MAX_FILES =
-      SECTION.integer("audit.rotate_max_files", 3, 1, 1_000);
+      SECTION.integer("audit.rotate_max_files", 3, 1, 1_000).doc("Default: 3.");
 
   public static final ConfigKey<AccessConfig> ACCESS = SECTION.derive(AccessKeys::access);
 

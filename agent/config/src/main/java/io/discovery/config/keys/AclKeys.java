@@ -20,11 +20,10 @@ import java.util.Map;
 final class AclKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
-          .describe(
-              "acl",
-              "Tokens, as in Consul: enabled, default_policy, down_policy, tokens: docs/acl.md.")
+          .describe("acl", "Consul's tokens: docs/acl.md.")
           .absentIf("acl", value -> value.isBlank() && !(value instanceof Value.Obj))
-          .absentIf("acl.tokens", Value::isBlank);
+          .absentIf("acl.tokens", Value::isBlank)
+          .describe("acl.tokens", "initial_management, agent, agent_recovery, default, dns.");
 
   private static final ConfigKey<Boolean> ENABLED =
       SECTION
@@ -32,13 +31,20 @@ final class AclKeys {
           .impliedBy(
               "acl_datacenter",
               "Older form of acl.enabled.",
-              (fields, name, before) -> !word(fields, name).isEmpty() || before);
+              (fields, name, before) -> !word(fields, name).isEmpty() || before)
+          .doc("Default: false.");
 
   private static final ConfigKey<Boolean> DEFAULT_ALLOW =
-      SECTION.key("acl.default_policy", true, AclKeys::allows).olderForm("acl_default_policy");
+      SECTION
+          .key("acl.default_policy", true, AclKeys::allows)
+          .olderForm("acl_default_policy")
+          .doc("allow (default) or deny.");
 
   private static final ConfigKey<Boolean> DENY_WITHOUT_LEADER =
-      SECTION.key("acl.down_policy", false, AclKeys::denies).olderForm("acl_down_policy");
+      SECTION
+          .key("acl.down_policy", false, AclKeys::denies)
+          .olderForm("acl_down_policy")
+          .doc("extend-cache (default) or deny.");
 
   private static final ConfigKey<Duration> TOKEN_TTL =
       SECTION
@@ -49,13 +55,17 @@ final class AclKeys {
                   ConfigSection.isSet(fields, name)
                       ? ConfigSection.positive(fields, name, before)
                       : before)
-          .olderForm("acl_ttl");
+          .olderForm("acl_ttl")
+          .doc("Delay of down_policy deny (30s).");
 
   private static final ConfigKey<Boolean> KEY_LIST =
-      SECTION.bool("acl.enable_key_list_policy", false).olderForm("acl_enable_key_list_policy");
+      SECTION
+          .bool("acl.enable_key_list_policy", false)
+          .olderForm("acl_enable_key_list_policy")
+          .doc("Default: false.");
 
   private static final ConfigKey<Boolean> PERSIST =
-      SECTION.bool("acl.enable_token_persistence", false);
+      SECTION.bool("acl.enable_token_persistence", false).doc("Default: false.");
 
   private static final ConfigKey<Secret> INITIAL_MANAGEMENT =
       token("initial_management").alias("acl.tokens.master").olderForm("acl_master_token");

@@ -13,18 +13,13 @@ import java.util.Optional;
 
 /** The name server. */
 public final class DnsKeys {
-  static final ConfigSection SECTION =
-      new ConfigSection()
-          .describe(
-              "dns_config",
-              "node_ttl (5s), service_ttl by name or * (1s), soa.min_ttl (1s, for unknown names);"
-                  + " only_passing omits instances that warn; max_stale (ten years):"
-                  + " docs/cluster.md.");
+  static final ConfigSection SECTION = new ConfigSection().describe("dns_config", "DNS answers.");
 
-  public static final ConfigKey<Integer> PORT = SECTION.port("ports.dns", 8600);
+  public static final ConfigKey<Integer> PORT =
+      SECTION.port("ports.dns", 8600).doc("Default: 8600.");
 
   private static final ConfigKey<String> GIVEN_ADDRESSES =
-      SECTION.text("addresses.dns", "").check(Addresses::several);
+      SECTION.text("addresses.dns", "").check(Addresses::several).doc("Default: client_addr.");
 
   /** IP addresses on which DNS listens. */
   public static final ConfigKey<List<String>> ADDRESSES =
@@ -39,22 +34,25 @@ public final class DnsKeys {
           .doc("Second DNS domain that the agent serves. Default: consul.");
 
   public static final ConfigKey<Duration> NODE_TTL =
-      SECTION.duration("dns_config.node_ttl", Duration.ofSeconds(DnsSettings.NODE_TTL_SECONDS));
+      SECTION
+          .duration("dns_config.node_ttl", Duration.ofSeconds(DnsSettings.NODE_TTL_SECONDS))
+          .doc("Default: 5s.");
 
   public static final ConfigKey<Boolean> ONLY_PASSING =
-      SECTION.bool("dns_config.only_passing", false);
+      SECTION.bool("dns_config.only_passing", false).doc("Omits instances that warn (false).");
 
   /** Age up to which the last known data is served; the default is Consul's. */
   public static final ConfigKey<Duration> MAX_STALE =
-      SECTION.duration("dns_config.max_stale", Duration.ofDays(3_650));
+      SECTION.duration("dns_config.max_stale", Duration.ofDays(3_650)).doc("Default: ten years.");
 
   /** By service name, by prefix with a star, and the default under a star alone. */
   public static final ConfigKey<Map<String, Duration>> SERVICE_TTLS =
-      SECTION.map("dns_config.service_ttl", Fields::durations);
+      SECTION.map("dns_config.service_ttl", Fields::durations).doc("By name or * (1s).");
 
   public static final ConfigKey<Duration> NEGATIVE_TTL =
-      SECTION.duration(
-          "dns_config.soa.min_ttl", Duration.ofSeconds(DnsSettings.NEGATIVE_TTL_SECONDS));
+      SECTION
+          .duration("dns_config.soa.min_ttl", Duration.ofSeconds(DnsSettings.NEGATIVE_TTL_SECONDS))
+          .doc("For unknown names (1s).");
 
   private static final ConfigKey<List<String>> GIVEN_RECURSORS =
       SECTION

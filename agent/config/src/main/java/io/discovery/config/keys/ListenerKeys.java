@@ -11,26 +11,34 @@ import java.util.List;
 public final class ListenerKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
-          .describe(
-              "limits",
-              "Limits for one client address: http_max_conns_per_client (4096),"
-                  + " rpc_max_conns_per_client (100); rpc_handshake_timeout (10s).")
-          .describe(
-              "ui_config",
-              "enabled is the same as ui. show_values (default: false) shows the values of keys on"
-                  + " ports.ui: docs/web.md.");
+          .describe("limits", "See below.")
+          .describe("ui_config", "Web page: docs/web.md.")
+          .describe("ui_config.enabled", "Like ui.")
+          .describe("unix_sockets.user", "Default: the agent's.")
+          .describe("unix_sockets.group", "Default: the agent's.")
+          .describe("unix_sockets.mode", "Default: \"0660\".");
 
-  public static final ConfigKey<Integer> PORT = SECTION.port("ports.http", 8500);
-  public static final ConfigKey<Integer> GIVEN_HTTPS_PORT = SECTION.port("ports.https", -1);
+  public static final ConfigKey<Integer> PORT =
+      SECTION.port("ports.http", 8500).doc("Default: 8500.");
+  public static final ConfigKey<Integer> GIVEN_HTTPS_PORT =
+      SECTION.port("ports.https", -1).doc("Default: -1.");
 
   /** The read-only port. */
-  public static final ConfigKey<Integer> UI_PORT = SECTION.port("ports.ui", -1);
+  public static final ConfigKey<Integer> UI_PORT =
+      SECTION.port("ports.ui", -1).doc("Read-only page (-1).");
 
   private static final ConfigKey<String> GIVEN_HTTP =
-      SECTION.text("addresses.http", "").check(AddressTemplate::expand);
+      SECTION
+          .text("addresses.http", "")
+          .check(AddressTemplate::expand)
+          .doc("Default: client_addr.");
   private static final ConfigKey<String> GIVEN_HTTPS =
-      SECTION.text("addresses.https", "").check(AddressTemplate::expand);
-  private static final ConfigKey<String> GIVEN_UI = SECTION.text("addresses.ui", "");
+      SECTION
+          .text("addresses.https", "")
+          .check(AddressTemplate::expand)
+          .doc("Default: client_addr.");
+  private static final ConfigKey<String> GIVEN_UI =
+      SECTION.text("addresses.ui", "").doc("Default: bind_addr.");
 
   /** -1 also if there is no certificate; Consul starts then, too. */
   public static final ConfigKey<Integer> HTTPS_PORT =
@@ -70,25 +78,25 @@ public final class ListenerKeys {
       SECTION.derive(config -> config.get(GIVEN_UI_ENABLED) || !config.get(UI_DIR).isEmpty());
 
   public static final ConfigKey<Boolean> UI_SHOWS_VALUES =
-      SECTION.bool("ui_config.show_values", false);
+      SECTION.bool("ui_config.show_values", false).doc("Of keys, on ports.ui (false).");
 
   /**
    * Connections of one address to HTTP and HTTPS together. A forwarder or a template renderer on
    * the same machine keeps one blocking query for each thing that it watches.
    */
   public static final ConfigKey<Integer> MAX_CONNECTIONS =
-      limit("limits.http_max_conns_per_client", 4096);
+      limit("limits.http_max_conns_per_client", 4096).doc("Default: 4096.");
 
   /**
    * Connections of one address to the server port, as in Consul. An agent has one connection to a
    * server, a server has three. Many agents may share one address.
    */
   public static final ConfigKey<Integer> MAX_RPC_CONNECTIONS =
-      limit("limits.rpc_max_conns_per_client", 100);
+      limit("limits.rpc_max_conns_per_client", 100).doc("Default: 100.");
 
   /** A client of the server port that has not identified itself by then is disconnected. */
   public static final ConfigKey<Duration> RPC_HANDSHAKE =
-      SECTION.positive("limits.rpc_handshake_timeout", Duration.ofSeconds(10));
+      SECTION.positive("limits.rpc_handshake_timeout", Duration.ofSeconds(10)).doc("Default: 10s.");
 
   public static final ConfigKey<HttpConfig> HTTP_CONFIG =
       SECTION
@@ -97,7 +105,7 @@ public final class ListenerKeys {
               HttpConfig.NONE,
               (fields, name, before) ->
                   LenientFields.object(fields, name, before, HttpConfig::read))
-          .doc("block_endpoints, allow_write_http_from, response_headers: see below.");
+          .doc("See below.");
 
   public static final ConfigKey<SocketPermissions> UNIX_SOCKETS =
       SECTION
@@ -106,7 +114,7 @@ public final class ListenerKeys {
               SocketPermissions.DEFAULT,
               (fields, name, before) ->
                   LenientFields.object(fields, name, before, SocketPermissions::read))
-          .doc("user, group (those of the agent) and mode (\"0660\") of the sockets of HTTP.");
+          .doc("Sockets of HTTP.");
 
   private ListenerKeys() {}
 

@@ -19,10 +19,13 @@ import java.util.stream.Stream;
 public final class MemberKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
-          .describe(
-              "gossip_lan",
-              "Timing of gossip and failure detection: probe_interval, probe_timeout,"
-                  + " gossip_interval, gossip_nodes, suspicion_mult, retransmit_mult.");
+          .describe("gossip_lan", "Gossip and failure detection.")
+          .describe("gossip_lan.probe_interval", "Default: 1s.")
+          .describe("gossip_lan.probe_timeout", "Default: 500ms.")
+          .describe("gossip_lan.gossip_interval", "Default: 200ms.")
+          .describe("gossip_lan.gossip_nodes", "Default: 3.")
+          .describe("gossip_lan.suspicion_mult", "Default: 4.")
+          .describe("gossip_lan.retransmit_mult", "Default: 4.");
 
   /** Upper bound of multipliers; a larger one would fill the network with gossip. */
   private static final int MAX_MULTIPLIER = 100;

@@ -12,27 +12,25 @@ import java.util.Map;
 public final class NetworkKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
-          .describe(
-              "addresses",
-              "Listen addresses of http, https and dns (client_addr), and of ui (bind_addr).")
+          .describe("addresses", "Listen addresses.")
           .describe(
               "advertise_addr_wan",
               "Address of this node for other datacenters. Default: advertise_addr.")
-          .describe(
-              "ports",
-              "Ports: dns, http, https, server, serf_lan, serf_wan, ui. -1 turns a port off; https"
-                  + " and ui are off by default.");
+          .describe("ports", "-1 turns a port off.");
 
   public static final int DEFAULT_SERVER_PORT = 8300;
   public static final int DEFAULT_WAN_PORT = 8302;
 
   public static final ConfigKey<Integer> SERVER_PORT =
-      SECTION.port("ports.server", DEFAULT_SERVER_PORT);
-  public static final ConfigKey<Integer> GOSSIP_PORT = SECTION.port("ports.serf_lan", 8301);
+      SECTION.port("ports.server", DEFAULT_SERVER_PORT).doc("Default: 8300.");
+  public static final ConfigKey<Integer> GOSSIP_PORT =
+      SECTION.port("ports.serf_lan", 8301).doc("Gossip (8301).");
 
   /** Nothing listens there; in an address of another datacenter it stands for the server port. */
   public static final ConfigKey<Integer> WAN_PORT =
-      SECTION.port("ports.serf_wan", DEFAULT_WAN_PORT);
+      SECTION
+          .port("ports.serf_wan", DEFAULT_WAN_PORT)
+          .doc("Means ports.server in retry_join_wan (8302).");
 
   public static final ConfigKey<String> BIND =
       SECTION

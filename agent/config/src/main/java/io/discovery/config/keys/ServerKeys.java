@@ -16,14 +16,8 @@ import java.time.Duration;
 public final class ServerKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
-          .describe(
-              "autopilot",
-              "Settings of autopilot until the cluster stores its own: cleanup_dead_servers,"
-                  + " last_contact_threshold, max_trailing_logs, min_quorum,"
-                  + " server_stabilization_time.")
-          .describe(
-              "performance",
-              "raft_multiplier: factor for the timeouts between servers. Default: 1.");
+          .describe("autopilot", "Applies until the cluster stores its own settings.")
+          .describe("performance", "Timeouts between servers.");
 
   public static final ConfigKey<Boolean> SERVER =
       SECTION
@@ -45,7 +39,7 @@ public final class ServerKeys {
 
   /** The upper bound is Consul's. */
   public static final ConfigKey<Integer> RAFT_MULTIPLIER =
-      SECTION.integer("performance.raft_multiplier", 1, 1, 10);
+      SECTION.integer("performance.raft_multiplier", 1, 1, 10).doc("Default: 1.");
 
   /** 0: determined by the available memory. The bound is far more than a catalog should need. */
   public static final ConfigKey<Integer> STATE_MAX_MB =
@@ -68,16 +62,26 @@ public final class ServerKeys {
           .doc("Shortest TTL of a session. Default: 10s.");
 
   private static final ConfigKey<Boolean> CLEANUP_DEAD_SERVERS =
-      SECTION.bool("autopilot.cleanup_dead_servers", DEFAULT.cleanupDeadServers());
+      SECTION
+          .bool("autopilot.cleanup_dead_servers", DEFAULT.cleanupDeadServers())
+          .doc("Default: true.");
   private static final ConfigKey<Duration> LAST_CONTACT =
-      SECTION.duration("autopilot.last_contact_threshold", DEFAULT.lastContactThreshold());
+      SECTION
+          .duration("autopilot.last_contact_threshold", DEFAULT.lastContactThreshold())
+          .doc("Default: 200ms.");
   private static final ConfigKey<Integer> TRAILING_LOGS =
-      SECTION.integer(
-          "autopilot.max_trailing_logs", (int) DEFAULT.maxTrailingLogs(), 0, Integer.MAX_VALUE);
+      SECTION
+          .integer(
+              "autopilot.max_trailing_logs", (int) DEFAULT.maxTrailingLogs(), 0, Integer.MAX_VALUE)
+          .doc("Default: 250.");
   private static final ConfigKey<Integer> MIN_QUORUM =
-      SECTION.integer("autopilot.min_quorum", DEFAULT.minQuorum(), 0, Configuration.MAX_VOTERS);
+      SECTION
+          .integer("autopilot.min_quorum", DEFAULT.minQuorum(), 0, Configuration.MAX_VOTERS)
+          .doc("Default: 0.");
   private static final ConfigKey<Duration> STABILIZATION =
-      SECTION.duration("autopilot.server_stabilization_time", DEFAULT.serverStabilizationTime());
+      SECTION
+          .duration("autopilot.server_stabilization_time", DEFAULT.serverStabilizationTime())
+          .doc("Default: 10s.");
 
   public static final ConfigKey<AutopilotSettings> AUTOPILOT =
       SECTION.derive(

@@ -30,7 +30,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TlsKeys {
   static final ConfigSection SECTION =
-      new ConfigSection().describe("tls", "TLS settings by port: defaults, internal_rpc, https.");
+      new ConfigSection()
+          .describe("tls", "ca_file, verify_incoming and the like, by port.")
+          .describe("tls.defaults", "All ports.")
+          .describe("tls.https", "HTTPS.")
+          .describe("tls.internal_rpc", "Server port.");
 
   private static final List<String> OLDEST_FIRST = List.of("TLSv1.2", "TLSv1.3");
 
@@ -109,7 +113,7 @@ public final class TlsKeys {
           .doc("Further names that verify_server_hostname accepts for servers.");
 
   private static final ConfigKey<Boolean> NEGOTIATE =
-      SECTION.bool("tls.internal_rpc.negotiate", false);
+      SECTION.bool("tls.internal_rpc.negotiate", false).doc("TLS where possible (false).");
 
   private static final ConfigKey<List<String>> CRL_URLS =
       SECTION

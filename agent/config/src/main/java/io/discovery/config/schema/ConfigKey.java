@@ -51,7 +51,7 @@ public final class ConfigKey<T> {
     also(path);
   }
 
-  /** Describes a key of the top level in one line, for docs/configuration.md and the usage. */
+  /** Describes the key in one line, for docs/configuration.md and the usage. */
   public ConfigKey<T> doc(String text) {
     section.describe(path, text);
     return this;

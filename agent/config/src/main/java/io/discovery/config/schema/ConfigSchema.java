@@ -21,7 +21,7 @@ public final class ConfigSchema {
   }
 
   /**
-   * One name of the top level.
+   * One name of the top level, or the path of a nested key.
    *
    * @param live whether a running agent adopts a change, at once or at a reload; otherwise it takes
    *     effect after a restart
@@ -62,6 +62,16 @@ public final class ConfigSchema {
   /** All names of the top level; first those with an effect, in alphabetical order. */
   public List<Row> rows() {
     return List.copyOf(rows);
+  }
+
+  /** The descriptions of nested keys, which only the documentation needs. */
+  public List<Row> nestedRows() {
+    return sections.stream().flatMap(section -> section.nestedRows.stream()).toList();
+  }
+
+  /** The paths of the keys that a start reads, without their other spellings. */
+  public List<String> paths() {
+    return sections.stream().flatMap(each -> each.keys.stream()).map(ConfigKey::toString).toList();
   }
 
   /** Names of all rows. */

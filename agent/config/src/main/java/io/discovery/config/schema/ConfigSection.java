@@ -20,12 +20,12 @@ import java.util.stream.Stream;
  * The configuration keys of one part of the agent. A class of constants declares them:
  *
  * {@snippet :
- * public static final ConfigSection SECTION = new ConfigSection().describe("snapshots", "Backups: keep (7).");
- * public static final ConfigKey<Integer> KEEP = SECTION.integer("snapshots.keep", 7, 1, 10_000);
+ * public static final ConfigSection SECTION = new ConfigSection().describe("snapshots", "Backups.");
+ * public static final ConfigKey<Integer> KEEP = SECTION.integer("snapshots.keep", 7, 1, 10_000).doc("Default: 7.");
  * }
  *
- * <p>A later source replaces the value of an earlier one; lists and maps are combined. Every name
- * of the top level needs a description. A section is changed only while its class is initialised.
+ * <p>A later source replaces the value of an earlier one; lists and maps are combined. Every key
+ * needs a description. A section is changed only while its class is initialised.
  */
 public final class ConfigSection {
   private static final int HIGHEST_PORT = 65_535;
@@ -39,19 +39,21 @@ public final class ConfigSection {
   record Derived<T>(ConfigKey<T> key, Derivation<T> derivation) {}
 
   final List<ConfigSchema.Row> rows = new ArrayList<>();
+  final List<ConfigSchema.Row> nestedRows = new ArrayList<>();
   final List<ConfigKey<?>> keys = new ArrayList<>();
   final List<Derived<?>> derived = new ArrayList<>();
   final List<FollowedKey<?>> followed = new ArrayList<>();
   final Map<String, Predicate<Value>> absentObjects = new HashMap<>();
 
-  /** Describes a name of the top level in one line; for an object, its members, too. */
+  /** Describes a name of the top level, or the path of a nested key, in one line. */
   public ConfigSection describe(String name, String doc) {
     describe(name, doc, /* live= */ false);
     return this;
   }
 
   void describe(String name, String doc, boolean live) {
-    rows.add(new ConfigSchema.Row(name, ConfigSchema.Use.ACTED_ON, live, doc));
+    (name.contains(".") ? nestedRows : rows)
+        .add(new ConfigSchema.Row(name, ConfigSchema.Use.ACTED_ON, live, doc));
   }
 
   /** Accepts such values in place of the object at a path, and treats them as absent. */

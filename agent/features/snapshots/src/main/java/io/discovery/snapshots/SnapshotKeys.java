@@ -12,11 +12,7 @@ import java.util.Optional;
 /** The key {@code snapshots}. */
 public final class SnapshotKeys {
   public static final ConfigSection SECTION =
-      new ConfigSection()
-          .describe(
-              "snapshots",
-              "Backups that each server makes by itself: every (24h; 0: none), keep (7), directory"
-                  + " (data_dir-snapshots): docs/backups.md.");
+      new ConfigSection().describe("snapshots", "Automatic backups: docs/backups.md.");
 
   /**
    * By default, at most the writes of one day are lost with all servers. The names of snapshots
@@ -28,12 +24,14 @@ public final class SnapshotKeys {
           .refuseIf(
               time -> !time.isZero() && time.toSeconds() == 0,
               "is shorter than a second",
-              "write one such as 24h, or 0 for none");
+              "write one such as 24h, or 0 for none")
+          .doc("Default: 24h; 0: never.");
 
   /**
    * By default one week, in which an accidental deletion can be noticed; at most a year of hours.
    */
-  public static final ConfigKey<Integer> KEEP = SECTION.integer("snapshots.keep", 7, 1, 10_000);
+  public static final ConfigKey<Integer> KEEP =
+      SECTION.integer("snapshots.keep", 7, 1, 10_000).doc("Default: 7.");
 
   private static final ConfigKey<String> GIVEN_DIRECTORY =
       SECTION
@@ -41,7 +39,8 @@ public final class SnapshotKeys {
           .refuseIf(
               path -> !path.isEmpty() && !path.startsWith("/"),
               "is not an absolute path",
-              "write one such as /var/backups/discovery");
+              "write one such as /var/backups/discovery")
+          .doc("Default: data_dir-snapshots.");
 
   /** Absolute; empty if this agent makes no snapshots. */
   public static final ConfigKey<Optional<Path>> DIRECTORY = SECTION.derive(SnapshotKeys::directory);

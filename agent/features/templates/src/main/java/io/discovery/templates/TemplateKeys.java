@@ -28,19 +28,22 @@ final class TemplateKeys {
   private static final String ACCOUNT = "[A-Za-z0-9_][A-Za-z0-9_.@-]*";
 
   static final ConfigSection SECTION =
-      new ConfigSection()
-          .describe(
-              "template_helper",
-              "Paths shared with the helper for templates: rendered_dir, state_dir, socket.");
+      new ConfigSection().describe("template_helper", "The root helper's paths.");
 
   static final ConfigKey<String> RENDERED_DIR =
-      SECTION.text("template_helper.rendered_dir", "/run/discovery-rendered");
+      SECTION
+          .text("template_helper.rendered_dir", "/run/discovery-rendered")
+          .doc("Default: /run/discovery-rendered.");
 
   static final ConfigKey<String> STATE_DIR =
-      SECTION.text("template_helper.state_dir", "/var/lib/discovery-templates");
+      SECTION
+          .text("template_helper.state_dir", "/var/lib/discovery-templates")
+          .doc("Default: /var/lib/discovery-templates.");
 
   static final ConfigKey<String> SOCKET =
-      SECTION.text("template_helper.socket", "/run/discovery-templates.socket");
+      SECTION
+          .text("template_helper.socket", "/run/discovery-templates.socket")
+          .doc("Default: /run/discovery-templates.socket.");
 
   static final FollowedKey<Entries<Template>> TEMPLATES =
       SECTION.localEntries(
