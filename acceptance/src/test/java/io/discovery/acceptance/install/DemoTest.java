@@ -1,0 +1,178 @@
+package io.discovery.acceptance.install;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.acceptance.Eventually;
+import io.discovery.freeports.Ports;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs {@code ./run --demo} without root, in a copy of the built project that any user can read.
+ */
+class DemoTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(6);
+  private static final int CTRL_C = 3;
+
+  @TempDir private Path home;
+  private Shell shell;
+
+  @BeforeEach
+  void copyProject() {
+    shell = new Shell(home);
+    shell.run(
+        """
+        mkdir target tmp
+        (cd "$1" && cp -R --parents run pom.xml LICENSE packaging examples/demo \\
+          agent/dist/src/main/{sh,deb} agent/dist/target/discovery "$HOME")
+        touch agent/dist/target/discovery.fingerprint
+        [ "$(id -u)" != 0 ] || chown -R nobody .
+        """,
+        Published.PROJECT);
+  }
+
+  @AfterEach
+  void killWhatAFailureHasLeft() {
+    processes().forEach(ProcessHandle::destroyForcibly);
+  }
+
+  @Test
+  void withoutATerminalItRunsAllStepsBesideATakenPort() throws IOException {
+    try (ServerSocket _ = new ServerSocket(9500, 1, InetAddress.ofLiteral("127.0.10.2"))) {
+      assertEndsCleanly(start("./run", "--demo"), 0);
+    }
+    String[] steps = output().split("\n== ", -1);
+    assertEquals(8, steps.length, output());
+    assertCount(3, "alive +server", steps[1]);
+    assertCount(4, "alive +client", steps[1]);
+    assertCount(1, "http://127.0.10.21:95(?!00)../ui/", steps[1]);
+    assertCount(3, "^1 1 \\d+ web[123].node.demo.discovery.$", steps[2]);
+    assertPool(steps[3], 1, 2, 3);
+    assertCount(1, "^\\$ webctl stop web2$", steps[4]);
+    assertCount(2, "^1 1 \\d+ web[13]", steps[4]);
+    assertCount(0, "^1 1 \\d+ web2", steps[4]);
+    assertPool(steps[4], 1, 3);
+    assertCount(1, "Subject: .WARNING. web: 1 of 3 down .web2.", steps[5]);
+    assertCount(1, "Subject: .OK. web has recovered", steps[5]);
+    assertPool(steps[5], 1, 2, 3);
+    assertCount(3, "web[123] runs version 2", steps[6]);
+    assertCount(1, "^[1-9]\\d* requests answered, 0 failed. At least 2 instances", steps[6]);
+    assertCount(1, "^web. runs version broken", steps[7]);
+    assertCount(1, "^Postponed: ", steps[7]);
+    assertPool(steps[7], 2, 3);
+  }
+
+  @Test
+  void onATerminalItWaitsListensOnLoopbackAndEndsAtCtrlC() throws IOException {
+    Process demo = start("script", "-qec", "exec ./run --demo", "/dev/null");
+    awaitPrompt(demo, "a service");
+    type(demo, '\n');
+    awaitPrompt(demo, "a rendered pool");
+
+    List<String> pids = processes().stream().map(each -> "pid=" + each.pid() + ",").toList();
+    List<String> addresses =
+        shell
+            .run("\"$@\"", unprivileged("ss", "-Hltunp").toArray())
+            .lines()
+            .filter(line -> pids.stream().anyMatch(line::contains))
+            .map(line -> line.split(" +", -1)[4].replace("[::ffff:", "").replace("]", ""))
+            .distinct()
+            .toList();
+    assertEquals(3 * 4 + 4 * 3 + 3, addresses.size(), "servers, clients, web: " + addresses);
+    addresses.forEach(each -> assertTrue(each.startsWith("127."), each));
+    assertCount(7, "alive", shell.run(". tmp/*/env; discovery members"));
+    assertFalse(output().contains("== 3"), output());
+
+    type(demo, CTRL_C);
+    assertEndsCleanly(demo, 130);
+  }
+
+  @Test
+  void aSignalDuringTheStartLeavesNothingBehind() throws IOException {
+    Process demo = start("./run", "--demo");
+    Eventually.await("the first agent", this::output, text -> text.contains("$ discovery agent"));
+    demo.destroy();
+    assertEndsCleanly(demo, 143);
+  }
+
+  private static List<String> unprivileged(String... command) {
+    List<String> words = new ArrayList<>();
+    if (System.getProperty("user.name").equals("root")) {
+      words.addAll(List.of("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups"));
+    }
+    words.addAll(List.of(command));
+    return words;
+  }
+
+  private Process start(String... command) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(unprivileged(command)).directory(home.toFile());
+    builder.environment().clear();
+    builder.environment().put("PATH", "/usr/bin:/bin");
+    builder.environment().put("TMPDIR", home.resolve("tmp").toString());
+    // The user's settings for another cluster.
+    builder.environment().put("DISCOVERY_HTTP_ADDR", "127.0.0.1:" + Ports.free());
+    builder.environment().put("CONSUL_HTTP_SSL", "true");
+    return builder.redirectErrorStream(true).redirectOutput(home.resolve("out").toFile()).start();
+  }
+
+  private String output() throws IOException {
+    return Files.readString(home.resolve("out"));
+  }
+
+  private void awaitPrompt(Process demo, String step) throws IOException {
+    Eventually.await(
+        step, TIMEOUT, this::output, text -> text.contains("Enter for " + step) || !demo.isAlive());
+    assertTrue(demo.isAlive(), output());
+  }
+
+  private static void type(Process demo, int key) throws IOException {
+    demo.getOutputStream().write(key);
+    demo.getOutputStream().flush();
+  }
+
+  /** The programs of this test's copy; the web services are no descendants of the demonstration. */
+  private List<ProcessHandle> processes() {
+    return ProcessHandle.allProcesses().filter(this::isOfTheCopy).toList();
+  }
+
+  private boolean isOfTheCopy(ProcessHandle process) {
+    try {
+      return Files.readString(Path.of("/proc/" + process.pid(), "cmdline")).contains(home + "/");
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private void assertEndsCleanly(Process demo, int status) throws IOException {
+    Eventually.await("the end", TIMEOUT, this::output, _ -> !demo.isAlive());
+    assertEquals(status, demo.exitValue(), output());
+    assertFalse(output().contains("Traceback"), output());
+    assertEquals("", shell.run("ls -A tmp"));
+    Eventually.await("no process is left", this::processes, List::isEmpty);
+  }
+
+  private static void assertPool(String step, int... machines) {
+    assertCount(machines.length, "^ +server 127", step);
+    for (int each : machines) {
+      assertCount(1, "^ +server 127.0.10.1" + each + ":", step);
+    }
+  }
+
+  private static void assertCount(int expected, String pattern, String text) {
+    long found = Pattern.compile(pattern, Pattern.MULTILINE).matcher(text).results().count();
+    assertEquals(expected, found, pattern + " in " + text);
+  }
+}

@@ -1,0 +1,139 @@
+"""The machines of the demonstration: each is a directory, a loopback address and an agent."""
+
+import errno
+import http.client
+import json
+import shlex
+import socket
+import subprocess
+import time
+from collections.abc import Callable
+from contextlib import closing, suppress
+from pathlib import Path
+from typing import Any
+
+SERVERS = {f"server{n}": f"127.0.10.{n}" for n in (1, 2, 3)}
+WEBS = {f"web{n}": f"127.0.10.1{n}" for n in (1, 2, 3)}
+ADDRESSES = {**SERVERS, **WEBS, "balancer": "127.0.10.21"}
+# Not the agent's default ports, which an installed agent may want. A taken port is replaced by one of the next.
+FIRST_PORTS = {"web": 9000, "server": 9300, "serf_lan": 9400, "http": 9500, "dns": 9600}
+PORT_ATTEMPTS = 100
+# For one condition, on a busy machine.
+TIMEOUT_SECONDS = 120
+POLL_SECONDS = 0.1
+STOP_SECONDS = 10
+
+
+class Failure(Exception):
+    """Why the demonstration cannot continue."""
+
+
+def is_free(address: str, port: int) -> bool:
+    with socket.socket() as tcp, socket.socket(type=socket.SOCK_DGRAM) as udp:
+        tcp.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        try:
+            tcp.bind((address, port))
+            udp.bind((address, port))
+        except OSError as error:
+            if error.errno == errno.EADDRINUSE:
+                return False
+            raise Failure(f"cannot listen on {address}: {error}; the interface lo needs 127.0.0.0/8") from error
+    return True
+
+
+def free_port(first: int) -> int:
+    for port in range(first, first + PORT_ATTEMPTS):
+        if all(is_free(address, port) for address in ADDRESSES.values()):
+            return port
+    raise Failure(f"the {PORT_ATTEMPTS} ports from {first} on are taken; free one of them")
+
+
+def get(address: str, port: int, path: str) -> str:
+    """Returns the body of a successful answer, or raises OSError. Uses no proxy."""
+    with closing(http.client.HTTPConnection(address, port, timeout=TIMEOUT_SECONDS)) as connection:
+        try:
+            connection.request("GET", path)
+            response = connection.getresponse()
+            body = response.read().decode()
+        except http.client.HTTPException as error:
+            raise OSError(error) from error
+    if response.status != http.HTTPStatus.OK:
+        raise OSError(body)
+    return body
+
+
+def write(path: str, content: object) -> None:
+    Path(path).write_text(json.dumps(content, indent=2) + "\n")
+
+
+def handler(script: str) -> list[str]:
+    """The arguments with which an agent runs a script in the directory of the demonstration."""
+    return ["/bin/sh", "-c", f". {shlex.quote(str(Path('env').resolve()))} && {script}"]
+
+
+class Machines:
+    """Keeps all files below the current directory."""
+
+    def __init__(self) -> None:
+        self.ports = {name: free_port(first) for name, first in FIRST_PORTS.items()}
+        self.agents: dict[str, subprocess.Popen[bytes]] = {}
+
+    def api(self, name: str) -> str:
+        return f"{ADDRESSES[name]}:{self.ports['http']}"
+
+    def configure(self, name: str, key: str) -> None:
+        Path(name, "conf.d").mkdir(parents=True)
+        config: dict[str, object] = {
+            "node_name": name,
+            "datacenter": "demo",
+            "data_dir": str(Path(name, "data").resolve()),
+            "puppet_state_dir": str(Path(name, "puppet").resolve()),
+            "bind_addr": ADDRESSES[name],
+            "client_addr": ADDRESSES[name],
+            "ports": {use: port for use, port in self.ports.items() if use != "web"},
+            "retry_join": list(SERVERS.values()),
+            "retry_interval": "1s",
+            "encrypt": key,
+            "leave_on_terminate": False,
+            "skip_leave_on_interrupt": True,
+        }
+        if name in SERVERS:
+            config |= {"server": True, "bootstrap_expect": len(SERVERS)}
+            channels = {"inbox": {"args": handler("{ cat; echo; } >>inbox.jsonl")}}
+            write(f"{name}/conf.d/notify.json", {"notify": {"contacts": ["inbox"], "channels": channels, "hold": "2s"}})
+        write(f"{name}/agent.json", config)
+
+    def start(self, name: str, words: list[str]) -> None:
+        with open(f"{name}/agent.log", "w") as log:
+            self.agents[name] = subprocess.Popen(words, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+
+    def close(self) -> None:
+        for agent in self.agents.values():
+            agent.terminate()
+        for agent in self.agents.values():
+            with suppress(subprocess.TimeoutExpired):
+                agent.wait(STOP_SECONDS)
+            agent.kill()
+            agent.wait()
+        for name in WEBS:
+            if Path(name).exists():
+                subprocess.run(["webctl", "stop", name], check=False)
+
+    def ask(self, path: str) -> Any:
+        return json.loads(get(ADDRESSES["balancer"], self.ports["http"], path))
+
+    def healthy(self) -> list[str]:
+        return sorted(each["Node"]["Node"] for each in self.ask("/v1/health/service/web?passing"))
+
+    def wait_for(self, what: str, condition: Callable[[], object]) -> None:
+        deadline = time.monotonic() + TIMEOUT_SECONDS
+        while time.monotonic() < deadline:
+            for name, agent in self.agents.items():
+                if agent.poll() is not None:
+                    log = Path(name, "agent.log").read_text().splitlines()
+                    raise Failure("\n".join([f"the agent of {name} has ended; its last lines:", *log[-10:]]))
+            with suppress(OSError):
+                if condition():
+                    return
+            time.sleep(POLL_SECONDS)
+        raise Failure(f"waited {TIMEOUT_SECONDS} s for {what}; the machine is too busy, or the cluster was changed")
