@@ -109,7 +109,7 @@
               <executable>${java.command}</executable>
               <arguments>
                 <argument>-classpath</argument>
-                <argument>${project.build.outputDirectory}:${project.basedir}/../testing/freeports/target/classes</argument>
+                <argument>${project.build.outputDirectory}:${project.basedir}/../testing/freeports/target/classes:${project.build.directory}/jars/*</argument>
                 <argument>io.discovery.dist.Assemble</argument>
                 <argument>${project.build.directory}</argument>
                 <argument>${project.build.directory}/jars</argument>

@@ -101,5 +101,7 @@ fi
 /usr/libexec/discovery
 /usr/share/discovery
 /usr/share/doc/discovery
-/usr/share/man/man1/discovery.1.gz
+/usr/share/man/man1/discovery*.1.gz
+/usr/share/bash-completion/completions/discovery
+/usr/share/zsh/*/_discovery
 /usr/share/selinux/packages/discovery.cil

@@ -45,6 +45,9 @@ class PackagesTest {
         """
         install -D /bin/sh minimal/runtime/bin/java
         install -D /bin/true minimal/bin/discovery
+        for file in man/man1/discovery.1 bash-completion/completions/discovery zsh/site-functions/_discovery; do
+          install -D -m 644 /dev/null minimal/share/$file
+        done
         echo first >minimal/LICENSE
         mkdir -p lists/partial archives/partial none
         cat >apt.conf <<T

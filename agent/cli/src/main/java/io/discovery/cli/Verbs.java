@@ -38,7 +38,7 @@ import java.util.TreeMap;
 import picocli.CommandLine;
 
 /** The verbs of the command: those of this module, and those of the features. */
-final class Verbs {
+public final class Verbs {
   private static final Map<String, Class<?>> CORE =
       Map.ofEntries(
           entry("acl", AclCommand.class),
@@ -71,6 +71,17 @@ final class Verbs {
 
   private Verbs() {}
 
+  /** The parser of all verbs, from which the build generates man pages and completion. */
+  public static CommandLine parser() {
+    return RootCommand.parser(all().values());
+  }
+
+  private static Map<String, Class<?>> all() {
+    Map<String, Class<?>> verbs = new TreeMap<>(CORE);
+    Features.ALL.forEach(each -> verbs.putAll(each.verbs()));
+    return verbs;
+  }
+
   /** Runs the verb that the arguments name, and returns its exit status. */
   static int run(PrintWriter out, PrintWriter err, String... args) {
     String first = args.length == 0 ? "" : Arguments.oneDash(args[0]);
@@ -87,8 +98,7 @@ final class Verbs {
       err.println(absent);
       return CommandLine.ExitCode.USAGE;
     }
-    Map<String, Class<?>> verbs = new TreeMap<>(CORE);
-    Features.ALL.forEach(each -> verbs.putAll(each.verbs()));
+    Map<String, Class<?>> verbs = all();
     // Only the verb that is named: reading the options of all takes longer than most run.
     Class<?> named = verbs.get(first);
     return RootCommand.execute(

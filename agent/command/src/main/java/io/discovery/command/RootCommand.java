@@ -64,7 +64,8 @@ public final class RootCommand extends Verb {
     }
   }
 
-  private static CommandLine parser(Collection<?> verbs) {
+  /** The parser of these verbs, which are classes or instances. */
+  public static CommandLine parser(Collection<?> verbs) {
     CommandLine line = new CommandLine(new RootCommand());
     verbs.forEach(line::addSubcommand);
     line.setHelpFactory(Usage::new);

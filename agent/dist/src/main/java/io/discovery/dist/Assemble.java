@@ -1,5 +1,6 @@
 package io.discovery.dist;
 
+import io.discovery.cli.Verbs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,6 +8,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
+import picocli.CommandLine;
 
 /**
  * Builds the distribution, unless it is up to date.
@@ -53,7 +55,7 @@ public final class Assemble {
         new Fingerprint()
             .text(runtime.inputs())
             .files(gitJars)
-            .files(List.of(launcher, licence))
+            .files(List.of(launcher, licence, overviewPage()))
             .toString();
     if (Files.isDirectory(finished) && Folders.holds(stamp, fingerprint)) {
       // Its time shows when the distribution was last found to be up to date.
@@ -82,6 +84,13 @@ public final class Assemble {
     Path command = Files.copy(launcher, bin.resolve("discovery"));
     Files.setPosixFilePermissions(command, PosixFilePermissions.fromString("rwxr-xr-x"));
     Files.copy(licence, next.resolve("LICENSE"));
+    CommandLine verbs = Verbs.parser();
+    Completion.write(verbs, next.resolve("share"));
+    ManPages.write(verbs, Files.readString(overviewPage()), next.resolve("share"));
+  }
+
+  private static Path overviewPage() {
+    return ownClasses().resolve("discovery.1");
   }
 
   private void replace(Path finished, Path next) throws IOException {

@@ -36,6 +36,9 @@ class DebianPackageTest {
     distribution = dir.resolve("distribution");
     file("bin/discovery", "#!/bin/sh\n").toFile().setExecutable(true);
     file("lib/agent.aot", "cache");
+    file("share/man/man1/discovery.1", "page");
+    file("share/bash-completion/completions/discovery", "bash");
+    file("share/zsh/site-functions/_discovery", "zsh");
     file("LICENSE", "licence");
     Path java = file("runtime/bin/java", "");
     // Any program that only needs the C library.
@@ -50,7 +53,9 @@ class DebianPackageTest {
     Map<String, String> modes = new TreeMap<>();
     entries.forEach((path, entry) -> modes.put(path, entry.mode));
     modes.keySet().removeIf(path -> path.matches("/|/(etc|usr)/|/usr/(bin|lib|libexec|share)/"));
-    modes.keySet().removeIf(path -> path.matches(".*/(firewalld|selinux)/(.*/)?"));
+    modes
+        .keySet()
+        .removeIf(path -> path.matches(".*/(firewalld|selinux|man|zsh|bash-completion)/(.*/)?"));
     assertEquals(expectedModes(), modes);
     assertEquals("../lib/discovery/bin/discovery", entry(entries, "/usr/bin/discovery").target);
   }
@@ -107,8 +112,9 @@ class DebianPackageTest {
     expected.put("/usr/share/doc/discovery/", directory);
     expected.put("/usr/share/doc/discovery/changelog.gz", plain);
     expected.put("/usr/share/doc/discovery/copyright", plain);
-    expected.put("/usr/share/man/", directory);
-    expected.put("/usr/share/man/man1/", directory);
+    expected.put("/usr/share/bash-completion/completions/discovery", plain);
+    expected.put("/usr/share/zsh/site-functions/_discovery", plain);
+    expected.put("/usr/share/zsh/vendor-completions/_discovery", "lrwxrwxrwx");
     expected.put("/usr/share/man/man1/discovery.1.gz", plain);
     return expected;
   }
