@@ -99,7 +99,7 @@ class EndpointsTest {
     }
   }
 
-  /** The table of the module's README, row by row. */
+  /** The table of docs/puppet.md, row by row. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
