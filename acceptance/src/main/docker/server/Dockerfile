@@ -1,4 +1,5 @@
 # The machine that compiles the catalogs: a node with Debian's puppetserver and its authority.
+# The tutorial also publishes packages and deploys modules on it.
 # SOURCES are this machine's package sources, for the time of the build.
 ARG NODE
 FROM ${NODE}
@@ -6,7 +7,7 @@ ENV DEBIAN_FRONTEND=noninteractive
 ARG SOURCES
 RUN echo "${SOURCES}" > /etc/apt/sources.list.d/build.list \
     && apt-get update -qq \
-    && apt-get install -y -qq --no-install-recommends puppetserver \
+    && apt-get install -y -qq --no-install-recommends puppetserver git gpg gpg-agent r10k binutils \
     && rm -rf /etc/apt/sources.list.d/build.list /var/lib/apt/lists/* /var/cache/apt/*.bin \
         /var/cache/apt/archives/*.deb \
     && apt-get update -qq

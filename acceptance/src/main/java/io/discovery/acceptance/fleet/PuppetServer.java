@@ -52,13 +52,18 @@ public final class PuppetServer {
     machine
         .shell("echo 'reports = discovery_expected' >> /etc/puppet/puppet.conf")
         .requireSuccess();
+    start(machine);
+    return server;
+  }
+
+  /** Starts the Puppet server of a machine, and waits until it answers. */
+  static void start(Machine machine) {
     machine.run("systemctl", "start", "--no-block", "puppetserver").requireSuccess();
     Eventually.await(
         "the Puppet server runs",
         TIMEOUT,
         () -> machine.run("curl", "-sk", STATUS).out(),
         "running"::equals);
-    return server;
   }
 
   /** Creates an environment that is a copy of {@code examples/control-repo}. */

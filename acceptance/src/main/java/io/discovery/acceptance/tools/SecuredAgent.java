@@ -6,7 +6,7 @@ import io.discovery.acceptance.Dig;
 import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Http;
-import io.discovery.acceptance.consul.Page;
+import io.discovery.acceptance.Page;
 import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;

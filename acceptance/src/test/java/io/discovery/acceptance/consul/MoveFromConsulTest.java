@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Eventually;
+import io.discovery.acceptance.Page;
 import io.discovery.acceptance.faults.Namespaces;
 import java.nio.file.Path;
 import java.time.Duration;

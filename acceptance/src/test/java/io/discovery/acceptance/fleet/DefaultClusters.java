@@ -14,7 +14,7 @@ import java.util.List;
 final class DefaultClusters {
   private DefaultClusters() {}
 
-  /** The manifest of the README. The server's configuration does not name the new machine. */
+  /** As in the module's README. The server's configuration does not name the new machine. */
   static void aClientAgentJoins(Fleet fleet, Node client, Node server) {
     Environment environment = fleet.server().environment("default_client");
     environment.write(

@@ -8,7 +8,7 @@ import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.Http;
 import io.discovery.acceptance.Json;
-import io.discovery.acceptance.consul.Page;
+import io.discovery.acceptance.Page;
 import io.discovery.acceptance.tools.SecuredAgent.ClientCertificate;
 import java.io.IOException;
 import java.net.URLEncoder;

@@ -1,4 +1,4 @@
-package io.discovery.acceptance.consul;
+package io.discovery.acceptance;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +19,8 @@ import java.util.regex.Pattern;
 public final class Page {
   private static final Pattern BLOCK =
       Pattern.compile("(?:<!-- (\\S+: \\S+) -->\n)?```\\w+\n(.*?)```\n", Pattern.DOTALL);
+
+  private static final Pattern FENCE = Pattern.compile("```|~~~");
 
   private static final Pattern PROMPT = Pattern.compile("^[#$] ", Pattern.MULTILINE);
 
@@ -41,6 +43,9 @@ public final class Page {
       }
       blocks.put(name, block.group(2));
     }
+    if (FENCE.matcher(text).results().count() != 2L * blocks.size()) {
+      throw new AssertionError(file + " repeats a name, or has a block without name or language");
+    }
   }
 
   /** Returns the commands of that name, without prompts. */
@@ -56,7 +61,8 @@ public final class Page {
     return block("file: " + path);
   }
 
-  private String block(String name) {
+  /** Returns the block below this comment, such as {@code hiera: NAME}. */
+  public String block(String name) {
     used.add(name);
     return Objects.requireNonNull(blocks.get(name), () -> "the page has no block " + name);
   }
