@@ -47,6 +47,7 @@
     <!-- tests -->
     <archunit.version>1.5.0</archunit.version>
     <axe.version>4.10.1</axe.version>
+    <commonmark.version>0.29.0</commonmark.version>
     <error-prone.version>2.52.0</error-prone.version>
     <grpc.version>1.85.1</grpc.version>
     <google-java-format.version>1.37.0</google-java-format.version>
@@ -425,6 +426,11 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark</artifactId>
+        <version>${commonmark.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

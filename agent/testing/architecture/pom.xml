@@ -52,6 +52,11 @@
       <artifactId>nullaway</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- dependencies of the other modules and their tests, for Error Prone -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
