@@ -71,6 +71,14 @@ class ModulesTest {
   }
 
   @Test
+  void theTasksAndThePluginOfBoltArePublished() throws IOException, InterruptedException {
+    Path built = build("built").resolve("modules/discovery");
+    for (String part : List.of("tasks/why.json", "tasks/why.sh", "bolt_plugin.json")) {
+      assertEquals(-1, Files.mismatch(SpecPaths.MODULE.resolve(part), built.resolve(part)), part);
+    }
+  }
+
+  @Test
   void metadataAndLinksNameTheProject() throws IOException, InterruptedException {
     String source = "https://git.example.lan/discovery.git";
     String page = "https://git.example.lan/discovery/tree/main";
