@@ -6,7 +6,7 @@ import io.discovery.acceptance.Agent;
 import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Json;
-import io.discovery.acceptance.consul.Page;
+import io.discovery.acceptance.Page;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
