@@ -23,9 +23,14 @@ final class TrainingLoad {
   private static final int WRITES = 4_000;
   private static final int REGISTRATIONS = 1_000;
   private static final int READS = 3_000;
+  private static final int CHANGES = 500;
   private static final String LENGTH = "content-length:";
+  private static final String INDEX = "x-consul-index:";
 
   private final int port;
+
+  /** The index of the last answer that had one. */
+  private String index = "0";
 
   /**
    * @param port of a server's HTTP API on 127.0.0.1
@@ -44,13 +49,40 @@ final class TrainingLoad {
     for (String path : List.of("/v1/health/service/web?passing", key, key + "?consistent")) {
       send(CONNECTIONS, READS, _ -> head("GET", path) + "\r\n");
     }
+    block(key, i -> put(key, "change " + i));
+    String service = "blocked-" + port;
+    send(
+        1,
+        1,
+        _ ->
+            put(
+                "/v1/agent/service/register",
+                "{\"Name\": \"%s\", \"Check\": {\"TTL\": \"1h\"}}".formatted(service)));
+    block(
+        "/v1/health/service/" + service,
+        i -> put("/v1/agent/check/" + (i % 2 == 0 ? "pass" : "warn") + "/service:" + service, ""));
+    send(1, 1, _ -> put("/v1/agent/service/deregister/" + service, ""));
+  }
+
+  /** Sends blocking queries, each with a change that ends it. */
+  private void block(String path, IntFunction<String> change) throws IOException {
+    send(1, 1, _ -> head("GET", path) + "\r\n");
+    send(
+        2,
+        2 * CHANGES,
+        i ->
+            i % 2 == 0
+                ? head("GET", path + "?wait=50ms&index=" + index) + "\r\n"
+                : change.apply(i / 2));
   }
 
   private static String register(int number) {
     return put(
         "/v1/catalog/register",
         """
-        {"Node": "load-%d", "Address": "127.0.0.4", "Service": {"Service": "load-%d", "Port": 80}}
+        {"Node": "load-%1$d", "Address": "127.0.0.4",
+         "Service": {"ID": "load-%2$d", "Service": "load-%2$d", "Address": "127.0.0.5", "Port": 80},
+         "Check": {"CheckID": "load-%2$d", "Name": "load", "ServiceID": "load-%2$d", "Status": "passing"}}
         """
             .formatted(number % CONNECTIONS, number));
   }
@@ -88,11 +120,13 @@ final class TrainingLoad {
   }
 
   /** Any status is accepted: on a busy build host, the servers may lose their leader. */
-  private static void skipResponse(InputStream in) throws IOException {
+  private void skipResponse(InputStream in) throws IOException {
     long length = 0;
     for (String line = line(in); !line.isEmpty(); line = line(in)) {
       if (line.toLowerCase(Locale.ROOT).startsWith(LENGTH)) {
         length = Long.parseLong(line.substring(LENGTH.length()).strip());
+      } else if (line.toLowerCase(Locale.ROOT).startsWith(INDEX)) {
+        index = line.substring(INDEX.length()).strip();
       }
     }
     in.skipNBytes(length);
