@@ -1,5 +1,6 @@
 package io.discovery.agent;
 
+import io.discovery.runtime.Threads;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
@@ -8,7 +9,10 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.logging.JULLogDelegateFactory;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Creates the event loops of the agent. A few are enough, because they only look up and copy data.
@@ -25,11 +29,12 @@ final class EventLoops {
     return create(LOOPS);
   }
 
-  /**
-   * Creates a separate event loop for traffic between servers, which must not wait behind clients.
-   */
-  static Vertx forServers() {
-    return create(1);
+  /** Creates an event loop in the background, for work that must not wait behind other work. */
+  static Supplier<Vertx> separate(ShutdownStack parts) throws IOException {
+    CompletableFuture<Vertx> loading =
+        CompletableFuture.supplyAsync(() -> create(1), Threads.SHARED);
+    parts.started(() -> ShutdownStack.await(loading.join().close()));
+    return loading::join;
   }
 
   private static Vertx create(int loops) {

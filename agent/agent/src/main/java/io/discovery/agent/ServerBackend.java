@@ -41,7 +41,6 @@ import io.discovery.raft.Timing;
 import io.discovery.raft.log.DataDirectory;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.runtime.Scheduler;
-import io.discovery.runtime.Threads;
 import io.discovery.serf.Gossip;
 import io.discovery.server.ClusterSettings;
 import io.discovery.server.ConfirmedLeadership;
@@ -59,9 +58,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The backend of a server: its replicated log and the connections to the other servers. */
@@ -197,12 +196,11 @@ final class ServerBackend implements AgentBackend {
             tls.servers(),
             config.get(ListenerKeys.MAX_RPC_CONNECTIONS),
             config.get(ListenerKeys.RPC_HANDSHAKE));
-    CompletableFuture<Vertx> loading =
-        CompletableFuture.supplyAsync(EventLoops::forServers, Threads.SHARED);
-    parts.started(() -> ShutdownStack.await(loading.join().close()));
+    Supplier<Vertx> rpc = EventLoops.separate(parts);
+    Supplier<Vertx> raft = EventLoops.separate(parts);
     DataDirectory directory = DataDirectory.take(data);
     try {
-      ServerCluster cluster = new ServerCluster(directory, settings, loading::join, fatal);
+      ServerCluster cluster = new ServerCluster(directory, settings, rpc, raft, fatal);
       parts.started(cluster::close);
       return cluster;
     } catch (IOException e) {

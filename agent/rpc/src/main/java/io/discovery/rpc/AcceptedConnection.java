@@ -11,6 +11,7 @@ import io.discovery.rpc.wire.TlsOffer;
 import io.discovery.tls.PeerCertificate;
 import io.discovery.tls.Tls;
 import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.net.NetSocket;
 import java.net.InetAddress;
@@ -23,7 +24,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A connection that another agent has opened. Used by the event loop. */
+/**
+ * A connection that another agent has opened. Used by the event loop of the server port; for the
+ * frames of the consensus see {@link ConsensusReader}.
+ */
 final class AcceptedConnection {
   /** Maximum size of a frame before the hello, bytes. A hello has some hundred bytes. */
   private static final int MAX_HELLO_BYTES = 4 << 10;
@@ -44,6 +48,7 @@ final class AcceptedConnection {
   private final RefusalLog refusals;
   private final ConnectionRegistry registry;
   private final Context loop;
+  private final EventLoop consensus;
   private final FrameReader reader;
   private final FrameWriter writer;
   private final HelloTimer helloTimer;
@@ -68,7 +73,7 @@ final class AcceptedConnection {
   private boolean closed;
 
   /** Whether one of the two sides has closed the connection intentionally. */
-  private boolean closedIntentionally;
+  private volatile boolean closedIntentionally;
 
   AcceptedConnection(
       NetSocket socket,
@@ -78,7 +83,9 @@ final class AcceptedConnection {
       RpcHandler handler,
       RefusalLog refusals,
       ConnectionRegistry registry,
-      Duration handshake) {
+      Duration handshake,
+      EventLoop consensus) {
+    this.consensus = consensus;
     this.socket = socket;
     this.tls = tls;
     this.refusals = refusals;
@@ -87,14 +94,19 @@ final class AcceptedConnection {
     this.handler = handler;
     this.loop = loop;
     known = handler.admits(InetAddress.ofLiteral(address()));
-    reader = new FrameReader(MAX_HELLO_BYTES, this::frame, this::refuse);
-    writer = new FrameWriter(socket, loop);
+    reader =
+        new FrameReader(MAX_HELLO_BYTES, this::frame, why -> loop.runOnContext(_ -> refuse(why)));
+    writer = new FrameWriter(socket);
     socket.handler(
         bytes -> {
           reader.handle(bytes);
-          registry.receiving(this, reader.held(), reader.complete());
+          receiving(reader.held(), reader.complete());
         });
     helloTimer = new HelloTimer(loop.owner(), NettyChannels.of(socket), handshake, this::refuse);
+  }
+
+  private void receiving(int held, long complete) {
+    registry.receiving(this, closed ? 0 : held, complete);
   }
 
   Tls.Priority priority() {
@@ -147,7 +159,6 @@ final class AcceptedConnection {
   /** Called when the connection is closed. */
   void closed() {
     closed = true;
-    reader.end();
     helloTimer.cancel();
     List.copyOf(calls.values()).forEach(call -> call.cancel(false));
     CallFailure gone = new CallFailure(true, "its connection has ended");
@@ -235,6 +246,9 @@ final class AcceptedConnection {
     purpose = wanted;
     reader.allow(wanted.maxFrameBytes);
     writer.write(Frame.newBuilder().setHello(self.get().hello(wanted)).build());
+    if (wanted == ConnectionPurpose.RAFT) {
+      new ConsensusReader(reader, loop, this::receiving).start(socket, consensus);
+    }
   }
 
   /** Returns the peer's certificate, user or address, once something was received from it. */
@@ -293,9 +307,13 @@ final class AcceptedConnection {
   }
 
   private void end(Refusal.Builder why) {
-    reader.end();
-    Frame refusal = Frame.newBuilder().setRefusal(why).build();
-    socket.end(FrameReader.buffer(refusal)).onComplete(_ -> closeNow());
+    EventLoop owner = NettyChannels.of(socket).eventLoop();
+    if (owner.inEventLoop()) {
+      reader.end();
+      writer.writeLast(Frame.newBuilder().setRefusal(why).build(), this::closeNow);
+    } else {
+      owner.execute(() -> end(why));
+    }
   }
 
   private void consensusMessage(PeerIdentity from, Frame frame) {

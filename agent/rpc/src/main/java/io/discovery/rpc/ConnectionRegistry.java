@@ -36,7 +36,7 @@ final class ConnectionRegistry implements MetricValues.Source {
    * Incomplete frames up to this size are not counted, bytes: 5,000 agents have at most 40 MiB of
    * them.
    */
-  private static final int SMALL_PART = 8 << 10;
+  static final int SMALL_PART = 8 << 10;
 
   /**
    * Maximum size of all incomplete frames, bytes, and also of the bodies of all calls in progress:

@@ -43,7 +43,7 @@ public final class DatacenterConnection {
     this.loop = loop;
     this.peer = peer;
     this.handler = handler;
-    writer = new FrameWriter(socket, loop);
+    writer = new FrameWriter(socket);
     silenceTimer =
         loop.owner()
             .setPeriodic(

@@ -3,15 +3,16 @@ package io.discovery.rpc;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
+import io.discovery.os.NettyChannels;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Response;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.vertx.core.Context;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.internal.buffer.BufferInternal;
+import io.netty.channel.Channel;
 import io.vertx.core.net.NetSocket;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes frames to a connection. All frames of one turn of the event loop are written together,
@@ -27,26 +28,27 @@ final class FrameWriter {
    */
   private static final int MIN_UNCOPIED_BYTES = 32 << 10;
 
-  private final NetSocket socket;
-  private final Context loop;
-  private Buffer buffered = Buffer.buffer();
+  private final Channel channel;
+  private @Nullable ByteBuf buffered;
 
-  FrameWriter(NetSocket socket, Context loop) {
-    this.socket = socket;
-    this.loop = loop;
+  FrameWriter(NetSocket socket) {
+    channel = NettyChannels.of(socket);
     socket.setWriteQueueMaxSize(MAX_WAITING_BYTES);
+  }
+
+  /** Writes the last frame, and runs a task when it has left or has failed. */
+  void writeLast(Frame frame, Runnable then) {
+    append(frame);
+    flush();
+    channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> then.run());
   }
 
   /** Writes a frame. Returns false if too much data is waiting. */
   boolean write(Frame frame) {
-    if (socket.writeQueueFull() || buffered.length() > MAX_WAITING_BYTES) {
+    if (isFull()) {
       return false;
     }
-    boolean first = buffered.length() == 0;
-    FrameReader.append(buffered, frame);
-    if (first) {
-      loop.runOnContext(_ -> flush());
-    }
+    append(frame);
     return true;
   }
 
@@ -62,13 +64,11 @@ final class FrameWriter {
               .build();
       return write(Frame.newBuilder().setResponse(response).build());
     }
-    if (socket.writeQueueFull() || buffered.length() > MAX_WAITING_BYTES) {
+    if (isFull()) {
       return false;
     }
-    buffered.appendBytes(before(id, reply, body.length));
     flush();
-    // Not public API of Vert.x, whose public buffers copy the array.
-    var _ = socket.write(BufferInternal.buffer(Unpooled.wrappedBuffer(body)));
+    var _ = channel.writeAndFlush(Unpooled.wrappedBuffer(before(id, reply, body.length), body));
     return true;
   }
 
@@ -103,11 +103,27 @@ final class FrameWriter {
     return before;
   }
 
-  private void flush() {
-    Buffer all = buffered;
-    buffered = Buffer.buffer();
-    if (all.length() > 0) {
-      var _ = socket.write(all);
+  /** A closed channel drops the frames; its listeners report that. */
+  private boolean isFull() {
+    return (!channel.isWritable() && channel.isActive())
+        || (buffered != null && buffered.readableBytes() > MAX_WAITING_BYTES);
+  }
+
+  private void append(Frame frame) {
+    byte[] bytes = frame.toByteArray();
+    if (buffered == null) {
+      buffered = channel.alloc().ioBuffer(Integer.BYTES + bytes.length);
+      channel.eventLoop().execute(this::flush);
+    }
+    buffered.writeInt(bytes.length).writeBytes(bytes);
+  }
+
+  /** Writes the frames now, not at the end of this turn. */
+  void flush() {
+    ByteBuf all = buffered;
+    buffered = null;
+    if (all != null) {
+      var _ = channel.writeAndFlush(all);
     }
   }
 }

@@ -48,7 +48,7 @@ final class OutgoingConnection {
             purpose.maxFrameBytes,
             frame -> frames.accept(this, frame),
             why -> failed("invalid data: " + why));
-    writer = new FrameWriter(socket, loop);
+    writer = new FrameWriter(socket);
   }
 
   /** Sends the hello and starts to read. */

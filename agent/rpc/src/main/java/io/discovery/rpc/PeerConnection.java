@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -237,7 +238,7 @@ final class PeerConnection {
     }
     from.helloReceived();
     dialer.reached();
-    connections.reached(peer.server(), address, this);
+    connections.reached(peer.server(), address);
     for (Frame next = waiting.poll(); next != null; next = waiting.poll()) {
       Pending call = next.hasRequest() ? calls.get(next.getRequest().getId()) : null;
       if (from.writer.write(next) && call != null) {
@@ -295,7 +296,7 @@ final class PeerConnection {
   private void timedOut(long id) {
     Pending call = calls.get(id);
     if (call != null && call.onLate != null) {
-      if (dialer.deservesPatience()) {
+      if (dialer.deservesPatience(connections.patienceMillis())) {
         loop.owner().setTimer(PATIENCE_STEP_MILLIS, _ -> timedOut(id));
       } else {
         call.late = true;
@@ -321,13 +322,18 @@ final class PeerConnection {
     return calls.isEmpty() && waiting.isEmpty();
   }
 
-  /** Records a message that the server sent on any connection. */
-  void received() {
-    receivedAt = PeerConnections.millis();
+  /** Sends the written frames now. */
+  void flush() {
+    if (connection != null) {
+      connection.writer.flush();
+    }
   }
 
+  /** Whether the server has sent nothing, here or on a connection that it has opened. */
   private boolean isSilentFor(long millis) {
-    return PeerConnections.millis() - receivedAt > millis;
+    UUID server = connections.serverAt(address);
+    long elsewhere = server == null ? -1 : connections.lastContactMillis(server);
+    return PeerConnections.millis() - receivedAt > millis && (elsewhere < 0 || elsewhere > millis);
   }
 
   /**

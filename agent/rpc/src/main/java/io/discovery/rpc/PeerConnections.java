@@ -1,6 +1,7 @@
 package io.discovery.rpc;
 
 import io.discovery.os.Failures;
+import io.discovery.os.NettyChannels;
 import io.discovery.raft.Member;
 import io.discovery.raft.Message;
 import io.discovery.rpc.wire.Frame;
@@ -8,6 +9,7 @@ import io.discovery.rpc.wire.Request;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.discovery.tls.Tls;
+import io.netty.channel.EventLoop;
 import io.vertx.core.Vertx;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -16,13 +18,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -48,11 +51,11 @@ public final class PeerConnections implements MetricValues.Source {
   private final TaskBatch tasks;
   private final Supplier<PeerIdentity> self;
   private final Map<String, Map<ConnectionPurpose, PeerConnection>> byAddress = new HashMap<>();
-  private final Map<UUID, Set<PeerConnection>> byServer = new HashMap<>();
+
   private final Map<String, String> refusals = new HashMap<>();
   private final Map<String, UUID> serverIds = new ConcurrentHashMap<>();
   private final Map<UUID, Long> receivedAt = new ConcurrentHashMap<>();
-  private final AtomicInteger batches = new AtomicInteger();
+  private final Queue<List<Message>> unsent = new LinkedBlockingQueue<>(MAX_BATCHES);
   private final RpcCounters calls = new RpcCounters(Metric.RPC_CALLS);
   private final RpcCounters failures = new RpcCounters(Metric.RPC_FAILURES);
 
@@ -66,6 +69,7 @@ public final class PeerConnections implements MetricValues.Source {
   private volatile Function<Call, CompletionStage<Reply>> handler = _ -> NOT_READY;
 
   private volatile BiPredicate<String, InetAddress> plainServers = (_, _) -> false;
+  private volatile long patienceMillis;
 
   /**
    * Creates an instance that uses no resources until something is sent.
@@ -173,23 +177,43 @@ public final class PeerConnections implements MetricValues.Source {
 
   /** Sends consensus messages, in this order for each receiver. Any message may be lost. */
   public void send(List<Message> messages) {
-    if (batches.incrementAndGet() > MAX_BATCHES) {
-      batches.decrementAndGet();
-      return;
+    boolean queued = unsent.offer(messages);
+    EventLoop loop = eventLoop();
+    if (loop.inEventLoop()) {
+      // At once, so that the other servers work while this one applies entries.
+      sendAll();
+    } else if (queued) {
+      loop.execute(this::sendAll);
     }
-    tasks.add(
-        () -> {
-          batches.decrementAndGet();
-          messages.forEach(this::send);
-        });
   }
 
-  private void send(Message message) {
-    String address = address(message.to());
-    if (!address.isEmpty()) {
-      connection(address, ConnectionPurpose.of(message))
-          .send(Frame.newBuilder().setRaft(MessageCodec.encode(message)).build());
+  private void sendAll() {
+    List<PeerConnection> used = new ArrayList<>();
+    for (List<Message> batch = unsent.poll(); batch != null; batch = unsent.poll()) {
+      for (Message message : batch) {
+        String address = address(message.to());
+        if (!address.isEmpty()) {
+          PeerConnection connection = connection(address, ConnectionPurpose.of(message));
+          connection.send(Frame.newBuilder().setRaft(MessageCodec.encode(message)).build());
+          used.add(connection);
+        }
+      }
     }
+    used.forEach(PeerConnection::flush);
+  }
+
+  /** Returns the event loop of all connections. */
+  public EventLoop eventLoop() {
+    return NettyChannels.eventLoop(connector.loop());
+  }
+
+  /** Sets for how long a handshake in progress keeps a call from being late, ms. */
+  public void setPatienceMillis(long millis) {
+    patienceMillis = millis;
+  }
+
+  long patienceMillis() {
+    return patienceMillis;
   }
 
   /**
@@ -253,13 +277,9 @@ public final class PeerConnections implements MetricValues.Source {
         });
   }
 
-  /**
-   * Records a message that a server sent on a connection that it has opened. Called on the event
-   * loop.
-   */
+  /** Records a message that a server sent on a connection that it has opened. */
   public void received(UUID server) {
     receivedAt.put(server, millis());
-    byServer.getOrDefault(server, Set.of()).forEach(PeerConnection::received);
   }
 
   /** Returns the server that last answered at an address, or null. */
@@ -283,8 +303,6 @@ public final class PeerConnections implements MetricValues.Source {
     Map<ConnectionPurpose, PeerConnection> connections = byAddress.remove(address);
     if (connections != null) {
       connections.values().forEach(PeerConnection::close);
-      byServer.values().forEach(all -> all.removeAll(connections.values()));
-      byServer.values().removeIf(Set::isEmpty);
       refusals.remove(address);
       serverIds.remove(address);
     }
@@ -300,11 +318,8 @@ public final class PeerConnections implements MetricValues.Source {
   }
 
   /** Records which server a connection has reached. */
-  void reached(UUID server, String address, PeerConnection connection) {
+  void reached(UUID server, String address) {
     serverIds.put(address, server);
-    byServer.values().forEach(all -> all.remove(connection));
-    byServer.computeIfAbsent(server, _ -> new HashSet<>()).add(connection);
-    byServer.values().removeIf(Set::isEmpty);
   }
 
   /** Logs why a server is not used, once for each reason. */

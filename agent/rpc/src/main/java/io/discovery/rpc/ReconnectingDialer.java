@@ -13,9 +13,6 @@ final class ReconnectingDialer {
   /** Pause between two attempts at first, and while a call is waiting, ms. */
   private static final long FIRST_PAUSE_MILLIS = 50;
 
-  /** For so long, a server that is slow with a handshake counts as busy, ms. */
-  private static final long PATIENCE_MILLIS = 10_000;
-
   private static final long NO_TIMER = -1;
 
   private final String address;
@@ -27,7 +24,7 @@ final class ReconnectingDialer {
   private boolean connecting;
   private long pause = FIRST_PAUSE_MILLIS;
   private long notBefore;
-  private long patientUntil = Long.MIN_VALUE;
+  private long securingSince = Long.MIN_VALUE;
 
   /** Timer of the next attempt, if one is scheduled. */
   private long next = NO_TIMER;
@@ -91,15 +88,15 @@ final class ReconnectingDialer {
 
   private void securing(NetSocket socket) {
     securing = socket;
-    patientUntil = PeerConnections.millis() + PATIENCE_MILLIS;
+    securingSince = PeerConnections.millis();
   }
 
   /**
    * Whether a handshake has begun a short time ago. A server that is slow then is busy with the
    * handshakes of others, and so are the other servers: a second one would add to their work.
    */
-  boolean deservesPatience() {
-    return PeerConnections.millis() < patientUntil;
+  boolean deservesPatience(long millis) {
+    return PeerConnections.millis() < securingSince + millis;
   }
 
   private void connected(@Nullable NetSocket socket, String why) {
@@ -114,13 +111,13 @@ final class ReconnectingDialer {
 
   /** Resets the pause after a successful connection. */
   void reached() {
-    patientUntil = Long.MIN_VALUE;
+    securingSince = Long.MIN_VALUE;
     pause = FIRST_PAUSE_MILLIS;
   }
 
   /** Schedules the pause before the next attempt, after a failed attempt or a lost connection. */
   void failed() {
-    patientUntil = Long.MIN_VALUE;
+    securingSince = Long.MIN_VALUE;
     notBefore = PeerConnections.millis() + pause;
     pause = Math.min(2 * pause, maxPauseMillis);
   }

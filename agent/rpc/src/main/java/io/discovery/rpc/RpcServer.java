@@ -7,6 +7,7 @@ import io.discovery.os.RefusalLog;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.discovery.tls.Tls;
 import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -34,6 +35,7 @@ public final class RpcServer implements MetricValues.Source {
   private final NetServer server;
   private final Duration handshake;
   private final ConnectionRegistry registry;
+  private volatile EventLoop consensus;
   private volatile BiConsumer<NetSocket, Supplier<Caller>> datacenters =
       (socket, _) -> socket.close().onComplete(_ -> {});
   private final RefusalLog refusals = new RefusalLog(LOG, "server connection refused");
@@ -58,6 +60,7 @@ public final class RpcServer implements MetricValues.Source {
     this.handler = handler;
     this.tls = tls;
     loop = vertx.getOrCreateContext();
+    consensus = NettyChannels.eventLoop(loop);
     server =
         vertx.createNetServer(
             new NetServerOptions().setTcpNoDelay(true).setTcpKeepAlive(true).setReuseAddress(true));
@@ -74,14 +77,11 @@ public final class RpcServer implements MetricValues.Source {
     AcceptLimit.keep(channel, loop);
     String from = socket.remoteAddress().hostAddress();
     AcceptedConnection connection =
-        new AcceptedConnection(socket, tls, loop, self, handler, refusals, registry, handshake);
+        new AcceptedConnection(
+            socket, tls, loop, self, handler, refusals, registry, handshake, consensus);
     registry.opened(connection);
-    socket.closeHandler(
-        _ -> {
-          registry.closed(connection);
-          connection.closed();
-        });
-    // The close handler handles the consequences.
+    channel.closeFuture().addListener(_ -> closed(connection));
+    // The connection closes then.
     socket.exceptionHandler(_ -> {});
     channel
         .pipeline()
@@ -97,6 +97,21 @@ public final class RpcServer implements MetricValues.Source {
                     tls.answer(channel, connection.priority(), why -> refusals.add(from, why));
                   }
                 }));
+  }
+
+  private void closed(AcceptedConnection connection) {
+    if (!NettyChannels.eventLoop(loop).isShuttingDown()) {
+      loop.runOnContext(
+          _ -> {
+            registry.closed(connection);
+            connection.closed();
+          });
+    }
+  }
+
+  /** Sets the event loop on which the handler gets entries, heartbeats and votes. */
+  public void readConsensusOn(EventLoop other) {
+    consensus = other;
   }
 
   /** Sets what takes the connections of other datacenters, with what their addresses prove. */

@@ -11,7 +11,6 @@ import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.datacenters.DatacenterService;
 import io.discovery.datacenters.ServerDatacenters;
-import io.discovery.raft.Message;
 import io.discovery.raft.Status;
 import io.discovery.raft.bootstrap.BootstrapState;
 import io.discovery.raft.bootstrap.FormedCluster;
@@ -50,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * any thread unless stated otherwise.
  */
 public final class ServerCluster
-    implements Transport, BootstrapLoop.Events, MetricValues.Source, AutoCloseable {
+    implements BootstrapLoop.Events, MetricValues.Source, AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.cluster");
   private static final long CLOSE_TIMEOUT_MS = 800;
 
@@ -87,8 +86,8 @@ public final class ServerCluster
   /**
    * Reads the id of this server and its bootstrap state. Blocks.
    *
-   * @param rpc returns a Vert.x instance with one event loop that does nothing else; called when it
-   *     is needed
+   * @param rpc returns a Vert.x instance with one event loop, for the server port
+   * @param raft returns another one, for the consensus and the connections to other servers
    * @param fatal called when the process must stop, with the cause and the remedy
    * @throws IOException if the directory is in use, not accessible, or damaged
    */
@@ -96,6 +95,7 @@ public final class ServerCluster
       DataDirectory directory,
       ClusterSettings settings,
       Supplier<Vertx> rpc,
+      Supplier<Vertx> raft,
       Consumer<String> fatal)
       throws IOException {
     this.directory = directory;
@@ -106,7 +106,7 @@ public final class ServerCluster
     self = found.self();
     cluster = found.cluster();
     policy = new ConnectionPolicy(settings.addresses());
-    connections = new PeerConnections(rpc, settings.bindAddress(), this::identity, settings.tls());
+    connections = new PeerConnections(raft, settings.bindAddress(), this::identity, settings.tls());
     peers = new ClusterPeers(self, directory.path(), connections, policy, settings.timing());
     agents = new ConnectedAgents(settings, connections, () -> server);
     this.rpc = rpc;
@@ -159,6 +159,7 @@ public final class ServerCluster
             settings.connectionsPerClient(),
             settings.handshake());
     listening.acceptDatacenters(datacenters::accept);
+    listening.readConsensusOn(connections.eventLoop());
     server = listening;
     return listening.listen(
         new InetSocketAddress(InetAddress.ofLiteral(settings.bindAddress()), port));
@@ -290,8 +291,10 @@ public final class ServerCluster
             _ -> formed.initial(),
             settings.timing(),
             Math.min(FeatureLevel.SUPPORTED, HIGHEST_LEVEL));
+    Transport transport = new ClusterTransport(connections, this::statusChanged);
     Consensus<Command.Result> opened =
-        opening.start(machine -> Consensus.open(directory, initialState, machine, this, fatal));
+        opening.start(
+            machine -> Consensus.open(directory, initialState, machine, transport, fatal));
     if (!opened.identity().equals(initialState.ifNew())) {
       throw new IOException(
           "data directory %s: raft/forming names server %s of cluster %s, raft/identity names %s"
@@ -324,13 +327,7 @@ public final class ServerCluster
         .formatted(cluster, successor, directory.path());
   }
 
-  @Override
-  public void send(List<Message> messages) {
-    connections.send(messages);
-  }
-
-  @Override
-  public void statusChanged(Status status) {
+  private void statusChanged(Status status) {
     peers.statusChanged(status);
     AutopilotLoop loop = autopilot;
     if (loop != null) {

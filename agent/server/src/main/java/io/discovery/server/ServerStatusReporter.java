@@ -39,6 +39,7 @@ public record ServerStatusReporter(
         .setIndex(published.snapshot().index())
         .setLeader(published.leader())
         .setContactMillis(catalog.lastContactMillis())
+        .setNodes(published.snapshot().registry().nodes().size())
         .addAllServers(servers)
         .addAllServerNames(names(servers, published))
         .addAllDatacenters(

@@ -99,7 +99,11 @@ final class Fleet implements AutoCloseable {
               Duration.ofSeconds(10));
       cluster =
           new ServerCluster(
-              DataDirectory.take(directory), settings, () -> fleet.vertx, fleet.fatal::add);
+              DataDirectory.take(directory),
+              settings,
+              () -> fleet.vertx,
+              () -> fleet.raft,
+              fleet.fatal::add);
       catalog = new ReplicatedCatalog(cluster.leader()::address, cluster.leader());
       AgentTokens tokens = new AgentTokens(fleet.access.acl(), directory);
       ServerIdentities identities =
@@ -159,6 +163,7 @@ final class Fleet implements AutoCloseable {
   }
 
   final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+  final Vertx raft = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
   final ConcurrentLinkedQueue<String> fatal = new ConcurrentLinkedQueue<>();
   final List<Integer> ports = new ArrayList<>();
   final List<String> addresses = new ArrayList<>();
@@ -285,6 +290,7 @@ final class Fleet implements AutoCloseable {
       stop(i);
     }
     get(vertx.close().toCompletionStage());
+    get(raft.close().toCompletionStage());
   }
 
   /** The access settings of a client agent. */

@@ -70,6 +70,7 @@ class ReconcilerTest {
             DataDirectory.take(directory.resolve("log")),
             alone,
             () -> vertx,
+            () -> vertx,
             why -> {
               throw new AssertionError(why);
             });

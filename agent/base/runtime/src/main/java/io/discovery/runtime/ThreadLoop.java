@@ -9,10 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A loop with a thread of its own. During a long pause a timer takes the place of the thread. */
 final class ThreadLoop implements Loop {
-  private static final System.Logger LOG = System.getLogger("io.discovery.agent");
-
-  private static final Duration RETRY = Duration.ofSeconds(1);
-
   private final String name;
   private final Step step;
   private final Scheduler scheduler;
@@ -28,15 +24,12 @@ final class ThreadLoop implements Loop {
   private boolean closed;
   private Scheduler.@Nullable Timer timer;
 
-  /** A lasting failure is logged once. */
-  private String lastFailure = "";
-
   /**
    * @param idle the longest time for which the thread waits
    */
   ThreadLoop(String name, Step step, Scheduler scheduler, Duration idle) {
     this.name = name;
-    this.step = step;
+    this.step = new RetriedStep(name, step);
     this.scheduler = scheduler;
     idleNanos = idle.toNanos();
   }
@@ -89,7 +82,7 @@ final class ThreadLoop implements Loop {
 
   private void run() {
     while (awaitStep()) {
-      wakeWithin(runStep());
+      wakeWithin(step.run());
     }
   }
 
@@ -120,23 +113,6 @@ final class ThreadLoop implements Loop {
     }
     ended.complete(null);
     return false;
-  }
-
-  private Duration runStep() {
-    try {
-      Duration pause = step.run();
-      lastFailure = "";
-      return pause;
-    } catch (RuntimeException | Error e) {
-      if (!e.toString().equals(lastFailure)) {
-        LOG.log(
-            System.Logger.Level.ERROR,
-            "task failed and is repeated name=" + name + "; report this bug",
-            e);
-      }
-      lastFailure = e.toString();
-      return RETRY;
-    }
   }
 
   @Override

@@ -65,7 +65,7 @@ public final class Consensus<R> implements AutoCloseable {
     this.directory = directory;
     start = scheduler.nanos();
     identity = store.identity();
-    raftLoop = scheduler.loop("raft", this::runRaft);
+    raftLoop = transport.loop(scheduler, this::runRaft);
     writerLoop = scheduler.loop("raft-log", this::runWriter);
     inputQueue = new RaftInputQueue<>(raftLoop::wake);
     PendingWrites pendingWrites = new PendingWrites(transport, inputQueue::post, this::now);
@@ -113,8 +113,8 @@ public final class Consensus<R> implements AutoCloseable {
    * syncs later; proposals made before that wait. Blocks; not for an event loop.
    *
    * @param directory released by {@link #close}, but not if this method throws
-   * @param fatal called at most once, on the thread {@code raft}, when the process must stop, with
-   *     the cause and the remedy. Proposals without a result are indeterminate then
+   * @param fatal called at most once, after the last step, when the process must stop, with the
+   *     cause and the remedy. Proposals without a result are indeterminate then
    * @throws IOException if the directory is not accessible or damaged (the cause is a {@link
    *     io.discovery.raft.log.LogCorruption} then); the message contains the problem, its meaning
    *     and the remedy

@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 
 /**
  * The writes to the log that are in progress, and the messages that wait for them. The log's writer
- * thread sends these messages itself, so an acknowledgement does not wait for the thread {@code
- * raft}. Used by both threads.
+ * thread sends these messages itself, so an acknowledgement does not wait for a step of the core.
+ * Used by both threads.
  */
 final class PendingWrites {
   private final Transport transport;

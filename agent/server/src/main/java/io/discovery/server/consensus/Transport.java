@@ -2,6 +2,8 @@ package io.discovery.server.consensus;
 
 import io.discovery.raft.Message;
 import io.discovery.raft.Status;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
 import java.util.List;
 
 /**
@@ -28,4 +30,12 @@ public interface Transport {
 
   /** Called when the status of this server or the members of the cluster have changed. */
   void statusChanged(Status status);
+
+  /**
+   * Creates the thread {@code raft}. A transport with a thread of its own uses that one, because
+   * passing a message to another thread costs more than handling it.
+   */
+  default Loop loop(Scheduler scheduler, Loop.Step step) {
+    return scheduler.loop("raft", step);
+  }
 }
