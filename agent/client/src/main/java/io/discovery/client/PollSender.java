@@ -8,6 +8,7 @@ import io.discovery.backend.topics.TopicFollower;
 import io.discovery.federation.Poll;
 import io.discovery.federation.Scope;
 import io.discovery.federation.Update;
+import io.discovery.federation.Version;
 import io.discovery.os.Failures;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Reply;
@@ -51,8 +52,13 @@ final class PollSender implements TopicFollower.Sender {
         asFollow
             ? new Call(Call.Method.FOLLOW, "", CALL_MILLIS, FollowCodec.encode(poll, cluster))
             : new Call(Call.Method.POLL_LOCAL, "", CALL_MILLIS, PollCodec.encode("", poll));
+    // A request may wait for the first content, and must learn that no server can be reached.
+    boolean first = poll.topics().getFirst().seen().equals(Version.NONE);
     CompletableFuture<ServerClient.Answer> sent =
-        servers.call(call, /* idempotent= */ true, /* waitForServer= */ true);
+        servers.call(
+            call,
+            /* idempotent= */ true,
+            first ? ServerClient.Wait.BRIEFLY : ServerClient.Wait.UNTIL_TIMEOUT);
     var _ = result.whenComplete((_, _) -> sent.cancel(false));
     var _ =
         sent.thenCompose(

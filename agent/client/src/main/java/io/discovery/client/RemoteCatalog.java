@@ -21,13 +21,11 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.federation.Reachability;
 import io.discovery.federation.Scope;
-import io.discovery.os.Failures;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Ids;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
-import io.discovery.rpc.Wire;
 import io.discovery.rpc.wire.ServerStatus;
 import io.discovery.runtime.Scheduler;
 import io.vertx.core.Context;
@@ -47,20 +45,11 @@ import org.jspecify.annotations.Nullable;
 public final class RemoteCatalog implements CatalogAccess, RequestForwarder, AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.remote");
 
-  /** Interval between two requests for a server's state, ms. */
-  private static final long POLL_MILLIS = 2_000;
-
-  /** Interval while no server can be reached, ms. */
+  /** Pause between two requests for this agent's node, ms. */
   private static final long RETRY_MILLIS = 500;
 
   /** Number of failed requests since the start after which a warning is logged: five seconds. */
   private static final int FAILURES_BEFORE_WARNING = 10;
-
-  /**
-   * If a server has not answered for this time, ms, it may have failed, although no other server
-   * has been tried yet. The age of the data grows from then on.
-   */
-  private static final long CURRENT_MILLIS = POLL_MILLIS + ServerClient.ANSWER_MILLIS;
 
   /** Timeout of a command, ms. It is longer than a server tries to add the command to the log. */
   private static final int COMMAND_MILLIS = 9_000;
@@ -77,6 +66,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   private final ServerDirectory directory;
   private final RemoteIdentities identities;
   private final ServerClient servers;
+  private final ServerSearch search;
   private final PollSender polls;
   private final TopicFollower follower;
   private final OwnWrites writes;
@@ -91,11 +81,6 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   private String server = "";
   private volatile boolean closed;
   private volatile boolean left;
-
-  /** Timer of the next request for a server's state; -1 if there is none. */
-  private long timer = -1;
-
-  private boolean polling;
 
   /** Number of failed requests since the start. */
   private int failures;
@@ -127,8 +112,9 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     identities =
         new RemoteIdentities(servers, node, access, this::lastContactMillis, follower::refresh);
     access.tokens().onChange(() -> identities.resume(true));
-    directory.onChange(() -> loop.runOnContext(_ -> poll()));
-    loop.runOnContext(_ -> poll());
+    search = new ServerSearch(loop, servers, this::reached, this::unreachable);
+    directory.onChange(search::askNow);
+    search.askNow();
     fetchOwnNode();
   }
 
@@ -179,40 +165,11 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     return servers.callAny(call);
   }
 
-  /** Requests the state of a server. */
-  private void poll() {
-    if (closed || polling) {
-      return;
-    }
-    polling = true;
-    loop.owner().cancelTimer(timer);
-    var _ =
-        servers
-            .state()
-            .whenComplete((answer, failure) -> loop.runOnContext(_ -> polled(answer, failure)));
-  }
-
-  private void polled(ServerClient.@Nullable Answer answer, @Nullable Throwable failure) {
-    boolean reachable = answer != null && answer.reply().isDone();
-    // The next request must follow in any case.
-    polling = false;
-    timer =
-        loop.owner()
-            .setTimer(reachable ? POLL_MILLIS : RETRY_MILLIS, _ -> loop.runOnContext(_ -> poll()));
-    if (answer != null && reachable) {
-      reached(
-          answer.server(),
-          Wire.parse("server state", ServerStatus::parseFrom, answer.reply().body()));
-    } else {
-      unreachable(answer == null ? Failures.reason(failure) : answer.reply().text());
-    }
-  }
-
   private void reached(String which, ServerStatus status) {
     UUID cluster = Ids.decodeCluster(status.getCluster());
     boolean first = !contact.reachable();
     boolean changed = !which.equals(server);
-    boolean hadNoLeader = !changed && contact.status().getLeader().isEmpty();
+    boolean hadNoLeader = !first && !changed && contact.status().getLeader().isEmpty();
     if (first) {
       LOG.log(System.Logger.Level.INFO, "server reached server=" + which);
       directory.reached(which);
@@ -222,21 +179,26 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     contact = new Contact(status, cluster, System.nanoTime(), true);
     servers.unreachable(false);
     servers.setMembers(status.getServersList());
-    if (status.getLeader().isEmpty() && hadNoLeader) {
+    if (!status.getLeader().isEmpty()) {
+      // A server that has just started does not know all nodes.
+      servers.setPacing(new Pacing(status.getNodes()));
+    }
+    if (status.getLeader().isEmpty() && hadNoLeader && servers.mayMove()) {
       // No mere election, which must not make all agents move. Another server may know the leader.
       servers.avoid(which);
     }
-    identities.resume(changed);
     if (changed) {
+      servers.suspend(server);
       polls.serverChanged();
       follower.forgetSizes();
     }
+    identities.resume(changed);
     if (changed || first) {
       follower.restart();
     }
     server = which;
     follower.evict();
-    servers.closeUnused();
+    servers.closeAllExcept(which);
   }
 
   private void unreachable(String why) {
@@ -327,7 +289,9 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   private long age() {
     Contact last = contact;
     long silent = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - last.at());
-    return last.reachable() && silent <= CURRENT_MILLIS ? 0 : silent;
+    // A server that is late may have failed, although no other one has been tried yet.
+    long late = (long) servers.pacing().stateMillis() + servers.pacing().answerMillis();
+    return last.reachable() && silent <= late ? 0 : silent;
   }
 
   @Override
@@ -366,7 +330,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     return retry.run(
         _ ->
             servers
-                .call(call, /* idempotent= */ false, /* waitForServer= */ true)
+                .call(call, /* idempotent= */ false, ServerClient.Wait.BRIEFLY)
                 .thenApply(ServerClient.Answer::reply)
                 .handle(LeaderCalls::outcome)
                 .thenCompose(outcome -> outcome));
@@ -388,6 +352,7 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   @Override
   public void close() {
     closed = true;
+    search.close();
     retry.end();
     loop.runOnContext(_ -> follower.close("this agent is stopping"));
   }

@@ -99,7 +99,7 @@ final class RemoteIdentities implements IdentitySource {
     return servers.call(
         new Call(Call.Method.AUTHORIZE, "", millis, question),
         idempotent,
-        /* waitForServer= */ true);
+        ServerClient.Wait.BRIEFLY);
   }
 
   @SuppressWarnings("ReferenceEquality") // whether it is still the current call

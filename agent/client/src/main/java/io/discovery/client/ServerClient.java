@@ -12,11 +12,11 @@ import io.discovery.rpc.Call;
 import io.discovery.rpc.CallFailure;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
-import io.discovery.runtime.Scheduler;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -24,13 +24,6 @@ import org.jspecify.annotations.Nullable;
 final class ServerClient {
   /** Consul's message, which clients recognize. */
   static final String NO_SERVER = "No known Consul servers";
-
-  /** Time without an answer after which another server is asked as well, ms. */
-  static final int ANSWER_MILLIS = 1_500;
-
-  /** A call that every running server answers. */
-  private static final Call GET_STATE =
-      new Call(Call.Method.SERVER_STATE, "", ANSWER_MILLIS, new byte[0]);
 
   /** Timeout of an HTTP request, ms. */
   private static final int REQUEST_MILLIS = 30_000;
@@ -44,8 +37,15 @@ final class ServerClient {
    */
   private static final int PART_MILLIS = 60_000;
 
-  /** Pause after all servers were tried in vain, ms. */
-  private static final long PAUSE_MILLIS = 50;
+  /** How long a call waits while no server can be reached. */
+  enum Wait {
+    ONE_SEARCH,
+
+    /** While one has answered recently. Once that is too long ago, the call fails at once. */
+    BRIEFLY,
+
+    UNTIL_TIMEOUT
+  }
 
   /**
    * The answer of a server.
@@ -58,12 +58,12 @@ final class ServerClient {
   private final ServerDirectory directory;
   private final ServerSelection selection;
   private final AgentTokens tokens;
+  private final CurrentServer current = new CurrentServer(System::nanoTime);
+  private volatile Pacing pacing = new Pacing(0);
+  private volatile Runnable failed = () -> {};
   private volatile List<String> members = List.of();
 
-  /**
-   * Whether no server can be reached. {@link RemoteCatalog} searches for one and updates this
-   * value.
-   */
+  /** Whether no server can be reached. {@link ServerSearch} looks for one. */
   private volatile boolean unreachable;
 
   /** Time of the last answer of a server, ns. */
@@ -74,6 +74,41 @@ final class ServerClient {
     this.connections = connections;
     this.directory = directory;
     selection = new ServerSelection(RandomGenerator.getDefault().nextLong(), System.nanoTime());
+    connections.setPatienceMillis(pacing.patienceMillis());
+  }
+
+  Pacing pacing() {
+    return pacing;
+  }
+
+  void setPacing(Pacing now) {
+    pacing = now;
+    connections.setPatienceMillis(now.patienceMillis());
+  }
+
+  /** Sets what runs when a call to the current server has failed; it must lead to {@link #use}. */
+  void onFailure(Runnable search) {
+    failed = search;
+  }
+
+  /** Sends the waiting and all further calls to this server; null if none has answered. */
+  void use(@Nullable String server) {
+    current.set(server);
+  }
+
+  /** Sends no further calls to this server before {@link #use}. */
+  void suspend(String server) {
+    boolean _ = current.suspend(server);
+  }
+
+  /** Whether the current server may be left although it answers; see {@link Pacing#stayMillis}. */
+  boolean mayMove() {
+    return current.usedMillis() >= pacing.stayMillis();
+  }
+
+  /** A call that every running server answers. */
+  private Call stateCall() {
+    return withTokens(new Call(Call.Method.SERVER_STATE, "", pacing.answerMillis(), new byte[0]));
   }
 
   /** Adds this agent's tokens to that of the call. */
@@ -116,11 +151,8 @@ final class ServerClient {
    * Closes the connections to servers that are no longer used. A server that still owes an answer
    * is checked with another call.
    */
-  void closeUnused() {
-    List<String> now = order();
-    if (!now.isEmpty()) {
-      connections.closeAllExcept(now.getFirst(), withTokens(GET_STATE));
-    }
+  void closeAllExcept(String used) {
+    connections.closeAllExcept(used, stateCall());
   }
 
   /**
@@ -144,23 +176,20 @@ final class ServerClient {
    *
    * @param idempotent whether the call may be executed twice, so that another server is called if
    *     one fails without an answer
-   * @param waitForServer whether to retry for a while if no server can be reached but one answered
-   *     recently. Once that is too long ago, such a call fails at once while no server can be
-   *     reached
    */
-  CompletableFuture<Answer> call(Call call, boolean idempotent, boolean waitForServer) {
+  CompletableFuture<Answer> call(Call call, boolean idempotent, Wait wait) {
     CompletableFuture<Answer> answer = new CompletableFuture<>();
-    if (waitForServer && unreachable && !answeredRecently()) {
+    if (wait == Wait.BRIEFLY && unreachable && !answeredRecently()) {
       answer.completeExceptionally(noServer());
     } else {
-      new Attempts(call, idempotent, waitForServer, answer).tryAll();
+      new Attempts(call, idempotent, wait, answer).awaitServer();
     }
     return answer;
   }
 
   /** Asks for the state of a server. The one that answers is used from then on. */
   CompletableFuture<Answer> state() {
-    Call call = withTokens(GET_STATE);
+    Call call = stateCall();
     List<String> order = order();
     return HedgedCall.start(order, (server, onLate) -> connections.call(server, call, onLate))
         .thenApply(
@@ -173,8 +202,7 @@ final class ServerClient {
 
   /** Sends a call that may be repeated to any server. Cancelling the result cancels the call. */
   CompletableFuture<Reply> callAny(Call call) {
-    CompletableFuture<Answer> answer =
-        call(call, /* idempotent= */ true, /* waitForServer= */ false);
+    CompletableFuture<Answer> answer = call(call, /* idempotent= */ true, Wait.ONE_SEARCH);
     CompletableFuture<Reply> reply = answer.thenApply(Answer::reply);
     var _ = reply.whenComplete((_, _) -> answer.cancel(false));
     return reply;
@@ -189,8 +217,7 @@ final class ServerClient {
             "",
             waits ? WAITING_MILLIS : REQUEST_MILLIS,
             ForwardingCodec.encode(request));
-    CompletableFuture<Answer> call =
-        call(forwarded, request.method().equals("GET"), /* waitForServer= */ true);
+    CompletableFuture<Answer> call = call(forwarded, request.method().equals("GET"), Wait.BRIEFLY);
     CompletableFuture<ForwardedResponse> response =
         call.thenApply(
             answer -> {
@@ -211,81 +238,101 @@ final class ServerClient {
   private final class Attempts {
     private final Call call;
     private final boolean idempotent;
-    private final boolean waitForServer;
+    private final Wait wait;
     private final CompletableFuture<Answer> answer;
-    private List<String> left = List.of();
-    private volatile @Nullable CompletableFuture<Reply> current;
+    private final List<String> tried = new ArrayList<>(1);
+    private volatile @Nullable CompletableFuture<?> step;
 
-    Attempts(
-        Call call, boolean idempotent, boolean waitForServer, CompletableFuture<Answer> answer) {
+    Attempts(Call call, boolean idempotent, Wait wait, CompletableFuture<Answer> answer) {
       this.call = call;
       this.idempotent = idempotent;
-      this.waitForServer = waitForServer;
+      this.wait = wait;
       this.answer = answer;
       var _ =
           answer.whenComplete(
               (_, _) -> {
-                CompletableFuture<Reply> last = current;
+                CompletableFuture<?> last = step;
                 if (answer.isCancelled() && last != null) {
                   last.cancel(false);
                 }
               });
     }
 
-    void tryAll() {
-      left = new ArrayList<>(order());
-      next();
+    void awaitServer() {
+      CompletableFuture<String> server = current.get(this::keepsWaiting);
+      await(
+          server.orTimeout(call.timeoutMillis(), TimeUnit.MILLISECONDS),
+          (found, _) -> {
+            if (found == null) {
+              answer.completeExceptionally(noServer());
+            } else {
+              send(found);
+            }
+          });
     }
 
-    private void next() {
-      if (answer.isDone()) {
-        return;
-      }
-      if (left.isEmpty()) {
-        allFailed();
-        return;
-      }
-      String server = left.removeFirst();
-      CompletableFuture<Reply> reply =
-          connections.call(server, withTokens(call)).toCompletableFuture();
-      current = reply;
+    private boolean keepsWaiting() {
+      return wait == Wait.UNTIL_TIMEOUT || (wait == Wait.BRIEFLY && answeredRecently());
+    }
+
+    private <T> void await(
+        CompletableFuture<T> next, BiConsumer<@Nullable T, @Nullable Throwable> then) {
+      step = next;
       if (answer.isCancelled()) {
-        reply.cancel(false);
+        next.cancel(false);
       }
-      var _ = reply.whenComplete((result, failure) -> completed(server, result, failure));
+      var _ =
+          next.whenComplete(
+              (result, failure) -> {
+                if (!answer.isDone()) {
+                  then.accept(result, failure);
+                }
+              });
     }
 
-    private void completed(String server, @Nullable Reply reply, @Nullable Throwable failure) {
-      if (answer.isDone()) {
-        return;
-      }
-      if (reply != null) {
-        answeredAt = System.nanoTime();
+    private void send(String server) {
+      tried.add(server);
+      await(
+          connections.call(server, withTokens(call)).toCompletableFuture(),
+          (reply, failure) -> {
+            if (reply == null) {
+              unanswered(server, failure);
+            } else {
+              answered(server, reply);
+            }
+          });
+    }
 
-        if (reply.isForAnotherServer() && !left.isEmpty()) {
-          next();
-        } else {
-          answer.complete(new Answer(server, reply));
+    private void answered(String server, Reply reply) {
+      answeredAt = System.nanoTime();
+      if (reply.isForAnotherServer() && mayMove()) {
+        for (String other : order()) {
+          if (!tried.contains(other)) {
+            send(other);
+            return;
+          }
         }
-        return;
       }
-      avoid(server);
+      answer.complete(new Answer(server, reply));
+    }
 
-      if (idempotent || CallFailure.isUnsent(failure)) {
-        next();
-      } else {
+    private void unanswered(String server, @Nullable Throwable failure) {
+      if (current.suspend(server)) {
+        if (mayMove()) {
+          avoid(server);
+        }
+        failed.run();
+      }
+      if (!idempotent && !CallFailure.isUnsent(failure)) {
         answer.completeExceptionally(
             new CommandFailure(
                 CommandFailure.Kind.INDETERMINATE,
                 "the server did not answer: " + Failures.cause(failure)));
-      }
-    }
-
-    private void allFailed() {
-      if (waitForServer && answeredRecently() && !order().isEmpty()) {
-        Scheduler.SYSTEM.after(Duration.ofMillis(PAUSE_MILLIS), this::tryAll);
-      } else {
+      } else if (tried.size() > 2 * order().size()) {
+        // The servers tell their state, but do not answer this call.
         answer.completeExceptionally(noServer());
+      } else {
+        awaitServer();
       }
     }
   }

@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Answers the calls of client agents. Any thread; returns at once. */
 public final class ClientRpcHandler {
@@ -45,6 +46,9 @@ public final class ClientRpcHandler {
   private final LocalPolls polls;
   private final PendingResponses pendingResponses = new PendingResponses();
   private final AtomicInteger inProgress = new AtomicInteger();
+
+  /** A running server never changes its cluster. */
+  private volatile @Nullable UUID knownCluster;
 
   /**
    * @param state returns the state of this server
@@ -106,7 +110,11 @@ public final class ClientRpcHandler {
   }
 
   private CompletionStage<Reply> poll(PeerIdentity from, Call call) {
-    UUID cluster = Ids.decodeCluster(state.get().getCluster());
+    UUID cluster = knownCluster;
+    if (cluster == null) {
+      cluster = Ids.decodeCluster(state.get().getCluster());
+      knownCluster = cluster;
+    }
     // An agent would take an empty or outdated catalog for the real one.
     if (!catalog.hasCaughtUp() || catalog.published().snapshot().index() == 0 || cluster == null) {
       return Reply.NO_LEADER.now();

@@ -1,0 +1,92 @@
+package io.discovery.client;
+
+import io.discovery.os.Failures;
+import io.discovery.rpc.Wire;
+import io.discovery.rpc.wire.ServerStatus;
+import io.discovery.runtime.Scheduler;
+import io.vertx.core.Context;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks for the state of a server: regularly, and soon after a call has failed. The server that
+ * answers becomes the {@link CurrentServer}. Any thread; the listeners run on the event loop.
+ */
+final class ServerSearch {
+  private final Context loop;
+  private final ServerClient servers;
+  private final BiConsumer<String, ServerStatus> reached;
+  private final Consumer<String> unreachable;
+  private volatile boolean closed;
+
+  /** Timer of the next request; -1 if there is none. */
+  private long timer = -1;
+
+  private boolean asking;
+
+  /**
+   * @param reached gets the address and the state of the server
+   * @param unreachable gets the reason
+   */
+  ServerSearch(
+      Context loop,
+      ServerClient servers,
+      BiConsumer<String, ServerStatus> reached,
+      Consumer<String> unreachable) {
+    this.loop = loop;
+    this.servers = servers;
+    this.reached = reached;
+    this.unreachable = unreachable;
+    servers.onFailure(
+        () -> loop.runOnContext(_ -> askAfter(servers.pacing().reconnectMillis(random()))));
+  }
+
+  /** Asks at once, unless a request is in progress. */
+  void askNow() {
+    loop.runOnContext(_ -> ask());
+  }
+
+  private void askAfter(long millis) {
+    loop.owner().cancelTimer(timer);
+    timer = loop.owner().setTimer(millis, _ -> ask());
+  }
+
+  private void ask() {
+    if (closed) {
+      servers.use(null);
+    } else if (!asking) {
+      asking = true;
+      var _ =
+          servers
+              .state()
+              .whenComplete((answer, failure) -> loop.runOnContext(_ -> answered(answer, failure)));
+    }
+  }
+
+  private void answered(ServerClient.@Nullable Answer answer, @Nullable Throwable failure) {
+    boolean done = answer != null && answer.reply().isDone();
+    // The next request must follow in any case.
+    asking = false;
+    askAfter(done ? servers.pacing().stateMillis() : servers.pacing().retryMillis(random()));
+    if (answer != null && done) {
+      reached.accept(
+          answer.server(),
+          Wire.parse("server state", ServerStatus::parseFrom, answer.reply().body()));
+    } else {
+      unreachable.accept(answer == null ? Failures.reason(failure) : answer.reply().text());
+    }
+    // After the listener's tasks, which replace waiting polls. A server that refuses this agent is
+    // used too: it tells each caller why, and may accept a caller's token.
+    loop.runOnContext(_ -> servers.use(answer == null ? null : answer.server()));
+  }
+
+  private static double random() {
+    return Scheduler.SYSTEM.random().nextDouble();
+  }
+
+  /** Makes no further requests. */
+  void close() {
+    closed = true;
+  }
+}
