@@ -4,7 +4,8 @@
     bench/scale.py [--agents 500 2000 5000] [--bits 4096] [--steady 30] [--soak MINUTES] [--ours COMMAND]
 
 One process runs the agents' own code for TLS, calls, subscriptions and anti-entropy, each agent with a certificate
-and an address of its own. They take no part in gossip, which the simulations cover. Needs python3-cryptography.
+and an address of its own. They take no part in gossip, which the simulations cover. Needs python3-cryptography
+and 12 GiB of memory.
 """
 import argparse
 import json
@@ -29,6 +30,10 @@ T = TypeVar("T")
 SERVERS = 3
 RATE = 50
 TIMEOUT_S = 240
+# A collection stops all agents at once, and the compiler takes the servers' cores; real agents cause neither.
+GENERATOR_OPTIONS = ["-XX:+UseParallelGC", "-Xms10g", "-Xmx10g", "-Xmn5g", "-XX:+AlwaysPreTouch", "-XX:+UseTransparentHugePages",
+                     "-XX:MaxInlineLevel=5", "-XX:FreqInlineSize=60", "-XX:InlineSmallCode=600",
+                     "-Dvertx.disableDnsResolver=true"]
 BUILD = """
 . agent/dist/src/main/sh/prerequisites.bash
 need_build_tools >&2
@@ -63,7 +68,7 @@ class Fleet:
         addresses = [f"{each.address}:{ports['server']}" for each in self.servers]
         with open(home / "generator.log", "wb") as log:
             self.generator = subprocess.Popen(
-                [java, "-XX:+UseParallelGC", "-Xms4g", "-Xmx4g", "-Dvertx.disableDnsResolver=true", "-cp", classes,
+                [java, *GENERATOR_OPTIONS, "-cp", classes,
                  "io.discovery.generator.Generator", str(agents), self.authority.directory, home / "agents",
                  *addresses],
                 cwd=ROOT, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, text=True)

@@ -128,9 +128,12 @@ final class ServerClient {
 
   /** Returns the servers in the order in which they are tried. */
   List<String> order() {
+    boolean mayMove = mayMove();
     synchronized (selection) {
       selection.setServers(members, directory.servers());
-      selection.timePassed(System.nanoTime());
+      if (mayMove) {
+        selection.timePassed(System.nanoTime());
+      }
       return selection.order();
     }
   }

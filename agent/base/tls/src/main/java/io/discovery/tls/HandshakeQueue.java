@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the signatures and verifications of handshakes on one thread, never on an event loop. The
+ * Runs the signatures and verifications of handshakes one at a time, never on an event loop. The
  * first step of a handshake takes some 10 ms with Puppet's keys, and thousands of agents connect at
  * once after a restart. So they wait for their turn, and a handshake that has begun ends before
  * another one begins. The listeners' limits of connections bound the queue. Any thread.
@@ -23,7 +23,9 @@ final class HandshakeQueue {
   /** Most that a peer may send while it waits, bytes: several times the longest ClientHello. */
   private static final int MAX_WAITING_BYTES = 16 << 10;
 
-  private final Executor thread = Threads.pool("handshakes", 1, Threads.UNBOUNDED);
+  /** For all ports, of which each has one task here at most. */
+  private static final Executor THREADS = Threads.pool("handshakes", 4, Threads.UNBOUNDED);
+
   private final Map<Tls.Priority, SequencedSet<Handshake>> waiting =
       new EnumMap<>(Tls.Priority.class);
   private boolean running;
@@ -46,15 +48,18 @@ final class HandshakeQueue {
     handshake.priority = Tls.Priority.URGENT;
     if (!running) {
       running = true;
-      thread.execute(this::runNext);
+      THREADS.execute(this::runNext);
     }
   }
 
   private void runNext() {
     Runnable task = take();
     if (task != null) {
-      thread.execute(this::runNext);
-      task.run();
+      try {
+        task.run();
+      } finally {
+        THREADS.execute(this::runNext);
+      }
     }
   }
 
