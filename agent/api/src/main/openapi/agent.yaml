@@ -18,7 +18,7 @@ operations:
     500: text/plain; The files that were refused. All others are in effect.
   PUT /v1/agent/leave:
     query:
-      force: present; Leaves even if the remaining servers would have no majority.
+      force: boolean; Leaves even if the remaining servers would have no majority.
     200: empty
   GET /v1/agent/restart:
     200: empty; An agent could start.

@@ -60,6 +60,7 @@ class OperatorEndpointsTest {
           GET    | /v1/agent/restart                                | 400 | it could not start
           PUT    | /v1/agent/restart                                | 200 |
           PUT    | /v1/agent/leave                                  | 400 | leaving would stop the cluster
+          PUT    | /v1/agent/leave?force=false                      | 400 | leaving would stop the cluster
           PUT    | /v1/agent/leave?force                            | 200 |
           """)
   void requestsOfOperatorsAreAnswered(String method, String target, int status, String words) {
