@@ -86,6 +86,7 @@ class UsageTest {
     "join, ADDRESS...",
     "rtt, NODE [NODE]",
     "event, [PAYLOAD]",
+    "rolling, -service <id> -- COMMAND...",
     "snapshot save, FILE"
   })
   void theUsageShowsHowManyArgumentsACommandAccepts(String verb, String arguments) {

@@ -26,6 +26,11 @@ import picocli.CommandLine.Parameters;
 /** {@code rolling}: runs a restart in this machine's turn. */
 @Command(
     name = "rolling",
+    customSynopsis = {
+      "discovery rolling [OPTIONS] -service <id> -- COMMAND...",
+      "       discovery rolling [OPTIONS] -reboot [-- COMMAND...]",
+      "       discovery rolling status|pause|resume|release ..."
+    },
     subcommands = {
       RollingControl.Status.class,
       RollingControl.Pause.class,
