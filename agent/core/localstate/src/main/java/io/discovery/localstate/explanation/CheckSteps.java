@@ -92,8 +92,8 @@ final class CheckSteps {
     }
     String text = "the agent on " + node + " cannot be reached by the other agents";
     String remedy =
-        "check that the machine and its agent are running: systemctl status discovery; if the node"
-            + " was removed permanently: "
+        "check that the machine and its agent are running: systemctl status discovery; if the agent"
+            + " runs: discovery doctor on that node; if the node was removed permanently: "
             + ShellWords.of("discovery", "force-leave", "-prune", node);
     return protectedNow ? Link.NODE.note(text, remedy) : Link.NODE.stops(text, remedy);
   }
