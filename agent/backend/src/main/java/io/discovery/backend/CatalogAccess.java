@@ -50,6 +50,14 @@ public interface CatalogAccess {
   }
 
   /**
+   * Returns which server refuses this client agent and why; a remedy may follow a semicolon. Empty
+   * if a server accepts it, or none can be reached.
+   */
+  default String refusal() {
+    return "";
+  }
+
+  /**
    * Proposes a command. Completes once it has been applied and published, on an unspecified thread;
    * fails with {@link CommandFailure}.
    */

@@ -278,6 +278,11 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   }
 
   @Override
+  public String refusal() {
+    return search.refusal();
+  }
+
+  @Override
   public OptionalLong ageMillis() {
     return OptionalLong.of(age());
   }

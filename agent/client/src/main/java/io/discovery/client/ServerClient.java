@@ -25,6 +25,8 @@ final class ServerClient {
   /** Consul's message, which clients recognize. */
   static final String NO_SERVER = "No known Consul servers";
 
+  private static final String REFUSES = "the server at %s refuses this agent: %s";
+
   /** Timeout of an HTTP request, ms. */
   private static final int REQUEST_MILLIS = 30_000;
 
@@ -201,6 +203,24 @@ final class ServerClient {
               order.subList(0, order.indexOf(answer.server())).forEach(this::avoid);
               return answer;
             });
+  }
+
+  /**
+   * Returns which server refuses this agent and why, or an empty string.
+   *
+   * @param state the result of {@link #state}; null if it has failed
+   */
+  String refusal(@Nullable Answer state) {
+    if (state != null) {
+      return state.reply().isDone() ? "" : REFUSES.formatted(state.server(), state.reply().text());
+    }
+    for (String server : order()) {
+      String why = connections.refusal(server);
+      if (why != null) {
+        return REFUSES.formatted(server, why);
+      }
+    }
+    return "";
   }
 
   /** Sends a call that may be repeated to any server. Cancelling the result cancels the call. */

@@ -19,6 +19,7 @@ final class ServerSearch {
   private final BiConsumer<String, ServerStatus> reached;
   private final Consumer<String> unreachable;
   private volatile boolean closed;
+  private volatile String refusal = "";
 
   /** Timer of the next request; -1 if there is none. */
   private long timer = -1;
@@ -69,6 +70,7 @@ final class ServerSearch {
     // The next request must follow in any case.
     asking = false;
     askAfter(done ? servers.pacing().stateMillis() : servers.pacing().retryMillis(random()));
+    refusal = servers.refusal(answer);
     if (answer != null && done) {
       reached.accept(
           answer.server(),
@@ -79,6 +81,11 @@ final class ServerSearch {
     // After the listener's tasks, which replace waiting polls. A server that refuses this agent is
     // used too: it tells each caller why, and may accept a caller's token.
     loop.runOnContext(_ -> servers.use(answer == null ? null : answer.server()));
+  }
+
+  /** Returns which server has refused the last request and why, or an empty string. */
+  String refusal() {
+    return refusal;
   }
 
   private static double random() {

@@ -187,6 +187,7 @@ final class PeerConnection {
     if (negotiation.failed(why)) {
       redial();
     } else {
+      connections.forgetRefusal(address);
       lost(why);
     }
   }

@@ -52,7 +52,10 @@ public final class PeerConnections implements MetricValues.Source {
   private final Supplier<PeerIdentity> self;
   private final Map<String, Map<ConnectionPurpose, PeerConnection>> byAddress = new HashMap<>();
 
-  private final Map<String, String> refusals = new HashMap<>();
+  /** The reason by address, for servers that have refused the last attempt to connect. */
+  private final Map<String, String> refusals = new ConcurrentHashMap<>();
+
+  private final Map<String, String> loggedRefusals = new HashMap<>();
   private final Map<String, UUID> serverIds = new ConcurrentHashMap<>();
   private final Map<UUID, Long> receivedAt = new ConcurrentHashMap<>();
   private final Queue<List<Message>> unsent = new LinkedBlockingQueue<>(MAX_BATCHES);
@@ -303,6 +306,7 @@ public final class PeerConnections implements MetricValues.Source {
     Map<ConnectionPurpose, PeerConnection> connections = byAddress.remove(address);
     if (connections != null) {
       connections.values().forEach(PeerConnection::close);
+      loggedRefusals.remove(address);
       refusals.remove(address);
       serverIds.remove(address);
     }
@@ -320,11 +324,22 @@ public final class PeerConnections implements MetricValues.Source {
   /** Records which server a connection has reached. */
   void reached(UUID server, String address) {
     serverIds.put(address, server);
+    forgetRefusal(address);
+  }
+
+  /** Returns why the server at an address has refused the last attempt to connect, or null. */
+  public @Nullable String refusal(String address) {
+    return refusals.get(address);
+  }
+
+  void forgetRefusal(String address) {
+    refusals.remove(address);
   }
 
   /** Logs why a server is not used, once for each reason. */
   void refused(String address, String why) {
-    @Nullable String before = refusals.put(address, why);
+    refusals.put(address, why);
+    @Nullable String before = loggedRefusals.put(address, why);
     if (!why.equals(before)) {
       LOG.log(System.Logger.Level.WARNING, "server not used address=" + address + ": " + why);
     }

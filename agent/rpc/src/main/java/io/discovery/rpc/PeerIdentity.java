@@ -93,11 +93,15 @@ public record PeerIdentity(
    */
   @Nullable String rejectionReason(PeerIdentity other, ConnectionPurpose purpose) {
     if (!datacenter.equals(other.datacenter)) {
-      return "this server is in datacenter \"%s\", the other in \"%s\"; configure the same datacenter"
-          .formatted(datacenter, other.datacenter);
+      return "%s is in datacenter \"%s\", but %s is in \"%s\"; set the key datacenter to the same value on both"
+          .formatted(roleAndName(), datacenter, other.roleAndName(), other.datacenter);
     }
     // Agents of two clusters may call each other, because one cluster may have replaced the other.
     return purpose == ConnectionPurpose.CALLS ? null : clusterRejectionReason(other);
+  }
+
+  private String roleAndName() {
+    return (client ? "client agent " : "server ") + principal;
   }
 
   /**
