@@ -270,7 +270,11 @@ final class AgentStartup implements AutoCloseable {
         members,
         local,
         ServiceExplainer.of(
-            config, backend.catalog(), local, () -> definitions.definitions().quarantined()),
+            config,
+            backend.catalog(),
+            local,
+            () -> definitions.definitions().quarantined(),
+            self::hasLeft),
         control,
         metrics);
   }

@@ -262,7 +262,8 @@ public final class RunningApi implements AutoCloseable {
             catalog,
             local,
             TreeMap::new,
-            "consul"),
+            "consul",
+            _ -> false),
         lifecycle,
         new MetricsCollector());
   }

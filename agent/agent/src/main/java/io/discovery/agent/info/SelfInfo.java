@@ -99,6 +99,12 @@ public final class SelfInfo implements AgentInfo, MetricValues.Source {
     return versions;
   }
 
+  /** Whether the member with this name has left. */
+  public boolean hasLeft(String node) {
+    return members.all().stream()
+        .anyMatch(each -> each.status() == MemberJson.LEFT && each.name().equalsIgnoreCase(node));
+  }
+
   @Override
   public Map<String, String> meta() {
     return config.get(NodeKeys.META);
@@ -134,6 +140,10 @@ public final class SelfInfo implements AgentInfo, MetricValues.Source {
       addServerStats(stats);
     } else {
       put(stats, "consul", "known_servers", servers.servers().size());
+      String refusal = catalog.refusal();
+      if (!refusal.isEmpty()) {
+        put(stats, "consul", "refusal", refusal);
+      }
     }
     return stats;
   }

@@ -105,7 +105,14 @@ public final class QueryExplainer {
     return CompletableFuture.completedFuture(
         resolved.problem().isEmpty()
             ? QueryExplanation.missing(request, names)
-            : QueryExplanation.unavailable(request, resolved.problem()));
+            : unavailable(resolved.problem()));
+  }
+
+  private Explanation unavailable(String why) {
+    String refusal = services.catalog().refusal();
+    return refusal.isEmpty()
+        ? QueryExplanation.unavailable(request, why)
+        : QueryExplanation.refused(request, refusal);
   }
 
   /** Blocks. */
@@ -113,8 +120,7 @@ public final class QueryExplainer {
     QueryExplanation result = new QueryExplanation(request, query);
     List<KnownDatacenter> others = datacenters.nearestFirst();
     if (result.continues() && !add(result, query, home, showsSecrets)) {
-      return QueryExplanation.unavailable(
-          request, "the instances in " + home + " are not available");
+      return unavailable("the instances in " + home + " are not available");
     }
     for (KnownDatacenter each : query.selection().failover(home, own, others)) {
       if (result.continues()

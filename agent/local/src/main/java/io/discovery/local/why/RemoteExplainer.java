@@ -78,7 +78,8 @@ final class RemoteExplainer {
     ExplanationInput input =
         new ExplanationInput(
             new ExplanationInput.LocalNode("", "", reach.name(), onlyPassing),
-            new ExplanationInput.Catalog("", true, instances, new TreeSet<>(), new TreeMap<>()),
+            new ExplanationInput.Catalog(
+                "", "", true, instances, new TreeSet<>(), new TreeMap<>(), false),
             new ServiceReport(List.of(), List.of()),
             List.of(),
             dns,

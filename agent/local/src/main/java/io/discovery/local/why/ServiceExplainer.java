@@ -24,6 +24,7 @@ import io.discovery.localstate.explanation.Explanation;
 import io.discovery.localstate.explanation.ExplanationInput;
 import io.discovery.localstate.explanation.ExplanationRequest;
 import io.discovery.localstate.explanation.ExplanationStep;
+import io.discovery.localstate.explanation.ServerRefusal;
 import io.discovery.runtime.Threads;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,7 @@ public final class ServiceExplainer {
   private final LocalAgent local;
   private final Supplier<SortedMap<String, List<Problem>>> refused;
   private final String serverService;
+  private final Predicate<String> hasLeft;
 
   /**
    * Reads nothing yet.
@@ -55,6 +58,7 @@ public final class ServiceExplainer {
    * @param recursors whether DNS resolves other names
    * @param refused definition files that are refused, in part or as a whole, with their problems
    * @param serverService name of the servers' service
+   * @param hasLeft whether the member with a name has left
    */
   public ServiceExplainer(
       ExplanationInput.LocalNode here,
@@ -63,7 +67,8 @@ public final class ServiceExplainer {
       CatalogAccess catalog,
       LocalAgent local,
       Supplier<SortedMap<String, List<Problem>>> refused,
-      String serverService) {
+      String serverService,
+      Predicate<String> hasLeft) {
     this.here = here;
     this.domains = List.copyOf(domains);
     this.recursors = recursors;
@@ -71,6 +76,7 @@ public final class ServiceExplainer {
     this.local = local;
     this.refused = refused;
     this.serverService = serverService;
+    this.hasLeft = hasLeft;
   }
 
   /** For an agent with this configuration. */
@@ -78,7 +84,8 @@ public final class ServiceExplainer {
       AgentConfig config,
       CatalogAccess catalog,
       LocalAgent local,
-      Supplier<SortedMap<String, List<Problem>>> refused) {
+      Supplier<SortedMap<String, List<Problem>>> refused,
+      Predicate<String> hasLeft) {
     ExplanationInput.LocalNode here =
         new ExplanationInput.LocalNode(
             config.nodeName(),
@@ -97,7 +104,8 @@ public final class ServiceExplainer {
         catalog,
         local,
         refused,
-        config.get(ServerKeys.SERVICE));
+        config.get(ServerKeys.SERVICE),
+        hasLeft);
   }
 
   /** Parses the name of a service, or a complete DNS name. */
@@ -181,7 +189,9 @@ public final class ServiceExplainer {
               ExplanationStep.Link.ACCESS,
               ExplanationStep.Finding.STOPS,
               "DNS answers SERVFAIL, because no server has told this agent yet what DNS may read",
-              "check which servers are running: discovery members"));
+              catalog.refusal().isEmpty()
+                  ? "check which servers are running: discovery members"
+                  : ServerRefusal.REMEDY));
     }
     for (Check check : local.views().now().checks().values()) {
       // A check without output has not run yet.
@@ -218,7 +228,10 @@ public final class ServiceExplainer {
               return read(
                   request.node().isEmpty() ? new Topic.Services() : new Topic.Nodes(), reading);
             })
-        .thenApply(CatalogReading::result);
+        .thenApply(
+            read ->
+                read.result(
+                    catalog.refusal(), !request.node().isEmpty() && hasLeft.test(request.node())));
   }
 
   private static boolean isOn(Instance instance, String node) {
@@ -231,7 +244,7 @@ public final class ServiceExplainer {
     List<Instance> instances = List.of();
     String problem = "";
 
-    ExplanationInput.Catalog result() {
+    ExplanationInput.Catalog result(String refusal, boolean nodeLeft) {
       SortedSet<String> services = new TreeSet<>();
       SortedMap<String, String> nodes = new TreeMap<>();
       if (published != null) {
@@ -243,7 +256,8 @@ public final class ServiceExplainer {
         }
       }
       boolean leader = published != null && published.knownLeader();
-      return new ExplanationInput.Catalog(problem, leader, instances, services, nodes);
+      return new ExplanationInput.Catalog(
+          problem, refusal, leader, instances, services, nodes, nodeLeft);
     }
   }
 

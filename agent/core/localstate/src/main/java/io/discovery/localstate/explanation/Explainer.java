@@ -63,7 +63,9 @@ public final class Explainer {
 
   private void cluster() {
     ExplanationInput.Catalog catalog = evidence.catalog();
-    if (!catalog.problem().isEmpty()) {
+    if (!catalog.refusal().isEmpty()) {
+      steps.add(ServerRefusal.step(catalog.refusal()));
+    } else if (!catalog.problem().isEmpty()) {
       steps.add(
           Link.CLUSTER.note(
               "the servers cannot be reached ("
@@ -203,6 +205,13 @@ public final class Explainer {
                 known.getKey(), known.getValue(), "", "", false, List.of(step)));
         return;
       }
+    }
+    if (evidence.catalog().nodeLeft()) {
+      steps.add(
+          Link.NODE.stops(
+              "the node " + node + " has left the cluster",
+              "run this on that node: discovery doctor"));
+      return;
     }
     List<String> near = NearNames.of(node, evidence.catalog().nodes().keySet());
     steps.add(

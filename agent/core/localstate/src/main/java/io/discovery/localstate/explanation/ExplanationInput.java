@@ -47,17 +47,21 @@ public record ExplanationInput(
    *
    * @param problem why the servers cannot be reached, in which case the rest may be out of date;
    *     else empty
+   * @param refusal which server refuses this agent and why; else empty
    * @param leader whether the cluster has a leader
    * @param instances all instances of the service
    * @param services the names of all services if the service has no instance; else unspecified
    * @param nodes the nodes with their addresses if the request names another node; else unspecified
+   * @param nodeLeft whether the requested node is a member that has left
    */
   public record Catalog(
       String problem,
+      String refusal,
       boolean leader,
       List<Instance> instances,
       SortedSet<String> services,
-      SortedMap<String, String> nodes) {
+      SortedMap<String, String> nodes,
+      boolean nodeLeft) {
     public Catalog {
       instances = List.copyOf(instances);
     }

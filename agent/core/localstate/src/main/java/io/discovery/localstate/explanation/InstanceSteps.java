@@ -148,7 +148,11 @@ final class InstanceSteps {
     };
   }
 
-  private static ExplanationStep leaderless(String why) {
+  private ExplanationStep leaderless(String why) {
+    if (!evidence.catalog().refusal().isEmpty()) {
+      return Link.REGISTRATION.stops(
+          "it is not registered, because no server accepts this agent", ServerRefusal.REMEDY);
+    }
     return Link.REGISTRATION.stops(
         "it is not registered yet, and the catalog accepts no changes now: " + why,
         "check which servers are running, and start the others: discovery members");

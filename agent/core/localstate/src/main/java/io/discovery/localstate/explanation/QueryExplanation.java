@@ -79,6 +79,14 @@ public final class QueryExplanation {
                 : "check that datacenter and its servers: discovery operator datacenters"));
   }
 
+  /** Explains that the queries cannot be read, because the servers refuse this agent. */
+  public static Explanation refused(ExplanationRequest question, String refusal) {
+    ExplanationStep cause = ServerRefusal.step(refusal);
+    return stopped(
+        question,
+        Link.CLUSTER.stops("DNS answers SERVFAIL, because " + cause.text(), cause.remedy()));
+  }
+
   private static Explanation stopped(ExplanationRequest question, ExplanationStep step) {
     return new Explanation(question, List.of(step), List.of());
   }

@@ -178,7 +178,8 @@ final class ExplanationFixture {
         question,
         new ExplanationInput(
             new ExplanationInput.LocalNode("here", "10.0.0.1", "home", onlyPassing),
-            new ExplanationInput.Catalog(syncProblem, leader, instances, services, nodes),
+            new ExplanationInput.Catalog(
+                syncProblem, "", leader, instances, services, nodes, false),
             new ServiceReport(declared, gone),
             files,
             new DnsRules(
