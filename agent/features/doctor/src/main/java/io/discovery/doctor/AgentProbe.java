@@ -25,8 +25,15 @@ final class AgentProbe {
         "%s %s at %s"
             .formatted(node.server() ? "server" : "client agent", node.name(), node.address());
     List<Finding> found = new ArrayList<>();
+    String refusal = agent.stat("consul", "refusal");
     String lack = lackOfLeader(client);
-    if (!lack.isEmpty()) {
+    if (!refusal.isEmpty()) {
+      found.add(
+          Finding.of(
+              Finding.Status.PROBLEM,
+              name + " runs, but " + refusal,
+              "correct that; the agent reconnects by itself"));
+    } else if (!lack.isEmpty()) {
       found.add(
           Finding.problem(
               name + " runs, but " + lack,

@@ -55,7 +55,17 @@ final class ResolverProbe {
     return List.of(
         first.status() == CheckStatus.WARNING
             ? Finding.unknown(first.output(), "install getent")
-            : Finding.of(Finding.Status.WARNING, first.output(), FORWARD));
+            : undeclared(first.output()));
+  }
+
+  /** Without a declared self-test, the host may not need the names. */
+  static Finding undeclared(String failure) {
+    Finding found = Finding.of(Finding.Status.WARNING, failure, "");
+    // The class configures the resolver, but does not change resolv.conf.
+    return Finding.warning(
+        found.text(),
+        "if programs here need the names, include discovery::forwarder, and name the resolver of"
+            + " this machine first in /etc/resolv.conf");
   }
 
   private static Finding finding(Check check) {

@@ -133,6 +133,22 @@ class AgentAnswersTest {
   }
 
   @Test
+  void theRefusalOfAServerIsNamedWithItsRemedy() throws IOException {
+    String stats = "0.3.0\"}, \"consul\": {\"refusal\": \"a refuses this agent: old; upgrade\"}";
+    answers.put(SELF, OLDER.replace("0.2.0\"}", stats));
+    assertFinding(agent(), PROBLEM, "runs, but a refuses this agent: old", "upgrade");
+  }
+
+  @Test
+  void withoutASelfTestTheForwardingIsOptional() {
+    assertFinding(
+        List.of(ResolverProbe.undeclared("the resolver does not forward the domain; configure it")),
+        WARNING,
+        "does not forward",
+        "if programs here need the names, include discovery::forwarder");
+  }
+
+  @Test
   void aDeclaredSelfTestOfTheResolverDecides() throws IOException {
     answers.put(SELF, OLDER);
     answers.put(
