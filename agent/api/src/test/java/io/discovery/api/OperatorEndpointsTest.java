@@ -62,6 +62,7 @@ class OperatorEndpointsTest {
           PUT    | /v1/agent/leave                                  | 400 | leaving would stop the cluster
           PUT    | /v1/agent/leave?force=false                      | 400 | leaving would stop the cluster
           PUT    | /v1/agent/leave?force                            | 200 |
+          PUT    | /v1/agent/leave?force=yes                        | 200 |
           """)
   void requestsOfOperatorsAreAnswered(String method, String target, int status, String words) {
     HttpResponse<String> answer = api.send(method, target, "");

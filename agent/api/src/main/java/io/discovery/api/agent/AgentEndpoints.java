@@ -205,7 +205,7 @@ public record AgentEndpoints(AgentParts agent) implements Endpoints {
   }
 
   private void leave(HttpExchange exchange) {
-    exchange.answerAfter(agent.lifecycle().leave(exchange.query().flag("force")));
+    exchange.answerAfter(agent.lifecycle().leave(exchange.query().hasUnlessFalse("force")));
   }
 
   /** Lists the quarantined definition files with their problems, and counts the files in effect. */

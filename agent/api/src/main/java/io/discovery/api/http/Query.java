@@ -3,10 +3,13 @@ package io.discovery.api.http;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters of a request, decoded, in the order given. */
 public final class Query {
+  private static final Set<String> FALSE = Set.of("0", "f", "F", "false", "FALSE", "False");
+
   public static final Query NONE = new Query(List.of());
 
   private record Parameter(String name, String value) {}
@@ -124,18 +127,24 @@ public final class Query {
         "Invalid " + name + ": \"" + value + "\" is not a whole number from 0 to 2^64-1");
   }
 
+  /** Like {@link #flag}, for a switch that released versions accept with any value. */
+  public boolean hasUnlessFalse(String name) {
+    String value = first(name);
+    return value != null && !FALSE.contains(value);
+  }
+
   /**
    * Whether a switch is on: present without a value, or with one of the values for true ({@code 1},
    * {@code t}, {@code true}).
    */
   public boolean flag(String name) {
     String value = first(name);
-    if (value == null) {
+    if (value == null || FALSE.contains(value)) {
       return false;
     }
     return switch (value) {
       case "", "1", "t", "T", "true", "TRUE", "True" -> true;
-      case "0", "f", "F", "false", "FALSE", "False" -> false;
+
       default ->
           throw HttpProblem.bad(
               (name.equals("enable") ? "Invalid value for " : "Invalid value for ?")
