@@ -31,9 +31,9 @@ SERVERS = 3
 RATE = 50
 TIMEOUT_S = 240
 # A collection stops all agents at once, and the compiler takes the servers' cores; real agents cause neither.
-GENERATOR_OPTIONS = ["-XX:+UseParallelGC", "-Xms10g", "-Xmx10g", "-Xmn5g", "-XX:+AlwaysPreTouch", "-XX:+UseTransparentHugePages",
-                     "-XX:MaxInlineLevel=5", "-XX:FreqInlineSize=60", "-XX:InlineSmallCode=600",
-                     "-Dvertx.disableDnsResolver=true"]
+GENERATOR_OPTIONS = ["-XX:+UseParallelGC", "-Xms10g", "-Xmx10g", "-Xmn5g", "-XX:+AlwaysPreTouch",
+                     "-XX:+UseTransparentHugePages", "-XX:MaxInlineLevel=5", "-XX:FreqInlineSize=60",
+                     "-XX:InlineSmallCode=600", "-Dvertx.disableDnsResolver=true"]
 BUILD = """
 . agent/dist/src/main/sh/prerequisites.bash
 need_build_tools >&2

@@ -112,7 +112,7 @@ class ManualTest {
     site.run("a web1", page, "doctor");
     site.run("web1", page, "denied");
     site.run("a", page, "backups");
-    site.shell(SERVERS, "systemd-run --unit=mail ruby /srv/manual/mail-server.rb");
+    site.shell(SERVERS, "systemd-run --unit=mail ruby /srv/manual/mail_server.rb");
     site.hiera(page, "notifications");
     site.run(SERVERS, page, "apply");
     site.run("a", page, "notify");

@@ -14,8 +14,11 @@ import org.jspecify.annotations.Nullable;
  * search by themselves, so that an agent costs the servers one handshake. Any thread.
  */
 final class CurrentServer {
+  private record Waiter(CompletableFuture<String> result, BooleanSupplier keepsWaiting) {}
+
   private final LongSupplier clock;
-  private final Map<CompletableFuture<String>, BooleanSupplier> waiting = new LinkedHashMap<>();
+  private final Map<Long, Waiter> waiting = new LinkedHashMap<>();
+  private long lastWaiter;
   private @Nullable String server;
   private long since;
 
@@ -36,35 +39,33 @@ final class CurrentServer {
       return CompletableFuture.completedFuture(server);
     }
     CompletableFuture<String> result = new CompletableFuture<>();
-    waiting.put(result, keepsWaiting);
-    var _ = result.whenComplete((_, _) -> forget(result));
+    long number = ++lastWaiter;
+    waiting.put(number, new Waiter(result, keepsWaiting));
+    var _ = result.whenComplete((_, _) -> forget(number));
     return result;
   }
 
-  private synchronized void forget(CompletableFuture<String> result) {
-    waiting.remove(result);
+  private synchronized void forget(long number) {
+    waiting.remove(number);
   }
 
   /** Sets the result of a search; null if no server has answered. */
   void set(@Nullable String found) {
-    for (var each : replace(found)) {
+    for (Waiter each : replace(found)) {
       if (found != null) {
-        each.getKey().complete(found);
-      } else if (!each.getValue().getAsBoolean()) {
-        each.getKey().completeExceptionally(ServerClient.noServer());
+        each.result().complete(found);
+      } else if (!each.keepsWaiting().getAsBoolean()) {
+        each.result().completeExceptionally(ServerClient.noServer());
       }
     }
   }
 
-  private synchronized List<Map.Entry<CompletableFuture<String>, BooleanSupplier>> replace(
-      @Nullable String found) {
+  private synchronized List<Waiter> replace(@Nullable String found) {
     if (found != null && !found.equals(server)) {
       since = clock.getAsLong();
     }
     server = found;
-    return waiting.isEmpty()
-        ? List.of()
-        : waiting.entrySet().stream().map(Map.Entry::copyOf).toList();
+    return List.copyOf(waiting.values());
   }
 
   /** Has calls wait for the next search if that is the current server; returns whether it is. */

@@ -11,10 +11,11 @@
  * be reached: the agent then has only its last known data, and reports its age.
  *
  * <p><b>Selection of the server.</b> Each agent uses a random server, and another one as soon as
- * that fails, or is late and another has answered first ({@code HedgedCall}). From time to time it
- * chooses again, so that all servers have an equal share of the agents ({@code ServerSelection}).
- * The agent learns the addresses of the servers from {@link io.discovery.client.ServerDirectory}
- * and from the servers themselves.
+ * that fails, or is late and another has answered first ({@code HedgedCall}). Only {@code
+ * ServerSearch} looks for it, at the intervals of {@code Pacing}; calls wait in {@code
+ * CurrentServer}. From time to time it chooses again, so that all servers have an equal share of
+ * the agents ({@code ServerSelection}). The agent learns the addresses of the servers from {@link
+ * io.discovery.client.ServerDirectory} and from the servers themselves.
  *
  * <p><b>Threads.</b> The decisions are made by plain objects that receive the time as a parameter:
  * {@code ServerSelection} and {@link io.discovery.federation.TopicCache}. Everything else runs on

@@ -220,8 +220,8 @@ public final class PeerConnections implements MetricValues.Source {
   }
 
   /**
-   * Calls the server at an address. Completes on the servers' event loop; fails with {@link
-   * CallFailure}. The caller cancels the result if it no longer waits for it.
+   * Calls the server at an address. Completes on the event loop; fails with {@link CallFailure}.
+   * The caller cancels the result if it no longer waits for it.
    */
   public CompletionStage<Reply> call(String address, Call call) {
     return call(address, call, null);

@@ -7,7 +7,10 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Handles what other agents send. Called on the servers' event loop; must not block. */
+/**
+ * Handles what other agents send. Called on the server port's event loop, {@link #received} also on
+ * that of the consensus; must not block.
+ */
 public interface RpcHandler {
   /** Returns whether a server may connect from that address if there are no certificates. */
   boolean admits(InetAddress address);

@@ -1,6 +1,7 @@
 /**
  * The protocol between agents on the server port: frames of Protocol Buffers on TCP, each preceded
- * by its length ({@code rpc.proto}), on an event loop of their own.
+ * by its length ({@code rpc.proto}), on event loops of their own. A server has one for the accepted
+ * connections, and one for the consensus and the connections that it opens.
  *
  * <p><b>Connections.</b> An agent connects when it has something to send. A connection begins with
  * a {@code Hello} in both directions. It then serves one {@link

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Handles the messages and calls of other agents. On the servers' event loop. */
+/** Handles the messages and calls of other agents. */
 final class ServerRpcHandler implements RpcHandler {
   private static final Set<Call.Method> FOR_CLIENTS =
       EnumSet.of(

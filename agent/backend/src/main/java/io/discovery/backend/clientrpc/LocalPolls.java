@@ -31,7 +31,7 @@ import java.util.function.ToLongFunction;
 final class LocalPolls {
   /**
    * The thread pauses for one nanosecond per byte of its responses. A change of a topic that a
-   * thousand agents follow must not delay the consensus messages on the servers' event loop.
+   * thousand agents follow must not delay the other calls on the server port's event loop.
    */
   private static final long NANOS_PER_BYTE = 1;
 

@@ -61,7 +61,13 @@ public final class NettyChannels {
     Channel channel = vertx.channel();
     if (channel.isActive()) {
       channel.pipeline().replace(vertx.handler(), "moved", new Reader(reader));
-      channel.deregister().addListener(_ -> to.register(channel));
+      channel
+          .deregister()
+          .addListener(
+              _ -> {
+                // Netty closes the channel if this fails.
+                var _ = to.register(channel);
+              });
     }
   }
 
