@@ -98,6 +98,8 @@ class Cluster:
         if "Non-2xx" in output:
             raise RuntimeError(output)
         requests = int(re.search(r"(\d+) requests in", output)[1])
+        if requests == 0:
+            raise RuntimeError(f"no request was answered within {seconds} s; with --tls, raise --warm and --seconds")
         late, unit = re.search(r"99%\s+([\d.]+)(us|ms|s)", output).groups()
         return float(re.search(r"Requests/sec:\s+([\d.]+)", output)[1]), float(late) * UNITS[unit], 1e6 * used / requests
 
