@@ -38,7 +38,7 @@ step() { # name command...
         word=failed
         { printf 'FAILED %s\n' "$name"; tail -n 40 "$log" | sed 's/^/    /'; } | report
     fi
-    printf '%s %4d.0 s  %s\n' "$word" $((SECONDS - begun)) "$name" | report
+    printf '%s %4d.0 s %5s  %s\n' "$word" $((SECONDS - begun)) - "$name" | report
     [ $word = passed ]
 }
 
@@ -147,7 +147,7 @@ tests() { # module argument...
     else
         launch "$@" 3>&1 >>"$log" 2>&1 | report && return
     fi
-    printf 'FAILED %s%s\n' "$1" "$([ ! -e "$log" ] || printf '; see %s' "${log#"$PWD"/}")" | report
+    printf 'FAILED JVM of %s%s\n' "$1" "$([ ! -e "$log" ] || printf '; see %s' "${log#"$PWD"/}")" | report
     return 1
 }
 
@@ -159,9 +159,11 @@ print_summary() {
     printf '\n'
     grep -E '^(FAILED|SKIPPED) ' "$results" || true
     skipped=$(grep -c '^SKIPPED ' "$results" || true)
-    printf '%d passed, %d failed, %d skipped, in %d min %d s. The logs are in %s.\n' \
-        "$(grep -c '^passed ' "$results")" "$(grep -c '^failed ' "$results")" "$skipped" \
-        $((SECONDS / 60)) $((SECONDS % 60)) "${LOGS#"$PWD"/}"
+    # The line of a class has the number of its tests that passed; a failure has a line of its own.
+    awk '/^(passed|failed) / && $4 != "-" { passed += $4; classes++ } /^FAILED / && !/^FAILED JVM / { failed++ }
+        END { printf "%d tests of %d classes passed, %d failed, ", passed, classes, failed }' "$results"
+    printf '%d skipped, in %d min %d s. The logs are in %s.\n' \
+        "$skipped" $((SECONDS / 60)) $((SECONDS % 60)) "${LOGS#"$PWD"/}"
     [ -z "$failed" ] || fail "The tests have FAILED. ./test NAME repeats one."
     [ -z "${NO_SKIPS:-}" ] || [ "$skipped" = 0 ] || fail "Continuous integration must not skip a test."
 }

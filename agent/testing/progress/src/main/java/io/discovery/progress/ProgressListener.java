@@ -22,7 +22,8 @@ import org.junit.platform.launcher.TestIdentifier;
 /**
  * Writes a line for each finished test class, and for each test that fails or is skipped, to the
  * file {@code -Dtest.progress}. Each begins with {@code passed}, {@code failed}, {@code FAILED} or
- * {@code SKIPPED}; the lines of a reason are indented. Thread-safe.
+ * {@code SKIPPED}; the lines of a reason are indented. The line of a class has its time and the
+ * number of its tests that passed. Thread-safe.
  */
 public final class ProgressListener implements TestExecutionListener {
   /** Of a failure's message. The log of the module has all of it. */
@@ -34,6 +35,7 @@ public final class ProgressListener implements TestExecutionListener {
   private final PrintStream out;
   private final LongSupplier nanoTime;
   private final Map<String, Long> startOfClass = new HashMap<>();
+  private final Map<String, Integer> passedInClass = new HashMap<>();
   private final Set<String> failedClasses = new HashSet<>();
 
   /** For JUnit's service loader. */
@@ -70,7 +72,7 @@ public final class ProgressListener implements TestExecutionListener {
   public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
     String name = className(test);
     switch (result.getStatus()) {
-      case SUCCESSFUL -> {}
+      case SUCCESSFUL -> passedInClass.merge(name, test.isTest() ? 1 : 0, Integer::sum);
       case ABORTED -> print("SKIPPED", test, reason(result, name));
       case FAILED -> {
         failedClasses.add(name);
@@ -81,7 +83,9 @@ public final class ProgressListener implements TestExecutionListener {
     if (start != null) {
       double seconds = (nanoTime.getAsLong() - start) / NANOS_PER_SECOND;
       String word = failedClasses.contains(name) ? "failed" : "passed";
-      out.print(String.format(Locale.ROOT, "%s %6.1f s  %s%n", word, seconds, asPath(name)));
+      int passed = passedInClass.getOrDefault(name, 0);
+      out.print(
+          String.format(Locale.ROOT, "%s %6.1f s %5d  %s%n", word, seconds, passed, asPath(name)));
     }
   }
 

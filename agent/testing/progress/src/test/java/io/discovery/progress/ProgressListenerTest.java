@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -46,6 +47,9 @@ class ProgressListenerTest {
   static class Passing {
     @Test
     void passes() {}
+
+    @RepeatedTest(2)
+    void passesTwice() {}
   }
 
   private static List<String> run(Class<?> tests) {
@@ -62,8 +66,8 @@ class ProgressListenerTest {
   }
 
   @Test
-  void aClassThatPassesHasOneLineWithItsTime() {
-    assertLinesMatch(List.of("passed    1.5 s  " + OUTER + "Passing"), run(Passing.class));
+  void aClassThatPassesHasOneLineWithItsTimeAndItsNumberOfTests() {
+    assertLinesMatch(List.of("passed    1.5 s     3  " + OUTER + "Passing"), run(Passing.class));
   }
 
   @Test
@@ -75,7 +79,7 @@ class ProgressListenerTest {
             "    passed in the message",
             "SKIPPED " + OUTER + "Mixed#needsRoot",
             "    .*: no root",
-            "failed    1.5 s  " + OUTER + "Mixed"),
+            "failed    1.5 s     0  " + OUTER + "Mixed"),
         run(Mixed.class));
   }
 
@@ -85,7 +89,7 @@ class ProgressListenerTest {
         List.of(
             "FAILED " + OUTER + "WithoutSetup",
             "    .*: no server",
-            "failed    1.5 s  " + OUTER + "WithoutSetup"),
+            "failed    1.5 s     0  " + OUTER + "WithoutSetup"),
         run(WithoutSetup.class));
   }
 }
