@@ -6,6 +6,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.spi.ToolProvider;
 
@@ -32,13 +33,17 @@ final class RuntimeImage {
 
   private static final List<String> OPTIONS =
       List.of(
-          "--strip-debug",
           // The modules of Debian's JDK contain 600 MB of separate debug symbols.
           "--exclude-files=**.debuginfo",
           "--no-header-files",
           "--no-man-pages",
           "--compress=zip-6",
           "--vm=server");
+
+  /** jlink needs it, too, to strip native libraries. Without it, the image is only larger. */
+  private static final boolean HAS_OBJCOPY =
+      Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":", -1))
+          .anyMatch(directory -> Files.isExecutable(Path.of(directory, "objcopy")));
 
   private final Path image;
   private final Path stamp;
@@ -56,7 +61,13 @@ final class RuntimeImage {
   /** Describes all inputs that determine the content of the image. */
   String inputs() {
     return String.join(
-        " ", Runtime.version().toString(), MODULES.toString(), OPTIONS.toString(), code);
+        " ", Runtime.version().toString(), MODULES.toString(), options().toString(), code);
+  }
+
+  private static List<String> options() {
+    List<String> options = new ArrayList<>(OPTIONS);
+    options.add(HAS_OBJCOPY ? "--strip-debug" : "--strip-java-debug-attributes");
+    return options;
   }
 
   /** Returns whether the image exists and is up to date. */
@@ -80,14 +91,18 @@ final class RuntimeImage {
                             + ": this is a runtime without development tools; install a JDK 25"));
     StringWriter output = new StringWriter();
     PrintWriter out = new PrintWriter(output);
-    List<String> args = new ArrayList<>(OPTIONS);
+    List<String> args = options();
     args.addAll(List.of("--module-path", modules.toString(), "--add-modules", ModuleMerger.NAME));
     args.addAll(List.of("--output", image.toString()));
     int status = jlink.run(out, out, args.toArray(String[]::new));
     if (status != 0) {
       throw new IOException("jlink failed with status " + status + ": " + output);
     }
-    stripSymbols(image.resolve("lib/server/libjvm.so"));
+    if (HAS_OBJCOPY) {
+      stripSymbols(image.resolve("lib/server/libjvm.so"));
+    } else {
+      System.err.println("The runtime keeps its symbols, because objcopy (binutils) is missing.");
+    }
     module.writeNotices(image.resolve("legal").resolve(ModuleMerger.NAME));
     Files.writeString(stamp, inputs());
   }
