@@ -67,4 +67,25 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <skipTests>${test.skip.outside.agent}</skipTests>
+          <!-- The others need what only ./test prepares: containers, programs, released versions. -->
+          <groups>main-job</groups>
+        </configuration>
+        <executions>
+          <!-- The distribution exists only after the phase "package". -->
+          <execution>
+            <id>default-test</id>
+            <phase>integration-test</phase>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -87,6 +87,13 @@ stop_jobs() {
     done
 }
 
+# Copies the project without the results of builds, keeping the times of its files.
+copy_project() { # directory
+    rm -rf "$1"
+    mkdir -p "$1"
+    tar -c --exclude=target --exclude=.git --exclude=./published . | tar -xC "$1"
+}
+
 # Prints the directories of the Maven modules that have code.
 modules() { dirname {agent/*,agent/*/*,spec,acceptance}/pom.xml; }
 
@@ -99,7 +106,7 @@ start_build() { # option-of-maven...
 
 build() {
     touch "$LOGS/build-began"
-    step build maven verify -Ptest-jvms "$@" || { touch "$LOGS/no-build"; return 1; }
+    PROGRESS_FD=5 step build maven verify -Ptest-jvms "$@" 5>&2 || { touch "$LOGS/no-build"; return 1; }
     [ $# -gt 0 ] || mv "$LOGS/build-began" "$ALL_BUILT"
 }
 

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +92,7 @@ class ProcessLifecycleTest {
 
   @ParameterizedTest
   @MethodSource("sockets")
+  @Tag("tools")
   void theServiceManagerGetsReadinessStatusAndStop(String socket) throws Exception {
     String address = socket.startsWith("@") ? socket : directory.resolve(socket).toString();
     Process receiver = new ProcessBuilder("python3", "-c", RECEIVER, address).start();

@@ -25,9 +25,11 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the requests of a check with those of curl. All names resolve to one server. */
+@Tag("tools")
 class HttpChecksAndCurlTest {
   /** URLs without their port; {@code /to?} redirects to the URL that follows. */
   private static final List<String> URLS =

@@ -17,10 +17,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Debian package, built from a minimal distribution. */
+@Tag("tools")
 class DebianPackageTest {
   private static final Path BUILD = Path.of("src/main/deb/build").toAbsolutePath();
   private static final Path HOSTS = Path.of("../../packaging/hosts").toAbsolutePath();

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,6 +101,7 @@ class HieraRulesTest {
   @TempDir private Path directory;
 
   @Test
+  @Tag("tools")
   void whatPassesIsReadWithTheValuesOfPuppet() throws Exception {
     List<String> documents = new ArrayList<>();
     for (int i = 0; i < DOCUMENTS; i++) {

@@ -17,12 +17,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Exchanges messages with a real Serf agent of Debian's package {@code serf}. */
+@Tag("tools")
 class SerfAgentTest {
   /** This many round trips take some tenths of a second. */
   private static final int MAX_REQUESTS = 1_000;
