@@ -2,7 +2,6 @@ package io.discovery.catalog;
 
 import io.discovery.invariant.Invariant;
 import java.util.HashSet;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
@@ -64,10 +63,9 @@ public final class Apply {
           registry(at, change -> change.removeCheck(c.node(), c.checkId()));
       case Command.UpdateCoordinate c ->
           ApplyResult.done(at.with(at.registry().located(c.node(), c.coordinate())));
-      case Command.KvPut c -> put(at, c);
-      case Command.KvDelete c -> delete(at, c);
-      case Command.KvDeleteTree c ->
-          deleted(at, at.kv().below(c.prefix()).stream().map(each -> each.value().key()).toList());
+      case Command.KvPut c -> KvChange.put(at, c);
+      case Command.KvDelete c -> KvChange.delete(at, c);
+      case Command.KvDeleteTree c -> KvChange.deleteTree(at, c);
       case Command.SessionCreate c -> sessions(at, s -> s.create(c.session()));
       case Command.SessionDestroy c -> sessions(at, s -> s.destroy(c.session()));
       case Command.SessionExpire c -> sessions(at, s -> s.expire(c));
@@ -112,23 +110,15 @@ public final class Apply {
     SessionChange sessions = new SessionChange(at.with(change.finish()));
     sessions.endInvalid(changed);
     changed.addAll(sessions.topics());
-    return new ApplyResult(sessions.finish(), result, changed);
+    return QueryChange.follow(
+        new ApplyResult(sessions.finish(), result, changed), sessions.ended());
   }
 
   private static ApplyResult sessions(Snapshot at, Function<SessionChange, Command.Result> step) {
     SessionChange change = new SessionChange(at);
     Command.Result result = step.apply(change);
-    return new ApplyResult(change.finish(), result, change.topics());
-  }
-
-  private static ApplyResult put(Snapshot at, Command.KvPut c) {
-    Versioned<KvEntry> old = at.kv().find(c.key());
-    if (casFails(c.cas(), old == null ? 0 : old.modifyIndex())) {
-      return ApplyResult.conflict(at);
-    }
-    String session = old == null ? "" : old.value().session();
-    long lockIndex = old == null ? 0 : old.value().lockIndex();
-    return Locking.stored(at, new KvEntry(c.key(), c.value(), c.flags(), lockIndex, session));
+    return QueryChange.follow(
+        new ApplyResult(change.finish(), result, change.topics()), change.ended());
   }
 
   private static ApplyResult autopilot(Snapshot at, Command.AutopilotSet c) {
@@ -145,29 +135,8 @@ public final class Apply {
         : ApplyResult.conflict(at);
   }
 
-  private static ApplyResult delete(Snapshot at, Command.KvDelete c) {
-    Versioned<KvEntry> old = at.kv().find(c.key());
-    // Deleting an absent key succeeds even with an index to compare: the key is gone, as requested.
-    if (old == null) {
-      return ApplyResult.done(at);
-    }
-    if (casFails(c.cas(), old.modifyIndex())) {
-      return ApplyResult.conflict(at);
-    }
-    return deleted(at, List.of(c.key()));
-  }
-
-  private static ApplyResult deleted(Snapshot at, List<String> keys) {
-    if (keys.isEmpty()) {
-      return ApplyResult.done(at);
-    }
-    Set<Topic> changed = new HashSet<>();
-    keys.forEach(key -> changed.add(new Topic.Key(key)));
-    KvStore kv = at.kv().minus(keys, at.index());
-    return new ApplyResult(at.with(kv), DONE, changed);
-  }
-
-  private static boolean casFails(OptionalLong cas, long modifyIndex) {
+  /** Whether a compare-and-set fails; the modify index of an absent entry is 0. */
+  static boolean casFails(OptionalLong cas, long modifyIndex) {
     return cas.isPresent() && cas.getAsLong() != modifyIndex;
   }
 }

@@ -20,7 +20,7 @@ public final class CommandCodec {
   public static byte[] encode(long clusterTime, Command command) {
     Entry.Builder entry = Entry.newBuilder().setClusterTime(clusterTime);
     switch (command) {
-      case Command.Register c -> entry.setRegister(register(c));
+      case Command.Register c -> entry.setRegister(RegistryCodec.encode(c));
       case Command.DeregisterNode c ->
           entry.setDeregisterNode(
               io.discovery.catalog.wire.DeregisterNode.newBuilder().setNode(c.node()));
@@ -34,16 +34,16 @@ public final class CommandCodec {
               io.discovery.catalog.wire.DeregisterCheck.newBuilder()
                   .setNode(c.node())
                   .setCheckId(c.checkId()));
-      case Command.UpdateCoordinate c -> entry.setUpdateCoordinate(updateCoordinate(c));
-      case Command.KvPut c -> entry.setKvPut(kvPut(c));
-      case Command.KvDelete c -> entry.setKvDelete(kvDelete(c));
+      case Command.UpdateCoordinate c -> entry.setUpdateCoordinate(RegistryCodec.encode(c));
+      case Command.KvPut c -> entry.setKvPut(KvCodec.encode(c));
+      case Command.KvDelete c -> entry.setKvDelete(KvCodec.encode(c));
       case Command.KvDeleteTree c ->
           entry.setKvDeleteTree(
               io.discovery.catalog.wire.KvDeleteTree.newBuilder().setPrefix(c.prefix()));
       case Command.SessionCreate c ->
           entry.setSessionCreate(
               io.discovery.catalog.wire.SessionCreate.newBuilder()
-                  .setSession(ModelCodec.encode(c.session())));
+                  .setSession(SessionCodec.encode(c.session())));
       case Command.SessionDestroy c ->
           entry.setSessionDestroy(
               io.discovery.catalog.wire.SessionDestroy.newBuilder().setSession(c.session()));
@@ -54,10 +54,10 @@ public final class CommandCodec {
                   .setTermStart(c.termStart())
                   .setCreated(c.created()));
       case Command.KvAcquire c ->
-          entry.setKvAcquire(lock(c.key(), c.value(), c.flags(), c.session()));
+          entry.setKvAcquire(KvCodec.lock(c.key(), c.value(), c.flags(), c.session()));
       case Command.KvRelease c ->
-          entry.setKvRelease(lock(c.key(), c.value(), c.flags(), c.session()));
-      case Command.AutopilotSet c -> entry.setAutopilotSet(autopilot(c));
+          entry.setKvRelease(KvCodec.lock(c.key(), c.value(), c.flags(), c.session()));
+      case Command.AutopilotSet c -> entry.setAutopilotSet(AutopilotCodec.encode(c));
       case Command.GossipKeysSet c -> entry.setGossipKeysSet(gossipKeys(c));
       case Command.Acl c -> entry.setAcl(AclCodec.encode(c));
       case Command.Alert c -> entry.setAlert(AlertCodec.encode(c));
@@ -71,20 +71,6 @@ public final class CommandCodec {
       case Command.RestoreEnd c -> entry.setRestoreEnd(RestoreCodec.encode(c));
     }
     return entry.build().toByteArray();
-  }
-
-  private static io.discovery.catalog.wire.AutopilotSet.Builder autopilot(Command.AutopilotSet c) {
-    var set =
-        io.discovery.catalog.wire.AutopilotSet.newBuilder()
-            .setSettings(ModelCodec.encode(c.settings()));
-    c.cas().ifPresent(set::setCas);
-    return set;
-  }
-
-  private static io.discovery.catalog.wire.KvDelete.Builder kvDelete(Command.KvDelete c) {
-    var delete = io.discovery.catalog.wire.KvDelete.newBuilder().setKey(c.key());
-    c.cas().ifPresent(delete::setCas);
-    return delete;
   }
 
   /**
@@ -141,7 +127,7 @@ public final class CommandCodec {
 
   private static Command command(Entry entry) {
     return switch (entry.getCommandCase()) {
-      case REGISTER -> register(entry.getRegister());
+      case REGISTER -> RegistryCodec.decode(entry.getRegister());
       case DEREGISTER_NODE -> new Command.DeregisterNode(entry.getDeregisterNode().getNode());
       case DEREGISTER_SERVICE -> {
         var m = entry.getDeregisterService();
@@ -154,7 +140,7 @@ public final class CommandCodec {
       case UPDATE_COORDINATE ->
           new Command.UpdateCoordinate(
               entry.getUpdateCoordinate().getNode(),
-              ModelCodec.decode(entry.getUpdateCoordinate().getPlace()));
+              RegistryCodec.decode(entry.getUpdateCoordinate().getPlace()));
       case KV_PUT -> {
         var m = entry.getKvPut();
         yield new Command.KvPut(
@@ -166,7 +152,7 @@ public final class CommandCodec {
       }
       case KV_DELETE_TREE -> new Command.KvDeleteTree(entry.getKvDeleteTree().getPrefix());
       case SESSION_CREATE ->
-          new Command.SessionCreate(ModelCodec.decode(entry.getSessionCreate().getSession()));
+          new Command.SessionCreate(SessionCodec.decode(entry.getSessionCreate().getSession()));
       case SESSION_DESTROY -> new Command.SessionDestroy(entry.getSessionDestroy().getSession());
       case SESSION_EXPIRE -> {
         var m = entry.getSessionExpire();
@@ -199,55 +185,9 @@ public final class CommandCodec {
     };
   }
 
-  private static io.discovery.catalog.wire.Register register(Command.Register c) {
-    var m =
-        io.discovery.catalog.wire.Register.newBuilder()
-            .setNode(ModelCodec.encode(c.node()))
-            .setKeepNode(c.keepNode());
-    c.services().forEach(service -> m.addServices(ModelCodec.encode(service)));
-    c.checks().forEach(check -> m.addChecks(ModelCodec.encode(check)));
-    return m.build();
-  }
-
-  private static Command register(io.discovery.catalog.wire.Register m) {
-    return new Command.Register(
-        ModelCodec.decode(m.getNode()),
-        m.getKeepNode(),
-        m.getServicesList().stream().map(ModelCodec::decode).toList(),
-        m.getChecksList().stream().map(ModelCodec::decode).toList());
-  }
-
-  private static io.discovery.catalog.wire.UpdateCoordinate updateCoordinate(
-      Command.UpdateCoordinate c) {
-    return io.discovery.catalog.wire.UpdateCoordinate.newBuilder()
-        .setNode(c.node())
-        .setPlace(ModelCodec.encode(c.coordinate()))
-        .build();
-  }
-
-  private static io.discovery.catalog.wire.KvPut kvPut(Command.KvPut c) {
-    var m =
-        io.discovery.catalog.wire.KvPut.newBuilder()
-            .setKey(c.key())
-            .setValue(ModelCodec.wrap(c.value()))
-            .setFlags(c.flags());
-    c.cas().ifPresent(m::setCas);
-    return m.build();
-  }
-
-  private static io.discovery.catalog.wire.KvLock lock(
-      String key, byte[] value, long flags, String session) {
-    return io.discovery.catalog.wire.KvLock.newBuilder()
-        .setKey(key)
-        .setValue(ModelCodec.wrap(value))
-        .setFlags(flags)
-        .setSession(session)
-        .build();
-  }
-
   private static Command autopilot(io.discovery.catalog.wire.AutopilotSet m) {
     return new Command.AutopilotSet(
-        ModelCodec.decode(m.getSettings()), cas(m.hasCas(), m.getCas()));
+        AutopilotCodec.decode(m.getSettings()), cas(m.hasCas(), m.getCas()));
   }
 
   private static OptionalLong cas(boolean present, long value) {

@@ -57,9 +57,9 @@ final class ExternalCodec {
             .setDigest(of.digest())
             .setFile(of.file());
     if (of.service() != null) {
-      m.setService(ModelCodec.encode(of.service()).toByteString());
+      m.setService(RegistryCodec.encode(of.service()).toByteString());
     }
-    of.checks().forEach(each -> m.addChecks(ModelCodec.encode(each).toByteString()));
+    of.checks().forEach(each -> m.addChecks(RegistryCodec.encode(each).toByteString()));
     return m.build();
   }
 
@@ -83,7 +83,7 @@ final class ExternalCodec {
   private static ExternalWire.Intervention intervention(Intervene of) {
     return ExternalWire.Intervention.newBuilder()
         .setNode(of.node())
-        .setCheck(ModelCodec.encode(of.check()).toByteString())
+        .setCheck(RegistryCodec.encode(of.check()).toByteString())
         .setWeight(of.weight())
         .setUntil(of.until())
         .build();
@@ -123,7 +123,8 @@ final class ExternalCodec {
         m.getNode(),
         m.getAddress(),
         m.hasService()
-            ? ModelCodec.decode(parse(io.discovery.catalog.wire.Service.parser(), m.getService()))
+            ? RegistryCodec.decode(
+                parse(io.discovery.catalog.wire.Service.parser(), m.getService()))
             : null,
         m.getChecksList().stream().map(ExternalCodec::check).toList(),
         m.getRunOnList(),
@@ -145,7 +146,7 @@ final class ExternalCodec {
   }
 
   private static Check check(ByteString bytes) {
-    return ModelCodec.decode(parse(io.discovery.catalog.wire.Check.parser(), bytes));
+    return RegistryCodec.decode(parse(io.discovery.catalog.wire.Check.parser(), bytes));
   }
 
   private static <T> T parse(Parser<T> parser, ByteString bytes) {

@@ -154,7 +154,7 @@ final class GitCodec {
 
   private static Git.Key.Builder encode(String key, byte @Nullable [] value) {
     Git.Key.Builder m = Git.Key.newBuilder().setKey(key);
-    return value == null ? m : m.setValue(ModelCodec.wrap(value));
+    return value == null ? m : m.setValue(KvCodec.wrap(value));
   }
 
   private static GitKey decode(Git.Key m) {

@@ -33,7 +33,7 @@ final class Locking {
     }
     long before = old == null ? 0 : old.value().lockIndex();
     long lockIndex = holder.isEmpty() ? before + 1 : before;
-    return stored(at, new KvEntry(c.key(), c.value(), c.flags(), lockIndex, c.session()));
+    return KvChange.stored(at, new KvEntry(c.key(), c.value(), c.flags(), lockIndex, c.session()));
   }
 
   /**
@@ -44,17 +44,7 @@ final class Locking {
     if (old == null || c.session().isEmpty() || !old.value().session().equals(c.session())) {
       return ApplyResult.conflict(at);
     }
-    return stored(at, new KvEntry(c.key(), c.value(), c.flags(), old.value().lockIndex(), ""));
-  }
-
-  /** Stores the entry, unless an equal one is stored already. */
-  static ApplyResult stored(Snapshot at, KvEntry entry) {
-    Versioned<KvEntry> old = at.kv().find(entry.key());
-    if (old != null && old.value().equals(entry)) {
-      return ApplyResult.done(at);
-    }
-    long created = old == null ? at.index() : old.createIndex();
-    KvStore kv = at.kv().plus(new Versioned<>(entry, created, at.index()));
-    return ApplyResult.done(at.with(kv), new Topic.Key(entry.key()));
+    return KvChange.stored(
+        at, new KvEntry(c.key(), c.value(), c.flags(), old.value().lockIndex(), ""));
   }
 }

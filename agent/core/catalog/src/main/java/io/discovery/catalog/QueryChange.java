@@ -3,7 +3,9 @@ package io.discovery.catalog;
 import io.discovery.invariant.Invariant;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,23 @@ public final class QueryChange {
     return change.next == at.queries()
         ? ApplyResult.done(at)
         : ApplyResult.done(at.with(change.next.at(at.index())), new Topic.Queries());
+  }
+
+  /** Deletes the queries that were bound to the sessions which a command has ended. */
+  static ApplyResult follow(ApplyResult applied, List<String> endedSessions) {
+    Snapshot at = applied.next();
+    List<String> bound = new ArrayList<>();
+    endedSessions.forEach(session -> bound.addAll(at.queries().boundTo(session)));
+    if (bound.isEmpty()) {
+      return applied;
+    }
+    QueryState left = at.queries();
+    for (String id : bound) {
+      left = left.minus(id);
+    }
+    Set<Topic> changed = new HashSet<>(applied.changed());
+    changed.add(new Topic.Queries());
+    return new ApplyResult(at.with(left.at(at.index())), applied.result(), changed);
   }
 
   /** Whether the declaration would be accepted, and change nothing. */

@@ -116,7 +116,8 @@ final class Restore {
     if (endSessions) {
       sessions.endAll();
     }
-    Snapshot next = sessions.finish();
+    Snapshot next =
+        QueryChange.follow(ApplyResult.done(sessions.finish()), sessions.ended()).next();
     return next.with(restored.git().restored(index, next.kv()));
   }
 

@@ -23,7 +23,7 @@ final class RestoreCodec {
     return RestorePart.newBuilder()
         .setId(c.id())
         .setNumber(c.number())
-        .setContent(ModelCodec.wrap(c.content()))
+        .setContent(KvCodec.wrap(c.content()))
         .build();
   }
 
@@ -60,7 +60,7 @@ final class RestoreCodec {
             .setParts(r.parts())
             .setBytes(r.bytes())
             .setDigest(r.digest())
-            .setTail(ModelCodec.wrap(r.tail()))
+            .setTail(KvCodec.wrap(r.tail()))
             .setRecords(r.records());
     if (r.hasHeader()) {
       restoring.setAnnounced(r.announced());
@@ -69,9 +69,7 @@ final class RestoreCodec {
         stream(SnapshotCodec.records(r.partial()))
             .map(
                 record ->
-                    SnapshotRecord.newBuilder()
-                        .setRestoringRecord(ModelCodec.wrap(record))
-                        .build());
+                    SnapshotRecord.newBuilder().setRestoringRecord(KvCodec.wrap(record)).build());
     return Stream.concat(
         Stream.of(SnapshotRecord.newBuilder().setRestoring(restoring).build()), partial);
   }

@@ -1,6 +1,7 @@
 package io.discovery.catalog;
 
 import io.discovery.invariant.Invariant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +14,10 @@ import org.pcollections.PSortedSet;
 final class SessionChange {
   private final Snapshot at;
   private final Set<Topic> topics = new HashSet<>();
+  private final List<String> ended = new ArrayList<>();
   private Sessions sessions;
   private KvStore kv;
   private LockDelays delays;
-  private QueryState queries;
 
   /**
    * @param at the state at the index and time of the command, with the registry after it
@@ -26,15 +27,19 @@ final class SessionChange {
     this.sessions = at.sessions();
     this.kv = at.kv();
     this.delays = at.lockDelays();
-    this.queries = at.queries();
   }
 
   Snapshot finish() {
-    return topics.isEmpty() ? at : at.with(kv, sessions, delays).with(queries);
+    return topics.isEmpty() ? at : at.with(kv, sessions, delays);
   }
 
   Set<Topic> topics() {
     return topics;
+  }
+
+  /** The ids of the sessions that have ended. */
+  List<String> ended() {
+    return ended;
   }
 
   Command.Result create(Session session) {
@@ -153,11 +158,8 @@ final class SessionChange {
         delays = delays.plus(key, at.clusterTime() + delay);
       }
     }
-    for (String query : queries.boundTo(session.id())) {
-      queries = queries.minus(query).at(at.index());
-      topics.add(new Topic.Queries());
-    }
     sessions = sessions.minus(session, at.index());
+    ended.add(session.id());
     touch(session);
   }
 

@@ -2,10 +2,6 @@ package io.discovery.catalog;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.discovery.catalog.wire.LockDelay;
-import io.discovery.catalog.wire.NodeRecord;
-import io.discovery.catalog.wire.NodeScoped;
-import io.discovery.catalog.wire.ServiceIndex;
 import io.discovery.catalog.wire.SnapshotHeader;
 import io.discovery.catalog.wire.SnapshotRecord;
 import java.util.ArrayList;
@@ -13,8 +9,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.pcollections.PSortedMap;
-import org.pcollections.TreePMap;
 
 /**
  * Converts a snapshot to and from a sequence of records ({@code SnapshotRecord} of {@code
@@ -25,32 +19,12 @@ public final class SnapshotCodec {
 
   /** The records of a snapshot, each created when it is requested. */
   public static Iterator<byte[]> records(Snapshot snapshot) {
-    Stream<SnapshotRecord> nodes =
-        snapshot.registry().nodes().values().stream().flatMap(SnapshotCodec::onNode);
-    Stream<SnapshotRecord> services =
-        snapshot.registry().services().values().stream()
-            .map(
-                s ->
-                    SnapshotRecord.newBuilder()
-                        .setServiceIndex(
-                            ServiceIndex.newBuilder().setName(s.name()).setIndex(s.index()))
-                        .build());
-    Stream<SnapshotRecord> keys =
-        snapshot.kv().entries().values().stream().map(SnapshotCodec::keyRecord);
-    Stream<SnapshotRecord> sessions =
-        snapshot.sessions().all().values().stream()
-            .map(s -> versioned(s).setSession(ModelCodec.encode(s.value())).build());
-    Stream<SnapshotRecord> delays =
-        snapshot.lockDelays().until().entrySet().stream()
-            .map(
-                d ->
-                    SnapshotRecord.newBuilder()
-                        .setLockDelay(
-                            LockDelay.newBuilder().setKey(d.getKey()).setUntil(d.getValue()))
-                        .build());
-    List<Stream<SnapshotRecord>> parts =
-        new ArrayList<>(
-            List.of(Stream.of(header(snapshot)), nodes, services, keys, sessions, delays));
+    List<Stream<SnapshotRecord>> parts = new ArrayList<>();
+    parts.add(Stream.of(header(snapshot)));
+    parts.addAll(RegistryCodec.records(snapshot.registry()));
+    parts.add(KvCodec.records(snapshot.kv()));
+    parts.add(SessionCodec.records(snapshot.sessions()));
+    parts.add(SessionCodec.records(snapshot.lockDelays()));
     parts.add(AclCodec.records(snapshot.acl()));
     parts.add(AlertCodec.records(snapshot.alerts()));
     parts.add(QueryCodec.records(snapshot.queries()));
@@ -71,7 +45,7 @@ public final class SnapshotCodec {
     Versioned<AutopilotSettings> autopilot = s.autopilot();
     if (autopilot != null) {
       header
-          .setAutopilot(ModelCodec.encode(autopilot.value()))
+          .setAutopilot(AutopilotCodec.encode(autopilot.value()))
           .setAutopilotCreated(autopilot.createIndex())
           .setAutopilotModified(autopilot.modifyIndex());
     }
@@ -104,48 +78,14 @@ public final class SnapshotCodec {
 
   /** Number of records after the header. */
   static long afterHeader(Snapshot s) {
-    long records = (long) s.registry().services().size() + s.kv().entries().size();
+    long records = RegistryCodec.recordCount(s.registry()) + s.kv().entries().size();
     records += (long) s.sessions().all().size() + s.lockDelays().until().size();
     records += AclCodec.recordCount(s.acl()) + GitCodec.recordCount(s.git());
     records += AlertCodec.recordCount(s.alerts()) + s.queries().byId().size();
     records += RollingCodec.recordCount(s.rolling()) + ExternalCodec.recordCount(s.external());
-    for (NodeEntry entry : s.registry().nodes().values()) {
-      records += 1L + entry.services().size() + entry.checks().size();
-    }
     PendingRestore restoring = s.restoring();
     // A restore in progress has a record of its own, and its state has a header.
     return restoring == null ? records : records + 2 + afterHeader(restoring.partial());
-  }
-
-  private static Stream<SnapshotRecord> onNode(NodeEntry entry) {
-    String name = entry.node().value().name();
-    NodeRecord.Builder record =
-        NodeRecord.newBuilder()
-            .setNode(ModelCodec.encode(entry.node().value()))
-            .setIndex(entry.index());
-    NodeCoordinate coordinate = entry.coordinate();
-    if (coordinate != null) {
-      record.setPlace(ModelCodec.encode(coordinate));
-    }
-    SnapshotRecord node = versioned(entry.node()).setNode(record).build();
-    Stream<SnapshotRecord> services =
-        entry.services().values().stream().map(s -> serviceRecord(name, s));
-    Stream<SnapshotRecord> checks = entry.checks().values().stream().map(c -> checkRecord(name, c));
-    return Stream.of(Stream.of(node), services, checks).flatMap(part -> part);
-  }
-
-  static SnapshotRecord serviceRecord(String node, Versioned<Service> service) {
-    var on = NodeScoped.newBuilder().setNode(node).setService(ModelCodec.encode(service.value()));
-    return versioned(service).setService(on).build();
-  }
-
-  static SnapshotRecord checkRecord(String node, Versioned<Check> check) {
-    var on = NodeScoped.newBuilder().setNode(node).setCheck(ModelCodec.encode(check.value()));
-    return versioned(check).setCheck(on).build();
-  }
-
-  static SnapshotRecord keyRecord(Versioned<KvEntry> key) {
-    return versioned(key).setKv(ModelCodec.encode(key.value())).build();
   }
 
   static SnapshotRecord.Builder versioned(Versioned<?> value) {
@@ -162,9 +102,7 @@ public final class SnapshotCodec {
   public static final class Reader {
     private @Nullable SnapshotHeader header;
     private long seen;
-    private PSortedMap<String, NodeEntry> nodes = TreePMap.empty();
-    private PSortedMap<String, ServiceEntry> services = TreePMap.empty();
-    private AddressIndex addresses = AddressIndex.EMPTY;
+    private RegistryCodec.Reader registry = new RegistryCodec.Reader(Registry.EMPTY);
     private KvStore keys = KvStore.EMPTY;
     private Sessions sessions = Sessions.EMPTY;
     private LockDelays delays = LockDelays.EMPTY;
@@ -200,9 +138,7 @@ public final class SnapshotCodec {
         header = header(stopped.partial(), stopped.announced());
       }
       seen = stopped.records();
-      nodes = stopped.partial().registry().nodes();
-      services = stopped.partial().registry().services();
-      addresses = stopped.partial().registry().addresses();
+      registry = new RegistryCodec.Reader(stopped.partial().registry());
       keys = stopped.partial().kv();
       sessions = stopped.partial().sessions();
       delays = stopped.partial().lockDelays();
@@ -241,14 +177,14 @@ public final class SnapshotCodec {
         case QUERY -> queries = QueryCodec.plus(queries, record);
         case ROLLING -> rolling = RollingCodec.plus(rolling, record.getRolling());
         case EXTERNAL -> external = ExternalCodec.plus(external, record.getExternal());
-        case NODE -> node(record);
-        case SERVICE -> service(record);
-        case CHECK -> check(record);
+        case NODE -> registry.node(record);
+        case SERVICE -> registry.service(record);
+        case CHECK -> registry.check(record);
         case KV -> key(record);
-        case SESSION -> session(versioned(record, ModelCodec.decode(record.getSession())));
+        case SESSION -> session(versioned(record, SessionCodec.decode(record.getSession())));
         case LOCK_DELAY ->
             delays = delays.plus(record.getLockDelay().getKey(), record.getLockDelay().getUntil());
-        case SERVICE_INDEX -> serviceIndex(record.getServiceIndex());
+        case SERVICE_INDEX -> registry.serviceIndex(record.getServiceIndex());
         case RESTORING -> {
           if (!mayRestore || restoring != null) {
             throw new IllegalArgumentException("snapshot contains an unexpected restore");
@@ -268,38 +204,7 @@ public final class SnapshotCodec {
     }
 
     private void key(SnapshotRecord record) {
-      keys = keys.plus(versioned(record, present.shared(ModelCodec.decode(record.getKv()))));
-    }
-
-    private void node(SnapshotRecord record) {
-      NodeRecord m = record.getNode();
-      Node node = ModelCodec.decode(m.getNode());
-      nodes =
-          nodes.plus(
-              FoldedNames.fold(node.name()),
-              NodeEntry.fresh(versioned(record, node), m.getIndex())
-                  .withCoordinate(m.hasPlace() ? ModelCodec.decode(m.getPlace()) : null));
-      addresses = addresses.plus(AddressIndex.entries(node));
-    }
-
-    private void service(SnapshotRecord record) {
-      Service service = ModelCodec.decode(record.getService().getService());
-      NodeEntry on = on(record.getService().getNode());
-      String node = FoldedNames.fold(on.node().value().name());
-      nodes = nodes.plus(node, on.withService(versioned(record, service), on.index()));
-      String folded = FoldedNames.fold(service.name());
-      ServiceEntry entry = services.getOrDefault(folded, ServiceEntry.fresh(service.name()));
-      services = services.plus(folded, entry.plus(new InstanceKey(node, service.id()), 0));
-      addresses = addresses.plus(AddressIndex.entries(node, service));
-    }
-
-    private void check(SnapshotRecord record) {
-      Check check = ModelCodec.decode(record.getCheck().getCheck());
-      NodeEntry on = on(record.getCheck().getNode());
-      nodes =
-          nodes.plus(
-              FoldedNames.fold(on.node().value().name()),
-              on.withCheck(versioned(record, check), on.index()));
+      keys = keys.plus(versioned(record, present.shared(KvCodec.decode(record.getKv()))));
     }
 
     private void session(Versioned<Session> session) {
@@ -307,24 +212,6 @@ public final class SnapshotCodec {
         throw new IllegalArgumentException("snapshot has a session twice");
       }
       sessions = sessions.plus(session);
-    }
-
-    private void serviceIndex(ServiceIndex m) {
-      String folded = FoldedNames.fold(m.getName());
-      ServiceEntry entry = services.get(folded);
-      if (entry == null) {
-        throw new IllegalArgumentException("snapshot names a service without instances");
-      }
-      services =
-          services.plus(folded, new ServiceEntry(m.getName(), entry.instances(), m.getIndex()));
-    }
-
-    private NodeEntry on(String node) {
-      NodeEntry entry = nodes.get(FoldedNames.fold(node));
-      if (entry == null) {
-        throw new IllegalArgumentException("snapshot record refers to a missing node");
-      }
-      return entry;
     }
 
     /**
@@ -357,26 +244,16 @@ public final class SnapshotCodec {
     /** The state decoded so far, which may be incomplete. */
     Snapshot partial() {
       SnapshotHeader h = header == null ? SnapshotHeader.getDefaultInstance() : header;
-      Registry registry =
-          new Registry(
-              nodes,
-              services,
-              addresses,
-              h.getNodesIndex(),
-              h.getServicesIndex(),
-              h.getChecksIndex(),
-              h.getNodeFloor(),
-              h.getServiceFloor());
       return new Snapshot(
           h.getIndex(),
           h.getClusterTime(),
           h.getFeatureLevel(),
           h.getTermStart(),
-          registry,
+          registry.finish(h),
           keys.withDeletionFloor(h.getKvFloor()),
           sessions.withIndexes(h.getSessionsIndex(), h.getSessionFloor()),
           delays,
-          ModelCodec.autopilot(h),
+          AutopilotCodec.decode(h),
           h.getGossipKeys().isEmpty()
               ? GossipKeys.NONE
               : GossipKeys.decode(h.getGossipKeys().toByteArray()),

@@ -168,27 +168,27 @@ public final class TransactionCodec {
 
   private static SnapshotRecord encode(Found found) {
     return switch (found) {
-      case Found.Key f -> SnapshotCodec.keyRecord(f.entry());
+      case Found.Key f -> KvCodec.keyRecord(f.entry());
       case Found.OfNode f -> {
-        var node = NodeRecord.newBuilder().setNode(ModelCodec.encode(f.entry().value()));
+        var node = NodeRecord.newBuilder().setNode(RegistryCodec.encode(f.entry().value()));
         yield versioned(f.entry()).setNode(node).build();
       }
-      case Found.OfService f -> SnapshotCodec.serviceRecord(f.node(), f.entry());
-      case Found.OfCheck f -> SnapshotCodec.checkRecord(f.node(), f.entry());
+      case Found.OfService f -> RegistryCodec.serviceRecord(f.node(), f.entry());
+      case Found.OfCheck f -> RegistryCodec.checkRecord(f.node(), f.entry());
     };
   }
 
   private static Found decode(SnapshotRecord m) {
     return switch (m.getContentCase()) {
-      case KV -> new Found.Key(versioned(m, ModelCodec.decode(m.getKv())));
-      case NODE -> new Found.OfNode(versioned(m, ModelCodec.decode(m.getNode().getNode())));
+      case KV -> new Found.Key(versioned(m, KvCodec.decode(m.getKv())));
+      case NODE -> new Found.OfNode(versioned(m, RegistryCodec.decode(m.getNode().getNode())));
       case SERVICE ->
           new Found.OfService(
               m.getService().getNode(),
-              versioned(m, ModelCodec.decode(m.getService().getService())));
+              versioned(m, RegistryCodec.decode(m.getService().getService())));
       case CHECK ->
           new Found.OfCheck(
-              m.getCheck().getNode(), versioned(m, ModelCodec.decode(m.getCheck().getCheck())));
+              m.getCheck().getNode(), versioned(m, RegistryCodec.decode(m.getCheck().getCheck())));
       default -> throw new IllegalArgumentException("a result of a newer version");
     };
   }
