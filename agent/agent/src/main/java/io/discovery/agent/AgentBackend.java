@@ -4,7 +4,7 @@ import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
-import io.discovery.catalog.Node;
+import io.discovery.catalog.registry.Node;
 import io.discovery.config.schema.FollowedValues;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.rpc.PeerConnections;

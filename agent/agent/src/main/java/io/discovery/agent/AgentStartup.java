@@ -5,7 +5,7 @@ import io.discovery.agent.info.SelfInfo;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
-import io.discovery.catalog.Node;
+import io.discovery.catalog.registry.Node;
 import io.discovery.checks.CheckRunners;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.ConfigFile;

@@ -2,8 +2,8 @@ package io.discovery.agent;
 
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.backend.CatalogAccess;
-import io.discovery.catalog.Registry;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.registry.Registry;
 import io.discovery.raft.ReadConsistency;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

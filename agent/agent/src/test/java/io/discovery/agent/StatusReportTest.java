@@ -2,9 +2,9 @@ package io.discovery.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.LocalView;
 import java.util.List;
 import java.util.TreeMap;

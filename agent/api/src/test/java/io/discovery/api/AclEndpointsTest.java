@@ -3,11 +3,11 @@ package io.discovery.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.AclGrants;
-import io.discovery.catalog.AclPolicy;
-import io.discovery.catalog.AclToken;
-import io.discovery.catalog.CertificateSelector;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.acl.AclGrants;
+import io.discovery.catalog.acl.AclPolicy;
+import io.discovery.catalog.acl.AclToken;
+import io.discovery.catalog.acl.CertificateSelector;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.UUID;

@@ -1,8 +1,8 @@
 package io.discovery.api;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Service;
 import io.discovery.local.LocalAgent;
 import io.discovery.local.LocalViews;
 import io.discovery.localstate.LocalView;

@@ -2,13 +2,13 @@ package io.discovery.backend;
 
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

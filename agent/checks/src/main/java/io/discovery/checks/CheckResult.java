@@ -1,6 +1,6 @@
 package io.discovery.checks;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 
 /** The result of one run of a check. */
 public record CheckResult(CheckStatus status, String output) {

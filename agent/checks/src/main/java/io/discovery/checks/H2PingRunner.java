@@ -1,6 +1,6 @@
 package io.discovery.checks;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.os.HostPort;
 import io.vertx.core.buffer.Buffer;

@@ -1,6 +1,6 @@
 package io.discovery.checks;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.document.secret.Redactor;
 import io.discovery.localstate.CheckOutput;
 import io.discovery.localstate.definition.CheckKind;

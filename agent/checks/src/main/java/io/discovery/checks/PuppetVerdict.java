@@ -1,6 +1,6 @@
 package io.discovery.checks;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.document.Durations;
 import java.time.Duration;
 import java.time.Instant;

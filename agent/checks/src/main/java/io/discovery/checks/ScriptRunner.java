@@ -1,6 +1,6 @@
 package io.discovery.checks;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.checks.process.ProcessResult;
 import io.discovery.checks.process.ProcessRunner;
 import io.discovery.document.Durations;

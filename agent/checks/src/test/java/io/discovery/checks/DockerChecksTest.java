@@ -3,7 +3,7 @@ package io.discovery.checks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.document.secret.CommandLine;
 import io.discovery.localstate.definition.CheckKind;
 import io.vertx.core.Future;

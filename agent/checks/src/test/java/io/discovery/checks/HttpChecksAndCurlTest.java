@@ -2,7 +2,7 @@ package io.discovery.checks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.document.secret.Headers;
 import io.discovery.document.secret.Secret;
 import io.discovery.document.url.HttpUrl;

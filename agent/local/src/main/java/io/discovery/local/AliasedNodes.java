@@ -2,8 +2,8 @@ package io.discovery.local;
 
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
-import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.registry.NodeEntry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

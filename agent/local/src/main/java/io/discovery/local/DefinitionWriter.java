@@ -2,8 +2,8 @@ package io.discovery.local;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.discovery.catalog.Service;
-import io.discovery.catalog.ServiceAddress;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.ServiceAddress;
 import io.discovery.localstate.definition.AnnouncePolicy;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.ResultHandling;

@@ -1,6 +1,6 @@
 package io.discovery.local;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.localstate.Output;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

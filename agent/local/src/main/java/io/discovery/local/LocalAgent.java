@@ -1,6 +1,6 @@
 package io.discovery.local;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.localstate.LocalView;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.definition.CheckDefinition;

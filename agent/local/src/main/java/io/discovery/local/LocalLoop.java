@@ -1,9 +1,9 @@
 package io.discovery.local;
 
 import io.discovery.backend.CatalogAccess;
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.checks.CheckResult;
 import io.discovery.checks.CheckRun;
 import io.discovery.checks.CheckRunners;

@@ -1,8 +1,8 @@
 package io.discovery.local;
 
 import io.discovery.backend.CatalogAccess;
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.checks.CheckResult;
 import io.discovery.localstate.CommandOutcome;
 import io.discovery.localstate.LocalView;

@@ -3,7 +3,7 @@ package io.discovery.local;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.localstate.Output;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.discovery.local;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.Output;
 import io.discovery.localstate.definition.ServiceDefinition;
 import java.io.IOException;

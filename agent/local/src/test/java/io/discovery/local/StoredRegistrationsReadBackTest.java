@@ -3,10 +3,10 @@ package io.discovery.local;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.Service;
-import io.discovery.catalog.ServiceAddress;
-import io.discovery.catalog.Weights;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.ServiceAddress;
+import io.discovery.catalog.registry.Weights;
 import io.discovery.document.secret.CommandLine;
 import io.discovery.document.secret.Headers;
 import io.discovery.document.secret.Secret;

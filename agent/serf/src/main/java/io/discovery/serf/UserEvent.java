@@ -2,7 +2,7 @@ package io.discovery.serf;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Service;
 import io.discovery.gossip.FilterExpression;
 import io.discovery.gossip.message.Envelope;
 import io.discovery.gossip.message.Limits;

@@ -2,7 +2,7 @@ package io.discovery.serf;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Service;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,6 +1,6 @@
 package io.discovery.generator;
 
-import io.discovery.catalog.Registry;
+import io.discovery.catalog.registry.Registry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package io.discovery.agent.dns;
 
 import io.discovery.catalog.KnownDatacenter;
-import io.discovery.catalog.QueryState;
-import io.discovery.catalog.Registry;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.queries.QueryState;
+import io.discovery.catalog.registry.Registry;
 import io.discovery.dns.Distances;
 import io.discovery.dns.RegistrySource;
 import java.util.List;

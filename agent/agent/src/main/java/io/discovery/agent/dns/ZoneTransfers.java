@@ -1,8 +1,8 @@
 package io.discovery.agent.dns;
 
-import io.discovery.catalog.Registry;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.registry.Registry;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.Transport;
 import io.discovery.dns.ZoneContent;

@@ -9,7 +9,7 @@ import io.discovery.api.parts.ServerView;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.Datacenters;
 import io.discovery.backend.PublishedState;
-import io.discovery.catalog.Check;
+import io.discovery.catalog.registry.Check;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.files.ConfigDirectories;
 import io.discovery.config.keys.MemberKeys;

@@ -1,11 +1,11 @@
 package io.discovery.agent.members;
 
 import io.discovery.api.parts.ServerView;
-import io.discovery.catalog.Node;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.leader.Reconciliation;
 import io.discovery.catalog.leader.Reconciliation.Agent;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
+import io.discovery.catalog.registry.Node;
 import io.discovery.gossip.Member;
 import io.discovery.os.HostPort;
 import io.discovery.serf.Tags;

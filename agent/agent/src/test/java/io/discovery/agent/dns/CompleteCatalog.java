@@ -1,7 +1,7 @@
 package io.discovery.agent.dns;
 
-import io.discovery.catalog.Registry;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.registry.Registry;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;

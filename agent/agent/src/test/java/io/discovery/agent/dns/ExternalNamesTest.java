@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.Registry;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Registry;
 import io.discovery.dns.DnsResponder;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.ServiceTtls;

@@ -1,13 +1,13 @@
 package io.discovery.agent.dns;
 
 import io.discovery.catalog.Apply;
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.Registry;
-import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.Service;
 import io.discovery.dns.DnsSettings;
 import io.vertx.core.Vertx;
 import java.net.InetAddress;

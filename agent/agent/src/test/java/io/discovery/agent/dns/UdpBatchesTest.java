@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.Registry;
-import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.Service;
 import io.discovery.dns.DnsSettings;
 import java.io.IOException;
 import java.net.DatagramPacket;

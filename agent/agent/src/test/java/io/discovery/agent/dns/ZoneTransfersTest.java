@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Node;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.registry.Node;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.transfer.TransferSettings;
 import io.discovery.dns.transfer.TsigKey;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.parts.ServerView;
 import io.discovery.catalog.AutopilotSettings;
-import io.discovery.catalog.Check;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Node;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.Node;
 import io.discovery.raft.log.DataDirectory;
 import io.discovery.runtime.Scheduler;
 import io.discovery.serf.Gossip;

@@ -1,12 +1,12 @@
 package io.discovery.api.acl;
 
 import io.discovery.api.http.BodyProblems;
-import io.discovery.catalog.AclGrants;
-import io.discovery.catalog.AclGrants.NodeIdentity;
-import io.discovery.catalog.AclGrants.ServiceIdentity;
-import io.discovery.catalog.AclGrants.TemplatedPolicy;
-import io.discovery.catalog.AclState;
-import io.discovery.catalog.AclTemplate;
+import io.discovery.catalog.acl.AclGrants;
+import io.discovery.catalog.acl.AclGrants.NodeIdentity;
+import io.discovery.catalog.acl.AclGrants.ServiceIdentity;
+import io.discovery.catalog.acl.AclGrants.TemplatedPolicy;
+import io.discovery.catalog.acl.AclState;
+import io.discovery.catalog.acl.AclTemplate;
 import io.discovery.document.Fields;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

@@ -17,7 +17,7 @@ import io.discovery.api.model.AgentJson.SelfJson;
 import io.discovery.api.parts.AgentInfo;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Lifecycle;
-import io.discovery.catalog.AclRule.Resource;
+import io.discovery.catalog.acl.AclRule.Resource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

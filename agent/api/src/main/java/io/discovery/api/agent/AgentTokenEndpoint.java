@@ -9,7 +9,7 @@ import io.discovery.api.http.Permission;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.backend.access.AgentTokens;
-import io.discovery.catalog.AclToken;
+import io.discovery.catalog.acl.AclToken;
 import io.discovery.document.DocumentException;
 import io.discovery.document.Fields;
 import io.discovery.document.JsonDocument;

@@ -8,7 +8,7 @@ import io.discovery.api.http.Query;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.model.AgentJson.InterventionJson;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Service;
 import io.discovery.document.Durations;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.intervention.Intervention;

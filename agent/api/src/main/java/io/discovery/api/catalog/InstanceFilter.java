@@ -1,10 +1,10 @@
 package io.discovery.api.catalog;
 
 import io.discovery.api.http.Query;
-import io.discovery.catalog.Instance;
-import io.discovery.catalog.Node;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.registry.Node;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.discovery.api.catalog;
 
 import io.discovery.api.http.BodyProblems;
 import io.discovery.api.http.HttpProblem;
-import io.discovery.catalog.Check;
-import io.discovery.catalog.Session;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.sessions.Session;
 import io.discovery.document.Durations;
 import io.discovery.document.Fields;
 import io.discovery.document.Value;

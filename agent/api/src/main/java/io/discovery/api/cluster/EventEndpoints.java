@@ -14,7 +14,7 @@ import io.discovery.api.http.ResponseWriter;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.model.AgentJson.EventJson;
-import io.discovery.catalog.AclRule.Resource;
+import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.gossip.FilterExpression;
 import io.discovery.gossip.message.Limits;
 import io.discovery.gossip.wire.Envelopes;

@@ -1,8 +1,8 @@
 package io.discovery.api.http;
 
-import io.discovery.catalog.Instance;
-import io.discovery.catalog.NodeEntry;
-import io.discovery.catalog.Registry;
+import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Registry;
 import io.discovery.gossip.coordinate.CoordinateSpace;
 import io.discovery.gossip.message.Coordinate;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.discovery.api.http;
 
 import io.discovery.acl.Requirement;
-import io.discovery.catalog.AclRule.Level;
-import io.discovery.catalog.AclRule.Resource;
+import io.discovery.catalog.acl.AclRule.Level;
+import io.discovery.catalog.acl.AclRule.Resource;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.discovery.api.model;
 
 import io.discovery.api.json.Json;
-import io.discovery.catalog.Check;
+import io.discovery.catalog.registry.Check;
 import io.discovery.document.DocumentException;
 import io.discovery.document.Durations;
 import io.discovery.document.Fields;

@@ -8,7 +8,7 @@ import io.discovery.acl.Grants;
 import io.discovery.acl.Identity;
 import io.discovery.acl.LoginLimit;
 import io.discovery.acl.Requirement;
-import io.discovery.catalog.AclToken;
+import io.discovery.catalog.acl.AclToken;
 import io.discovery.os.AddressRange;
 import io.discovery.os.Enforcement;
 import io.discovery.telemetry.metrics.Metric;

@@ -1,6 +1,6 @@
 package io.discovery.backend.access;
 
-import io.discovery.catalog.AclToken;
+import io.discovery.catalog.acl.AclToken;
 import io.discovery.os.PrivateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

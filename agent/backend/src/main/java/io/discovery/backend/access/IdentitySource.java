@@ -4,7 +4,7 @@ import io.discovery.acl.AccessSettings;
 import io.discovery.acl.Credential;
 import io.discovery.acl.Identity;
 import io.discovery.acl.Permissions;
-import io.discovery.catalog.PreparedQuery;
+import io.discovery.catalog.queries.PreparedQuery;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import io.discovery.acl.Credential;
 import io.discovery.acl.Identity;
 import io.discovery.acl.Permissions;
 import io.discovery.acl.RuleSet;
-import io.discovery.catalog.AclRule;
+import io.discovery.catalog.acl.AclRule;
 import io.discovery.rpc.Wire;
 import io.discovery.rpc.wire.AgentAccessMessage;
 import io.discovery.rpc.wire.AuthorizeRequest;

@@ -1,8 +1,8 @@
 package io.discovery.cli.acl;
 
 import io.discovery.api.model.AclJson.Link;
-import io.discovery.catalog.AclPolicy;
-import io.discovery.catalog.AclToken;
+import io.discovery.catalog.acl.AclPolicy;
+import io.discovery.catalog.acl.AclToken;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.Response;

@@ -1,7 +1,7 @@
 package io.discovery.cli.operator;
 
-import io.discovery.catalog.AclToken;
 import io.discovery.catalog.ShellWords;
+import io.discovery.catalog.acl.AclToken;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Deadline;

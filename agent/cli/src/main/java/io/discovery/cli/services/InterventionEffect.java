@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.model.AgentJson.SelfJson;
 import io.discovery.api.model.CatalogJson.CheckJson;
 import io.discovery.api.model.CatalogJson.HealthJson;
-import io.discovery.catalog.Check;
+import io.discovery.catalog.registry.Check;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.Deadline;

@@ -2,7 +2,7 @@ package io.discovery.cli.services;
 
 import io.discovery.api.json.Json;
 import io.discovery.api.json.Json.OmitEmpty;
-import io.discovery.catalog.ServiceAddress;
+import io.discovery.catalog.registry.ServiceAddress;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;

@@ -1,10 +1,10 @@
 package io.discovery.config.declarations;
 
 import io.discovery.backend.CatalogAccess;
-import io.discovery.catalog.AclPolicy;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.config.declarations.DeclarationSync.Declaration;
 import io.discovery.config.declarations.DeclarationSync.Executors;
 import io.discovery.config.keys.PolicyFiles;

@@ -2,7 +2,7 @@ package io.discovery.config.keys;
 
 import io.discovery.backend.access.AccessConfig;
 import io.discovery.backend.access.AgentTokens;
-import io.discovery.catalog.AclToken;
+import io.discovery.catalog.acl.AclToken;
 import io.discovery.config.schema.ConfigKey;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.ConfigValues;

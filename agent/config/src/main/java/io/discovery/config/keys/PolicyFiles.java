@@ -1,6 +1,6 @@
 package io.discovery.config.keys;
 
-import io.discovery.catalog.AclPolicy;
+import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.config.keys.PolicyReader.Entry;
 import io.discovery.config.schema.ConfigSchema;
 import io.discovery.config.schema.FileFollower;

@@ -1,8 +1,8 @@
 package io.discovery.config.keys;
 
-import io.discovery.catalog.AclPolicy;
-import io.discovery.catalog.AclRule;
-import io.discovery.catalog.CertificateSelector;
+import io.discovery.catalog.acl.AclPolicy;
+import io.discovery.catalog.acl.AclRule;
+import io.discovery.catalog.acl.CertificateSelector;
 import io.discovery.document.Fields;
 import io.discovery.document.Position;
 import io.discovery.document.Problem;

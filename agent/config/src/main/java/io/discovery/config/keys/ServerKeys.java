@@ -3,7 +3,7 @@ package io.discovery.config.keys;
 import static io.discovery.catalog.AutopilotSettings.DEFAULT;
 
 import io.discovery.catalog.AutopilotSettings;
-import io.discovery.catalog.Session;
+import io.discovery.catalog.sessions.Session;
 import io.discovery.config.schema.ConfigException;
 import io.discovery.config.schema.ConfigException.Kind;
 import io.discovery.config.schema.ConfigKey;

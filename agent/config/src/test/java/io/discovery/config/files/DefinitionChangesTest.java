@@ -2,7 +2,7 @@ package io.discovery.config.files;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.ServiceDefinition;
 import java.util.List;

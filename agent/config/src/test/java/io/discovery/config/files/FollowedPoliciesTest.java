@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.AclPolicy;
-import io.discovery.catalog.CertificateSelector;
+import io.discovery.catalog.acl.AclPolicy;
+import io.discovery.catalog.acl.CertificateSelector;
 import io.discovery.config.ConfigFile;
 import io.discovery.config.ConfigReader;
 import io.discovery.config.keys.CoreKeys;

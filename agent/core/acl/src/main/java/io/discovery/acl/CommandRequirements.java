@@ -1,18 +1,18 @@
 package io.discovery.acl;
 
-import io.discovery.catalog.AclRule.Level;
-import io.discovery.catalog.AclRule.Resource;
-import io.discovery.catalog.Check;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExternalCommands;
-import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Operation;
-import io.discovery.catalog.PreparedQuery;
 import io.discovery.catalog.QueryCommands;
 import io.discovery.catalog.RollingCommands;
-import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.acl.AclRule.Level;
+import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.catalog.queries.PreparedQuery;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Service;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

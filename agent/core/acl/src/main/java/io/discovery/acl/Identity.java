@@ -1,7 +1,7 @@
 package io.discovery.acl;
 
 import io.discovery.acl.Permissions.BuiltIn;
-import io.discovery.catalog.AclToken;
+import io.discovery.catalog.acl.AclToken;
 
 /**
  * What the holder of a {@link Credential} may do.

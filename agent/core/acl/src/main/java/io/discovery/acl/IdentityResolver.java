@@ -1,10 +1,10 @@
 package io.discovery.acl;
 
 import io.discovery.acl.Permissions.BuiltIn;
-import io.discovery.catalog.AclRule.Resource;
-import io.discovery.catalog.AclState;
-import io.discovery.catalog.AclToken;
 import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.catalog.acl.AclState;
+import io.discovery.catalog.acl.AclToken;
 import java.util.HashSet;
 import java.util.Set;
 

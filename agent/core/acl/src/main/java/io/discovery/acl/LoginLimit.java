@@ -1,6 +1,6 @@
 package io.discovery.acl;
 
-import io.discovery.catalog.AclToken;
+import io.discovery.catalog.acl.AclToken;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package io.discovery.acl;
 
-import io.discovery.catalog.AclRule.Level;
-import io.discovery.catalog.AclRule.Resource;
+import io.discovery.catalog.acl.AclRule.Level;
+import io.discovery.catalog.acl.AclRule.Resource;
 import java.util.Locale;
 
 /** A permission that an operation requires. {@code toString} names it in the terms of ACL rules. */

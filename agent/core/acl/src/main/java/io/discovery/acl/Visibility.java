@@ -1,10 +1,10 @@
 package io.discovery.acl;
 
-import io.discovery.catalog.AclRule.Resource;
 import io.discovery.catalog.FilteredState;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.acl.AclRule.Resource;
 
 /**
  * Removes from the state what a client may not read. Readers then need to know nothing about

@@ -2,10 +2,10 @@ package io.discovery.acl;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.AclPolicy;
-import io.discovery.catalog.AclToken;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.acl.AclPolicy;
+import io.discovery.catalog.acl.AclToken;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,9 +3,9 @@ package io.discovery.acl;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.AclRule.Resource;
-import io.discovery.catalog.AclState;
-import io.discovery.catalog.AclToken;
+import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.catalog.acl.AclState;
+import io.discovery.catalog.acl.AclToken;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

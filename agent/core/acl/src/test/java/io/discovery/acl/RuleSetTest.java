@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.AclRule;
-import io.discovery.catalog.AclRule.Level;
-import io.discovery.catalog.AclRule.Resource;
+import io.discovery.catalog.acl.AclRule;
+import io.discovery.catalog.acl.AclRule.Level;
+import io.discovery.catalog.acl.AclRule.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

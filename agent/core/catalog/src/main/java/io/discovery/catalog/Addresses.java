@@ -38,7 +38,7 @@ public final class Addresses {
   }
 
   /** Makes all spellings of one IP address equal; other texts are not changed. */
-  static String fold(String text) {
+  public static String fold(String text) {
     InetAddress address = literal(text);
     return address == null ? text : address.getHostAddress();
   }

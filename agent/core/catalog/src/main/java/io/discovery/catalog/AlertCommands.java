@@ -1,5 +1,8 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.alerts.AlertMessage;
+import io.discovery.catalog.alerts.AlertState;
+import io.discovery.catalog.alerts.Incident;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

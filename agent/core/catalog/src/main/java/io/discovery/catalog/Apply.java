@@ -1,5 +1,16 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.acl.AclChange;
+import io.discovery.catalog.alerts.AlertState;
+import io.discovery.catalog.external.ExternalChange;
+import io.discovery.catalog.external.ExternalEntries;
+import io.discovery.catalog.git.GitChange;
+import io.discovery.catalog.kv.KvChange;
+import io.discovery.catalog.queries.QueryChange;
+import io.discovery.catalog.registry.RegistryChange;
+import io.discovery.catalog.rolling.RollingChange;
+import io.discovery.catalog.sessions.Locking;
+import io.discovery.catalog.sessions.SessionChange;
 import io.discovery.invariant.Invariant;
 import java.util.HashSet;
 import java.util.OptionalLong;
@@ -11,8 +22,8 @@ import java.util.function.Function;
  * command).
  */
 public final class Apply {
-  static final Command.Result DONE = new Command.Result.Done();
-  static final Command.Result CONFLICT = new Command.Result.Conflict();
+  public static final Command.Result DONE = new Command.Result.Done();
+  public static final Command.Result CONFLICT = new Command.Result.Conflict();
 
   private Apply() {}
 
@@ -100,7 +111,7 @@ public final class Apply {
     return before.at(index, before.clusterTime()).withFeatureLevel(level);
   }
 
-  static ApplyResult registry(Snapshot at, Function<RegistryChange, Command.Result> step) {
+  public static ApplyResult registry(Snapshot at, Function<RegistryChange, Command.Result> step) {
     RegistryChange change = new RegistryChange(at.registry(), at.index(), at.featureLevel());
     Command.Result result = step.apply(change);
     if (result instanceof Command.Result.Refused) {
@@ -136,7 +147,7 @@ public final class Apply {
   }
 
   /** Whether a compare-and-set fails; the modify index of an absent entry is 0. */
-  static boolean casFails(OptionalLong cas, long modifyIndex) {
+  public static boolean casFails(OptionalLong cas, long modifyIndex) {
     return cas.isPresent() && cas.getAsLong() != modifyIndex;
   }
 }

@@ -13,15 +13,15 @@ public record ApplyResult(Snapshot next, Command.Result result, Set<Topic> chang
     changed = Set.copyOf(changed);
   }
 
-  static ApplyResult done(Snapshot next, Topic... changed) {
+  public static ApplyResult done(Snapshot next, Topic... changed) {
     return new ApplyResult(next, Apply.DONE, Set.of(changed));
   }
 
-  static ApplyResult conflict(Snapshot next) {
+  public static ApplyResult conflict(Snapshot next) {
     return new ApplyResult(next, Apply.CONFLICT, Set.of());
   }
 
-  static ApplyResult refused(Snapshot next, String why) {
+  public static ApplyResult refused(Snapshot next, String why) {
     return new ApplyResult(next, new Command.Result.Refused(why), Set.of());
   }
 }

@@ -1,5 +1,20 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.acl.AclGrants;
+import io.discovery.catalog.acl.AclPolicy;
+import io.discovery.catalog.acl.AclRole;
+import io.discovery.catalog.acl.AclState;
+import io.discovery.catalog.acl.AclToken;
+import io.discovery.catalog.alerts.AlertState;
+import io.discovery.catalog.external.ExternalState;
+import io.discovery.catalog.git.GitState;
+import io.discovery.catalog.queries.QueryState;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.NodeCoordinate;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.rolling.RollingState;
+import io.discovery.catalog.sessions.Session;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,5 +1,9 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.external.ExternalService;
+import io.discovery.catalog.external.ExternalState;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
 import java.util.List;
 
 /** The commands that change {@link ExternalState}. */
@@ -58,7 +62,7 @@ public interface ExternalCommands {
    * @param until ms since the epoch; {@link Long#MAX_VALUE} for no end
    */
   record Intervene(String node, Check check, int weight, long until) implements Command.External {
-    String key() {
+    public String key() {
       return ExternalService.key(node, check.id());
     }
   }

@@ -1,5 +1,10 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.acl.AclChange;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.rolling.BudgetState;
+import io.discovery.catalog.rolling.RestartBudget;
+import io.discovery.catalog.rolling.Turn;
 import java.util.List;
 
 /**

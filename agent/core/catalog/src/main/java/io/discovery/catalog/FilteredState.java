@@ -1,6 +1,18 @@
 package io.discovery.catalog;
 
-import io.discovery.catalog.AclRule.Resource;
+import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.catalog.kv.KvEntry;
+import io.discovery.catalog.kv.KvStore;
+import io.discovery.catalog.registry.AddressIndex;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.InstanceKey;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.ServiceEntry;
+import io.discovery.catalog.sessions.LockDelays;
+import io.discovery.catalog.sessions.Session;
+import io.discovery.catalog.sessions.Sessions;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,9 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.git.GitKey;
+import io.discovery.catalog.git.GitProblem;
+import io.discovery.catalog.git.GitRevision;
+import io.discovery.catalog.git.GitSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,9 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.kv.KvEntry;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Service;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,5 +1,6 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.kv.KvStore;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;

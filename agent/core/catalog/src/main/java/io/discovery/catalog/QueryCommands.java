@@ -1,5 +1,7 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.queries.PreparedQuery;
+import io.discovery.catalog.queries.QueryState;
 import java.util.List;
 
 /** The commands that change {@link QueryState}. None contains a secret. */

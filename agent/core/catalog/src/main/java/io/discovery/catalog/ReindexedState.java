@@ -1,5 +1,13 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.kv.KvStore;
+import io.discovery.catalog.registry.AddressIndex;
+import io.discovery.catalog.registry.InstanceKey;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.ServiceEntry;
+import io.discovery.catalog.sessions.Sessions;
 import io.discovery.invariant.Invariant;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,7 +21,7 @@ import org.pcollections.TreePSet;
  * Copies a state as if all of it had been written at one index. This takes time in proportion to
  * the state, some tens of ms for a hundred thousand entries.
  */
-final class ReindexedState {
+public final class ReindexedState {
   private ReindexedState() {}
 
   /** Shares the indexes of instances and addresses: to build them again would take seconds. */
@@ -87,7 +95,7 @@ final class ReindexedState {
     return TreePMap.fromSortedMap(all);
   }
 
-  static <T> Versioned<T> reindexed(Versioned<T> value, long index) {
+  public static <T> Versioned<T> reindexed(Versioned<T> value, long index) {
     return new Versioned<>(value.value(), index, index);
   }
 }

@@ -1,5 +1,10 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.acl.RestoredAcls;
+import io.discovery.catalog.queries.QueryChange;
+import io.discovery.catalog.sessions.RestoredLocks;
+import io.discovery.catalog.sessions.SessionChange;
+import io.discovery.catalog.sessions.Sessions;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,7 @@
 package io.discovery.catalog;
 
 import com.google.protobuf.ByteString;
+import io.discovery.catalog.kv.KvCodec;
 import io.discovery.catalog.wire.RestoreBegin;
 import io.discovery.catalog.wire.RestoreEnd;
 import io.discovery.catalog.wire.RestorePart;

@@ -1,5 +1,7 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.rolling.RollingState;
+import io.discovery.catalog.rolling.Turn;
 import java.util.List;
 
 /** The commands that change {@link RollingState}. */

@@ -1,5 +1,16 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.acl.AclState;
+import io.discovery.catalog.alerts.AlertState;
+import io.discovery.catalog.external.ExternalState;
+import io.discovery.catalog.git.GitState;
+import io.discovery.catalog.kv.KvStore;
+import io.discovery.catalog.queries.QueryState;
+import io.discovery.catalog.queries.QueryView;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.rolling.RollingState;
+import io.discovery.catalog.sessions.LockDelays;
+import io.discovery.catalog.sessions.Sessions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +79,7 @@ public record Snapshot(
           null);
 
   /** Sets index and time, and removes the lock delays that have expired by then. */
-  Snapshot at(long newIndex, long newTime) {
+  public Snapshot at(long newIndex, long newTime) {
     Copy next = new Copy(this);
     next.index = newIndex;
     next.clusterTime = newTime;
@@ -76,17 +87,17 @@ public record Snapshot(
     return next.finish();
   }
 
-  Snapshot with(Registry another) {
+  public Snapshot with(Registry another) {
     Copy next = new Copy(this);
     next.registry = another;
     return next.finish();
   }
 
-  Snapshot with(KvStore another) {
+  public Snapshot with(KvStore another) {
     return with(another, sessions, lockDelays);
   }
 
-  Snapshot with(KvStore another, Sessions others, LockDelays delays) {
+  public Snapshot with(KvStore another, Sessions others, LockDelays delays) {
     Copy next = new Copy(this);
     next.kv = another;
     next.sessions = others;
@@ -107,37 +118,37 @@ public record Snapshot(
     return next.finish();
   }
 
-  Snapshot with(AclState another) {
+  public Snapshot with(AclState another) {
     Copy next = new Copy(this);
     next.acl = another;
     return next.finish();
   }
 
-  Snapshot with(GitState another) {
+  public Snapshot with(GitState another) {
     Copy next = new Copy(this);
     next.git = another;
     return next.finish();
   }
 
-  Snapshot with(AlertState another) {
+  public Snapshot with(AlertState another) {
     Copy next = new Copy(this);
     next.alerts = another;
     return next.finish();
   }
 
-  Snapshot with(QueryState another) {
+  public Snapshot with(QueryState another) {
     Copy next = new Copy(this);
     next.queries = another;
     return next.finish();
   }
 
-  Snapshot with(RollingState another) {
+  public Snapshot with(RollingState another) {
     Copy next = new Copy(this);
     next.rolling = another;
     return next.finish();
   }
 
-  Snapshot with(ExternalState another) {
+  public Snapshot with(ExternalState another) {
     Copy next = new Copy(this);
     next.external = another;
     return next.finish();

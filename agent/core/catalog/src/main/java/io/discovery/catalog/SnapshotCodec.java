@@ -2,6 +2,26 @@ package io.discovery.catalog;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.discovery.catalog.acl.AclCodec;
+import io.discovery.catalog.acl.AclState;
+import io.discovery.catalog.alerts.AlertCodec;
+import io.discovery.catalog.alerts.AlertState;
+import io.discovery.catalog.external.ExternalCodec;
+import io.discovery.catalog.external.ExternalState;
+import io.discovery.catalog.git.GitCodec;
+import io.discovery.catalog.git.GitState;
+import io.discovery.catalog.kv.KvCodec;
+import io.discovery.catalog.kv.KvStore;
+import io.discovery.catalog.queries.QueryCodec;
+import io.discovery.catalog.queries.QueryState;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.RegistryCodec;
+import io.discovery.catalog.rolling.RollingCodec;
+import io.discovery.catalog.rolling.RollingState;
+import io.discovery.catalog.sessions.LockDelays;
+import io.discovery.catalog.sessions.Session;
+import io.discovery.catalog.sessions.SessionCodec;
+import io.discovery.catalog.sessions.Sessions;
 import io.discovery.catalog.wire.SnapshotHeader;
 import io.discovery.catalog.wire.SnapshotRecord;
 import java.util.ArrayList;
@@ -88,13 +108,13 @@ public final class SnapshotCodec {
     return restoring == null ? records : records + 2 + afterHeader(restoring.partial());
   }
 
-  static SnapshotRecord.Builder versioned(Versioned<?> value) {
+  public static SnapshotRecord.Builder versioned(Versioned<?> value) {
     return SnapshotRecord.newBuilder()
         .setCreateIndex(value.createIndex())
         .setModifyIndex(value.modifyIndex());
   }
 
-  static <T> Versioned<T> versioned(SnapshotRecord record, T value) {
+  public static <T> Versioned<T> versioned(SnapshotRecord record, T value) {
     return new Versioned<>(value, record.getCreateIndex(), record.getModifyIndex());
   }
 

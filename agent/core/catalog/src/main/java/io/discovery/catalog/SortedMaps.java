@@ -8,14 +8,15 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /** Immutable copies of maps in key order, so that equal maps have equal encodings. */
-final class SortedMaps {
+public final class SortedMaps {
   /** A path in a tree of a hundred thousand entries has about this many nodes. */
   private static final int REBUILD_SHARE = 16;
 
   private SortedMaps() {}
 
   /** Adds the entries. For many of them, a new tree is faster than a new path for each. */
-  static <V> PSortedMap<String, V> plusAll(PSortedMap<String, V> map, SortedMap<String, V> more) {
+  public static <V> PSortedMap<String, V> plusAll(
+      PSortedMap<String, V> map, SortedMap<String, V> more) {
     if (more.size() <= map.size() / REBUILD_SHARE) {
       return map.plusAll(more);
     }
@@ -24,7 +25,7 @@ final class SortedMaps {
     return TreePMap.fromSortedMap(all);
   }
 
-  static <V> SortedMap<String, V> copy(Map<String, V> map) {
+  public static <V> SortedMap<String, V> copy(Map<String, V> map) {
     if (map.isEmpty()) {
       return Collections.emptySortedMap();
     }

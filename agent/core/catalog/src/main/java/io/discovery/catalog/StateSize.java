@@ -1,5 +1,12 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.kv.KvEntry;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.ServiceAddress;
+import io.discovery.catalog.sessions.Session;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -86,7 +93,7 @@ public record StateSize(long keys, long registry, long sessions, long acls) {
   }
 
   /** The size of an entry; 0 if it is null. */
-  static long bytes(@Nullable Versioned<?> entry) {
+  public static long bytes(@Nullable Versioned<?> entry) {
     return entry == null ? 0 : ENTRY_BYTES + content(entry.value());
   }
 

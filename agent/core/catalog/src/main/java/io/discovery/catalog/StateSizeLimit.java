@@ -1,5 +1,8 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.kv.KvEntry;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.invariant.Invariant;
 import java.util.HashSet;
 import java.util.Set;

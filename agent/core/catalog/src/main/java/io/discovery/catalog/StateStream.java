@@ -1,5 +1,7 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.alerts.AlertState;
+import io.discovery.catalog.kv.KvStore;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -14,7 +16,7 @@ public final class StateStream {
    * Longest record that is accepted, bytes. The content of a record comes from one log entry, or
    * from two (a check repeats the tags of its service), each of at most 2 MiB.
    */
-  static final int MAX_RECORD_BYTES = 8 << 20;
+  public static final int MAX_RECORD_BYTES = 8 << 20;
 
   private static final byte[] NOTHING = {};
 

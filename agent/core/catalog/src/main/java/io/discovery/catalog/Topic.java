@@ -1,5 +1,7 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.queries.QueryView;
+
 /**
  * Something that a blocking query can wait for. Names of nodes and services are compared without
  * regard to case; the records fold them, so that equal topics are equal records.

@@ -1,5 +1,22 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.acl.AclState;
+import io.discovery.catalog.alerts.AlertState;
+import io.discovery.catalog.external.ExternalState;
+import io.discovery.catalog.git.GitState;
+import io.discovery.catalog.kv.KvStore;
+import io.discovery.catalog.queries.QueryState;
+import io.discovery.catalog.queries.QueryView;
+import io.discovery.catalog.registry.AddressIndex;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.InstanceKey;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.ServiceEntry;
+import io.discovery.catalog.rolling.RollingState;
+import io.discovery.catalog.sessions.LockDelays;
+import io.discovery.catalog.sessions.Sessions;
 import io.discovery.invariant.Invariant;
 import java.util.List;
 import java.util.Map;

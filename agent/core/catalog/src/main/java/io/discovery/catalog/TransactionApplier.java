@@ -4,6 +4,8 @@ import io.discovery.catalog.Operation.Expected;
 import io.discovery.catalog.Operation.Fault;
 import io.discovery.catalog.Operation.Found;
 import io.discovery.catalog.Operation.Subject;
+import io.discovery.catalog.kv.KvEntry;
+import io.discovery.catalog.registry.NodeEntry;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -8,6 +8,8 @@ import io.discovery.catalog.Operation.Expected;
 import io.discovery.catalog.Operation.Fault;
 import io.discovery.catalog.Operation.Found;
 import io.discovery.catalog.Operation.Subject;
+import io.discovery.catalog.kv.KvCodec;
+import io.discovery.catalog.registry.RegistryCodec;
 import io.discovery.catalog.wire.Entry;
 import io.discovery.catalog.wire.NodeRecord;
 import io.discovery.catalog.wire.OnNode;

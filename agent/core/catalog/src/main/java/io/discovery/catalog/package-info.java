@@ -6,6 +6,13 @@
  * io.discovery.catalog.Apply}, which defines their effects. {@link io.discovery.catalog.Snapshot}
  * is the state itself.
  *
+ * <p><b>Packages.</b> Each part of the snapshot has a package of the same name with its state, its
+ * changes and its codec: {@code registry}, {@code kv}, {@code sessions}, {@code acl}, {@code git},
+ * {@code alerts}, {@code queries}, {@code rolling} and {@code external}. This package has what
+ * concerns all of them: the dispatch of commands, topics, transactions, restores and the size of
+ * the state. All commands are here, too, because the records of a sealed interface must be in its
+ * package. Changes and codecs of the parts are public only for this module.
+ *
  * <p><b>Design.</b> The catalog is a pure function of the log. {@link io.discovery.catalog.Apply}
  * takes an immutable {@link io.discovery.catalog.Snapshot}, an index, the cluster time and a {@link
  * io.discovery.catalog.Command}, and returns the next snapshot and the topics that changed. It uses

@@ -1,5 +1,10 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.sessions.Session;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,14 +15,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** A catalog that executes a sequence of commands and keeps every snapshot, for tests. */
-final class History {
+public final class History {
   /** The state of a cluster that has agreed on the highest feature level. */
   static final Snapshot BEGINNING = Apply.configured(Snapshot.EMPTY, 0, FeatureLevel.SUPPORTED);
 
   private final List<Snapshot> snapshots = new ArrayList<>(List.of(BEGINNING));
   private ApplyResult last = new ApplyResult(BEGINNING, new Command.Result.Done(), Set.of());
 
-  Snapshot now() {
+  public Snapshot now() {
     return snapshots.getLast();
   }
 
@@ -25,29 +30,29 @@ final class History {
     return snapshots;
   }
 
-  ApplyResult apply(Command command) {
+  public ApplyResult apply(Command command) {
     last = Apply.apply(now(), now().index() + 1, 1_000L * (now().index() + 1), command);
     snapshots.add(last.next());
     return last;
   }
 
   /** Applies the command this many milliseconds after the last one. */
-  ApplyResult applyAfter(long millis, Command command) {
+  public ApplyResult applyAfter(long millis, Command command) {
     last = Apply.apply(now(), now().index() + 1, now().clusterTime() + millis, command);
     snapshots.add(last.next());
     return last;
   }
 
   /** Starts the term of another leader. */
-  void led() {
+  public void led() {
     snapshots.add(Apply.skip(now(), now().index() + 1));
   }
 
-  static Node node(String name, String address) {
+  public static Node node(String name, String address) {
     return new Node(name, "", address, new TreeMap<>(), new TreeMap<>());
   }
 
-  static Check check(String id, String serviceId, CheckStatus status) {
+  public static Check check(String id, String serviceId, CheckStatus status) {
     return new Check(id, id, status, "", "", serviceId, "", List.of(), "tcp", 7);
   }
 
@@ -65,11 +70,11 @@ final class History {
         s.enableTagOverride());
   }
 
-  static Command register(String node, Service service, Check... checks) {
+  public static Command register(String node, Service service, Check... checks) {
     return new Command.Register(node(node, "127.0.0.1"), true, List.of(service), List.of(checks));
   }
 
-  static Session session(String id, String node, String... nodeChecks) {
+  public static Session session(String id, String node, String... nodeChecks) {
     return new Session(
         id,
         "",
@@ -83,11 +88,11 @@ final class History {
         Duration.ZERO);
   }
 
-  static Command acquire(String key, String session) {
+  public static Command acquire(String key, String session) {
     return new Command.KvAcquire(key, new byte[] {1}, 0, session);
   }
 
-  static Command release(String key, String session) {
+  public static Command release(String key, String session) {
     return new Command.KvRelease(key, new byte[] {2}, 0, session);
   }
 
@@ -146,7 +151,7 @@ final class History {
   }
 
   /** A random command with few names, so that commands often concern the same entries. */
-  static Command random(Random random) {
+  public static Command random(Random random) {
     return random.nextInt(8) == 0 ? randomTransaction(random) : randomChange(random);
   }
 

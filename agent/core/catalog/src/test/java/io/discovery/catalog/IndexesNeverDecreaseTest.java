@@ -3,6 +3,11 @@ package io.discovery.catalog;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.catalog.kv.KvEntry;
+import io.discovery.catalog.kv.KvStore;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.Service;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.registry.InstanceSelection;
+import io.discovery.catalog.registry.ServiceEntry;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;

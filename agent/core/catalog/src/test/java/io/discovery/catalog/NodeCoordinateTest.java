@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import io.discovery.catalog.registry.NodeCoordinate;
+import io.discovery.catalog.registry.Service;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

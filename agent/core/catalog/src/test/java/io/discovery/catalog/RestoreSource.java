@@ -1,5 +1,8 @@
 package io.discovery.catalog;
 
+import io.discovery.catalog.kv.KvEntry;
+import io.discovery.catalog.kv.KvStore;
+import io.discovery.catalog.sessions.LockDelays;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -7,13 +10,13 @@ import java.util.Iterator;
 import java.util.List;
 
 /** Creates the commands that restore a state, for tests. */
-final class RestoreSource {
+public final class RestoreSource {
   static final String ID = "restore";
 
   private RestoreSource() {}
 
   /** All commands of a restore, with parts of at most this many bytes. */
-  static List<Command> commands(Snapshot state, int partBytes) {
+  public static List<Command> commands(Snapshot state, int partBytes) {
     byte[] bytes = bytes(state);
     List<Command> commands = new ArrayList<>(List.of(new Command.RestoreBegin(ID)));
     String digest = PendingRestore.initialDigest(ID);
@@ -26,7 +29,7 @@ final class RestoreSource {
     return commands;
   }
 
-  static byte[] bytes(Snapshot state) {
+  public static byte[] bytes(Snapshot state) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     StateStream.encode(state).forEachRemaining(bytes::writeBytes);
     return bytes.toByteArray();

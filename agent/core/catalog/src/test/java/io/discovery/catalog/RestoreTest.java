@@ -8,6 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.catalog.kv.KvEntry;
+import io.discovery.catalog.kv.KvStore;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.sessions.LockDelays;
+import io.discovery.catalog.sessions.Sessions;
 import io.discovery.catalog.wire.SnapshotRecord;
 import io.discovery.invariant.Invariant;
 import java.util.ArrayList;

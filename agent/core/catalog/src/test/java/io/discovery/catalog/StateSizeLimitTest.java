@@ -3,6 +3,10 @@ package io.discovery.catalog;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.Weights;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;

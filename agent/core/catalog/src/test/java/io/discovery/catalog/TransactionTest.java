@@ -9,6 +9,8 @@ import io.discovery.catalog.Operation.Expected;
 import io.discovery.catalog.Operation.Fault;
 import io.discovery.catalog.Operation.Found;
 import io.discovery.catalog.Operation.Subject;
+import io.discovery.catalog.kv.KvEntry;
+import io.discovery.catalog.registry.Service;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;

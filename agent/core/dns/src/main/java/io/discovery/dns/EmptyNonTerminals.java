@@ -1,6 +1,6 @@
 package io.discovery.dns;
 
-import io.discovery.catalog.Registry;
+import io.discovery.catalog.registry.Registry;
 import java.util.HashSet;
 import java.util.Set;
 

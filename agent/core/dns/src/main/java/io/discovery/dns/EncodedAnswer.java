@@ -1,8 +1,8 @@
 package io.discovery.dns;
 
 import io.discovery.catalog.KnownDatacenter;
-import io.discovery.catalog.Registry;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.registry.Registry;
 import io.discovery.dns.wire.RecordData;
 import io.discovery.dns.wire.ResourceRecord;
 import io.discovery.dns.wire.WireName;

@@ -1,14 +1,14 @@
 package io.discovery.dns;
 
 import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.Instance;
 import io.discovery.catalog.KnownDatacenter;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.PreparedQuery;
-import io.discovery.catalog.QuerySelection;
-import io.discovery.catalog.Registry;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.queries.PreparedQuery;
+import io.discovery.catalog.queries.QuerySelection;
+import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Registry;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.discovery.dns;
 
-import io.discovery.catalog.Registry;
+import io.discovery.catalog.registry.Registry;
 import io.discovery.dns.wire.RecordType;
 import io.discovery.dns.wire.WireName;
 

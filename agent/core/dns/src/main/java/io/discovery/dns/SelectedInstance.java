@@ -1,6 +1,6 @@
 package io.discovery.dns;
 
-import io.discovery.catalog.Instance;
+import io.discovery.catalog.registry.Instance;
 
 /**
  * An instance in an answer.

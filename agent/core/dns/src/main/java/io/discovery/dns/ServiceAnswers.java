@@ -1,15 +1,15 @@
 package io.discovery.dns;
 
 import io.discovery.catalog.Addresses;
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.Instance;
-import io.discovery.catalog.InstanceSelection;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.Registry;
-import io.discovery.catalog.Service;
-import io.discovery.catalog.ServiceEntry;
-import io.discovery.catalog.Weights;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.registry.InstanceSelection;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.ServiceEntry;
+import io.discovery.catalog.registry.Weights;
 import io.discovery.dns.wire.RecordData;
 import io.discovery.dns.wire.RecordType;
 import io.discovery.dns.wire.ResourceRecord;

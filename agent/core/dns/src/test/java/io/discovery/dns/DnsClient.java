@@ -3,7 +3,7 @@ package io.discovery.dns;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.Registry;
+import io.discovery.catalog.registry.Registry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.discovery.dns;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Service;
 import io.discovery.dns.wire.WireName;
 import java.util.Arrays;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.discovery.dns;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.Registry;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Registry;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

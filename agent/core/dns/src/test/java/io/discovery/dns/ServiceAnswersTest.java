@@ -5,9 +5,9 @@ import static io.discovery.dns.DnsClient.section;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.Service;
-import io.discovery.catalog.Weights;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.Weights;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -5,9 +5,9 @@ import static io.discovery.dns.DnsClient.section;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.catalog.KnownDatacenter;
-import io.discovery.catalog.Registry;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
+import io.discovery.catalog.registry.Registry;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.discovery.dns;
 
 import io.discovery.catalog.Apply;
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.FeatureLevel;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.Registry;
-import io.discovery.catalog.Service;
-import io.discovery.catalog.ServiceAddress;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Weights;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.ServiceAddress;
+import io.discovery.catalog.registry.Weights;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -4,7 +4,7 @@ import static io.discovery.dns.DnsClient.answers;
 import static io.discovery.dns.DnsClient.section;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

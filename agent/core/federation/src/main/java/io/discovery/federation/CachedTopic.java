@@ -1,8 +1,8 @@
 package io.discovery.federation;
 
-import io.discovery.catalog.Registry;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.registry.Registry;
 import org.jspecify.annotations.Nullable;
 
 /** A topic in a {@link TopicCache}. Its public methods may be called by any thread. */

@@ -10,11 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Service;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

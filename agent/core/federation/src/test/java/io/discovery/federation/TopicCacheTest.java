@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Service;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.definition.AnnouncePolicy;
 import java.time.Duration;
 import java.util.HashMap;

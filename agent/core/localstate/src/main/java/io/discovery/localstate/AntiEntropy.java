@@ -1,10 +1,10 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.Check;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.NodeEntry;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Service;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

@@ -1,7 +1,7 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.Service;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -1,14 +1,14 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.ExternalService;
-import io.discovery.catalog.ExternalState.Entry;
 import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.external.ExternalService;
+import io.discovery.catalog.external.ExternalState.Entry;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.NodeEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

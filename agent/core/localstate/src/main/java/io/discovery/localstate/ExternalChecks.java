@@ -1,9 +1,9 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.ExternalCommands;
 import io.discovery.catalog.ExternalCommands.Finding;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.localstate.ExternalAssignments.Item;
 import io.discovery.localstate.ExternalAssignments.Known;
 import io.discovery.localstate.definition.CheckDefinition;

@@ -1,6 +1,6 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.Check;
+import io.discovery.catalog.registry.Check;
 import io.discovery.localstate.definition.BuiltInChecks;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.Declaration;

@@ -1,6 +1,6 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.localstate.definition.ResultHandling;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.NodeEntry;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.ServiceDefinition;

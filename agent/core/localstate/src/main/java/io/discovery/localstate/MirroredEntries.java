@@ -1,8 +1,8 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.Mirrored;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.Mirrored;
+import io.discovery.catalog.registry.Service;
 import java.util.function.Consumer;
 
 /**

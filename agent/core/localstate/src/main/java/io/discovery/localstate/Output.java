@@ -1,7 +1,7 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.ServiceDefinition;
 import io.discovery.localstate.intervention.Intervention;

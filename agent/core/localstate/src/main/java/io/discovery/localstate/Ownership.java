@@ -1,7 +1,7 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.definition.AnnouncePolicy;
 import io.discovery.localstate.definition.BuiltInChecks;
 import io.discovery.localstate.definition.CheckDefinition;

@@ -1,7 +1,7 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.definition.AnnouncePolicy;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Service;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.Node;
+import io.discovery.catalog.registry.Node;
 import io.discovery.localstate.definition.Declaration;
 import java.time.Duration;
 

@@ -1,7 +1,7 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.Check;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.registry.Check;
 import io.discovery.localstate.definition.AnnouncePolicy;
 import org.jspecify.annotations.Nullable;
 

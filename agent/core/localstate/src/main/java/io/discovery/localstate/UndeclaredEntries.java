@@ -1,6 +1,6 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.Check;
+import io.discovery.catalog.registry.Check;
 import io.discovery.localstate.definition.AnnouncePolicy;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -10,11 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Service;
-import io.discovery.catalog.Weights;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.Weights;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.intervention.Intervention;
 import java.time.Duration;

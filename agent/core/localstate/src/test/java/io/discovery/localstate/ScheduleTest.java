@@ -4,7 +4,7 @@ import static io.discovery.localstate.SimulatedMachine.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.localstate.definition.Declaration;
 import java.time.Duration;
 import java.util.List;

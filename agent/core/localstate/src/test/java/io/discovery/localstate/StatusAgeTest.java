@@ -1,12 +1,12 @@
 package io.discovery.localstate;
 
-import static io.discovery.catalog.CheckStatus.CRITICAL;
-import static io.discovery.catalog.CheckStatus.PASSING;
+import static io.discovery.catalog.registry.CheckStatus.CRITICAL;
+import static io.discovery.catalog.registry.CheckStatus.PASSING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.localstate.definition.Declaration;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.discovery.localstate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.ServiceDefinition;
 import java.time.Duration;

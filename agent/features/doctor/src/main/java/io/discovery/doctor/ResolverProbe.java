@@ -1,7 +1,7 @@
 package io.discovery.doctor;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.checks.CheckResult;
 import io.discovery.checks.ResolverSelfTest;
 import io.discovery.command.Response;

@@ -1,8 +1,8 @@
 package io.discovery.external;
 
-import io.discovery.catalog.ExternalService;
-import io.discovery.catalog.ExternalState;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.external.ExternalService;
+import io.discovery.catalog.external.ExternalState;
+import io.discovery.catalog.registry.Service;
 import io.discovery.config.schema.ConfigKey;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.Entries;

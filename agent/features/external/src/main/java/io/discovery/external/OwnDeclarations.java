@@ -2,9 +2,9 @@ package io.discovery.external;
 
 import io.discovery.api.parts.AgentParts;
 import io.discovery.catalog.ExternalCommands;
-import io.discovery.catalog.ExternalService;
-import io.discovery.catalog.ExternalState;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.external.ExternalService;
+import io.discovery.catalog.external.ExternalState;
 import io.discovery.config.declarations.DeclarationSync;
 import io.discovery.config.declarations.DeclarationSync.Executors;
 import io.discovery.config.keys.AccessKeys;

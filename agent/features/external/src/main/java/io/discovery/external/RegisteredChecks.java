@@ -2,12 +2,12 @@ package io.discovery.external;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.discovery.api.json.Json;
-import io.discovery.catalog.Check;
-import io.discovery.catalog.ExternalService;
-import io.discovery.catalog.Mirrored;
-import io.discovery.catalog.NodeEntry;
-import io.discovery.catalog.Registry;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.external.ExternalService;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.Mirrored;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Registry;
 import io.discovery.document.LogText;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.parser.DefinitionParser;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.ExternalService;
+import io.discovery.catalog.external.ExternalService;
 import io.discovery.document.DocumentException;
 import io.discovery.document.Fields;
 import io.discovery.document.JsonDocument;

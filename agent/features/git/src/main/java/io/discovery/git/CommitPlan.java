@@ -1,10 +1,10 @@
 package io.discovery.git;
 
-import io.discovery.catalog.GitKey;
-import io.discovery.catalog.GitRevision;
-import io.discovery.catalog.GitSource;
-import io.discovery.catalog.GitState;
-import io.discovery.catalog.KvStore;
+import io.discovery.catalog.git.GitKey;
+import io.discovery.catalog.git.GitRevision;
+import io.discovery.catalog.git.GitSource;
+import io.discovery.catalog.git.GitState;
+import io.discovery.catalog.kv.KvStore;
 import io.discovery.git.FileKeys.Found;
 import io.discovery.git.GitRepository.Difference;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.discovery.git;
 
 import io.discovery.api.json.Json;
-import io.discovery.catalog.GitKey;
-import io.discovery.catalog.GitProblem;
-import io.discovery.catalog.GitRevision;
-import io.discovery.catalog.GitSource;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.git.GitKey;
+import io.discovery.catalog.git.GitProblem;
+import io.discovery.catalog.git.GitRevision;
+import io.discovery.catalog.git.GitSource;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.discovery.git;
 
-import io.discovery.catalog.GitState;
+import io.discovery.catalog.git.GitState;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.Entries;
 import io.discovery.config.schema.FollowedKey;

@@ -6,7 +6,7 @@ import io.discovery.backend.LeaderTask;
 import io.discovery.backend.Leadership;
 import io.discovery.backend.PublishedState;
 import io.discovery.catalog.FeatureLevel;
-import io.discovery.catalog.GitSource;
+import io.discovery.catalog.git.GitSource;
 import io.discovery.os.FileFailure;
 import io.discovery.os.TemporaryDirectory;
 import io.discovery.runtime.Threads;

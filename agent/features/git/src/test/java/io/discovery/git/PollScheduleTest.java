@@ -3,7 +3,7 @@ package io.discovery.git;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.GitSource;
+import io.discovery.catalog.git.GitSource;
 import io.discovery.document.secret.Secret;
 import java.nio.file.Path;
 import java.time.Duration;

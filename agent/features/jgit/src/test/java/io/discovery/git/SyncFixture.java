@@ -2,8 +2,8 @@ package io.discovery.git;
 
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
-import io.discovery.catalog.GitProblem;
-import io.discovery.catalog.GitSource;
+import io.discovery.catalog.git.GitProblem;
+import io.discovery.catalog.git.GitSource;
 import io.discovery.document.secret.Secret;
 import io.discovery.jgit.JGitOpener;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.discovery.migration;
 
-import io.discovery.catalog.Check;
 import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.Service;
 import io.discovery.catalog.mirror.ConsulNode;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Service;
 import io.discovery.command.ApiClient;
 import io.discovery.command.Response;
 import io.discovery.migration.consul.ConsulClient;

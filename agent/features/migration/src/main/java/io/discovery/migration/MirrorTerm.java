@@ -2,9 +2,9 @@ package io.discovery.migration;
 
 import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Registry;
 import io.discovery.catalog.mirror.ConsulNode;
 import io.discovery.catalog.mirror.Mirror;
+import io.discovery.catalog.registry.Registry;
 import io.discovery.document.LogText;
 import io.discovery.migration.consul.ConsulFailure;
 import java.lang.System.Logger.Level;

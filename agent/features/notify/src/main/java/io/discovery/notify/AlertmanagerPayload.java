@@ -2,7 +2,7 @@ package io.discovery.notify;
 
 import io.discovery.api.json.Json;
 import io.discovery.api.json.Json.ExactNames;
-import io.discovery.catalog.AlertMessage;
+import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.notify.core.LatestMessages;
 import io.discovery.notify.core.Phrases;
 import java.time.Duration;

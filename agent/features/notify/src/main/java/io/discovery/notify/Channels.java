@@ -1,7 +1,7 @@
 package io.discovery.notify;
 
-import io.discovery.catalog.AlertMessage;
-import io.discovery.catalog.Contacts;
+import io.discovery.catalog.alerts.AlertMessage;
+import io.discovery.catalog.alerts.Contacts;
 import io.discovery.checks.CheckRunners;
 import io.discovery.checks.HttpRequest.Redirects;
 import io.discovery.checks.HttpResult;

@@ -1,8 +1,8 @@
 package io.discovery.notify;
 
 import io.discovery.catalog.AlertCommands;
-import io.discovery.catalog.AlertMessage;
-import io.discovery.catalog.AlertState;
+import io.discovery.catalog.alerts.AlertMessage;
+import io.discovery.catalog.alerts.AlertState;
 import io.discovery.document.LogText;
 import io.discovery.notify.core.Outbox;
 import io.discovery.runtime.Threads;

@@ -8,7 +8,7 @@ import io.discovery.api.model.ExplanationJson;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
-import io.discovery.catalog.Check;
+import io.discovery.catalog.registry.Check;
 import io.discovery.notify.core.MessageText;
 import io.discovery.notify.core.Notification;
 import io.discovery.notify.core.Notification.Item;

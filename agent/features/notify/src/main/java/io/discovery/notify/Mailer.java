@@ -1,6 +1,6 @@
 package io.discovery.notify;
 
-import io.discovery.catalog.AlertMessage;
+import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.document.secret.Redactor;
 import io.discovery.document.secret.Secret;
 import io.discovery.runtime.Scheduler;

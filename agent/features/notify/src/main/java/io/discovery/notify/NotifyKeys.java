@@ -1,6 +1,6 @@
 package io.discovery.notify;
 
-import io.discovery.catalog.Contacts;
+import io.discovery.catalog.alerts.Contacts;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.Entries;
 import io.discovery.config.schema.FollowedKey;

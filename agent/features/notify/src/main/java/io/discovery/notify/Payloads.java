@@ -1,7 +1,7 @@
 package io.discovery.notify;
 
 import io.discovery.api.json.Json;
-import io.discovery.catalog.AlertMessage;
+import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.notify.core.Phrases;
 import java.util.List;
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.AlertMessage;
+import io.discovery.catalog.alerts.AlertMessage;
 import io.discovery.document.secret.Secret;
 import io.discovery.notify.NotifySettings.Encryption;
 import java.io.BufferedReader;

@@ -11,10 +11,10 @@ import io.discovery.api.http.Permission;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.model.QueryJson;
-import io.discovery.catalog.AclRule.Resource;
-import io.discovery.catalog.PreparedQuery;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.catalog.queries.PreparedQuery;
 import java.util.List;
 
 /** Reads the definitions of prepared queries. */

@@ -1,9 +1,9 @@
 package io.discovery.rolling;
 
 import io.discovery.api.parts.AgentParts;
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Service;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.Owner;
 import io.discovery.localstate.ServiceReport;

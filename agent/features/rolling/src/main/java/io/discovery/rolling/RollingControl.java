@@ -1,7 +1,7 @@
 package io.discovery.rolling;
 
 import io.discovery.catalog.RollingCommands;
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;

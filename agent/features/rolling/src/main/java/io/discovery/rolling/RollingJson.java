@@ -1,6 +1,6 @@
 package io.discovery.rolling;
 
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.localstate.rolling.CatalogTurns;
 import io.discovery.localstate.rolling.LocalTurn;
 import io.discovery.localstate.rolling.Order;

@@ -1,12 +1,12 @@
 package io.discovery.rolling;
 
-import io.discovery.catalog.BudgetState;
 import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.RestartBudget;
 import io.discovery.catalog.RollingCommands;
-import io.discovery.catalog.RollingState;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.rolling.BudgetState;
+import io.discovery.catalog.rolling.RestartBudget;
+import io.discovery.catalog.rolling.RollingState;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.rolling.RollingJson.PauseJson;
 import io.discovery.rolling.RollingJson.RolloutJson;
 import io.discovery.rolling.RollingJson.StatusJson;

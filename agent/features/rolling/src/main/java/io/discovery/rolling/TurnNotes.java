@@ -1,7 +1,7 @@
 package io.discovery.rolling;
 
 import io.discovery.api.parts.AgentParts;
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.localstate.rolling.LocalTurn;
 import java.util.List;
 import java.util.function.BiConsumer;

@@ -1,6 +1,6 @@
 package io.discovery.rolling;
 
-import io.discovery.catalog.AclToken;
+import io.discovery.catalog.acl.AclToken;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;

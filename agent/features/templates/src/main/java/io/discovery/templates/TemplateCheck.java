@@ -1,6 +1,6 @@
 package io.discovery.templates;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.definition.ServiceDefinition;
 import io.discovery.localstate.parser.DefinitionParser;

@@ -1,6 +1,6 @@
 package io.discovery.watches;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.checks.CheckResult;
 import io.discovery.checks.CheckRun;
 import io.discovery.checks.CheckRunners;

@@ -8,8 +8,8 @@ import io.discovery.api.http.Query;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
-import io.discovery.catalog.AclRule.Level;
-import io.discovery.catalog.AclRule.Resource;
+import io.discovery.catalog.acl.AclRule.Level;
+import io.discovery.catalog.acl.AclRule.Resource;
 
 /**
  * {@code /v1/agent/caller}: who the client is and what it may change, so that a program offers only

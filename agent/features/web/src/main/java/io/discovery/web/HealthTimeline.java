@@ -1,12 +1,12 @@
 package io.discovery.web;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.MapDiff;
-import io.discovery.catalog.NodeEntry;
-import io.discovery.catalog.Registry;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Registry;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;

@@ -11,7 +11,7 @@ import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.access.AuditEvent;
-import io.discovery.catalog.AclRule.Resource;
+import io.discovery.catalog.acl.AclRule.Resource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.discovery.local.why;
 
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.PublishedState;
-import io.discovery.catalog.Instance;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.registry.Instance;
 import io.discovery.document.Durations;
 import io.discovery.federation.Reachability;
 import io.discovery.localstate.ServiceReport;

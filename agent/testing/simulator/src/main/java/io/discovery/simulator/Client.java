@@ -1,8 +1,8 @@
 package io.discovery.simulator;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Service;
 import io.discovery.history.History;
 import io.discovery.history.Operation;
 import io.discovery.raft.ReadConsistency;

@@ -1,16 +1,16 @@
 package io.discovery.simulator;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExternalCommands;
-import io.discovery.catalog.ExternalService;
-import io.discovery.catalog.ExternalState.Entry;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.external.ExternalService;
+import io.discovery.catalog.external.ExternalState.Entry;
 import io.discovery.catalog.leader.ExternalScheduler;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.simulator.agents.ServerConnection;

@@ -1,8 +1,8 @@
 package io.discovery.simulator;
 
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.localstate.ExternalAssignments;
 import io.discovery.localstate.ExternalChecks;
 import io.discovery.localstate.ExternalChecks.Event;

@@ -1,6 +1,6 @@
 package io.discovery.simulator;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.localstate.rolling.LocalTurn;
 import io.discovery.localstate.rolling.LocalTurn.Outcome;
 import io.discovery.localstate.rolling.LocalTurn.Phase;

@@ -1,9 +1,9 @@
 package io.discovery.simulator;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.KvEntry;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.kv.KvEntry;
 import io.discovery.history.Operation;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

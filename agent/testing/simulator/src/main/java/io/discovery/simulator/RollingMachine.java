@@ -1,16 +1,16 @@
 package io.discovery.simulator;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.NodeEntry;
-import io.discovery.catalog.RestartBudget;
-import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Turn;
 import io.discovery.catalog.Versioned;
-import io.discovery.catalog.Weights;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.Weights;
+import io.discovery.catalog.rolling.RestartBudget;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.localstate.rolling.CatalogTurns;
 import io.discovery.localstate.rolling.InstanceHealth;
 import io.discovery.localstate.rolling.LocalTurn;

@@ -1,12 +1,12 @@
 package io.discovery.simulator;
 
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.RollingCommands.Decision;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.localstate.rolling.LocalTurn;
 import io.discovery.simulator.agents.ServerConnection;
 import io.discovery.simulator.world.RandomSource;

@@ -1,10 +1,10 @@
 package io.discovery.simulator;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Registry;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
+import io.discovery.catalog.registry.Registry;
 import io.discovery.federation.CachedTopic;
 import io.discovery.federation.Poll;
 import io.discovery.federation.Update;

@@ -4,9 +4,9 @@ import io.discovery.catalog.Apply;
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.RollingCommands;
-import io.discovery.catalog.RollingState;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.rolling.RollingState;
+import io.discovery.catalog.rolling.Turn;
 import java.util.List;
 
 /** Bugs in rolling restarts. Runs of {@link Kind#ROLLING} must detect them. */

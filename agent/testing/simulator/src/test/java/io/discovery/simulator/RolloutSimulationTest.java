@@ -9,7 +9,7 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.localstate.CommandOutcome;
 import io.discovery.simulator.agents.ServerConnection;
 import io.discovery.simulator.world.RandomSource;

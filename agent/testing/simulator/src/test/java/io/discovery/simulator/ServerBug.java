@@ -2,9 +2,9 @@ package io.discovery.simulator;
 
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.KvStore;
 import io.discovery.catalog.PendingRestore;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.kv.KvStore;
 import io.discovery.raft.Entry;
 import io.discovery.raft.HardState;
 import io.discovery.raft.Message;

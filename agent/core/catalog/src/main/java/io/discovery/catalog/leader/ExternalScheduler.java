@@ -1,16 +1,16 @@
 package io.discovery.catalog.leader;
 
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExternalCommands;
 import io.discovery.catalog.ExternalCommands.Assignment;
 import io.discovery.catalog.ExternalCommands.Intervene;
-import io.discovery.catalog.ExternalService;
-import io.discovery.catalog.ExternalState;
-import io.discovery.catalog.ExternalState.Entry;
 import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.external.ExternalService;
+import io.discovery.catalog.external.ExternalState;
+import io.discovery.catalog.external.ExternalState.Entry;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Service;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,14 +1,14 @@
 package io.discovery.catalog.leader;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.NodeEntry;
-import io.discovery.catalog.Registry;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Registry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

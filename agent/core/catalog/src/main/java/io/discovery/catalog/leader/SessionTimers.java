@@ -1,10 +1,10 @@
 package io.discovery.catalog.leader;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Session;
-import io.discovery.catalog.Sessions;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.sessions.Session;
+import io.discovery.catalog.sessions.Sessions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.discovery.catalog.mirror;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Service;
 import java.util.List;
 
 /**

@@ -1,11 +1,11 @@
 package io.discovery.catalog.mirror;
 
-import io.discovery.catalog.Check;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Mirrored;
-import io.discovery.catalog.NodeEntry;
-import io.discovery.catalog.Registry;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.Mirrored;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Registry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

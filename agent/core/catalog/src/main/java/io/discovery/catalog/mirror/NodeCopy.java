@@ -1,16 +1,16 @@
 package io.discovery.catalog.mirror;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Mirrored;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Operation;
 import io.discovery.catalog.Operation.Expected;
 import io.discovery.catalog.Operation.Subject;
-import io.discovery.catalog.Service;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Mirrored;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Service;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

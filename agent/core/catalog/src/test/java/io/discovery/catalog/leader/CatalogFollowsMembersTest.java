@@ -3,17 +3,17 @@ package io.discovery.catalog.leader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.catalog.Apply;
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Node;
 import io.discovery.catalog.PendingRestore;
-import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateStream;
 import io.discovery.catalog.leader.Reconciliation.Agent;
 import io.discovery.catalog.leader.Reconciliation.Input;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Service;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -184,7 +184,7 @@ class CatalogFollowsMembersTest {
       assertEquals(index, now.index());
     }
 
-    private static String health(io.discovery.catalog.NodeEntry node) {
+    private static String health(io.discovery.catalog.registry.NodeEntry node) {
       var health = node.checks().get(Check.SERF_HEALTH);
       return health == null ? "unknown" : health.value().status().toString();
     }

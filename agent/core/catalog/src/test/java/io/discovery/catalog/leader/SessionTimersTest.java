@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Apply;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Node;
 import io.discovery.catalog.PendingRestore;
-import io.discovery.catalog.Session;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateStream;
 import io.discovery.catalog.leader.SessionTimers.Answer;
@@ -16,6 +14,8 @@ import io.discovery.catalog.leader.SessionTimers.Expiry;
 import io.discovery.catalog.leader.SessionTimers.Input;
 import io.discovery.catalog.leader.SessionTimers.Output;
 import io.discovery.catalog.leader.SessionTimers.Renewal;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.sessions.Session;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;

@@ -1,22 +1,22 @@
 package io.discovery.catalog.mirror;
 
-import static io.discovery.catalog.CheckStatus.CRITICAL;
-import static io.discovery.catalog.CheckStatus.PASSING;
+import static io.discovery.catalog.registry.CheckStatus.CRITICAL;
+import static io.discovery.catalog.registry.CheckStatus.PASSING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.Apply;
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.FeatureLevel;
-import io.discovery.catalog.Mirrored;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.NodeEntry;
-import io.discovery.catalog.Registry;
-import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Mirrored;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.Service;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

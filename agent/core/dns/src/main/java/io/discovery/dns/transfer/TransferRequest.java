@@ -1,6 +1,6 @@
 package io.discovery.dns.transfer;
 
-import io.discovery.catalog.Registry;
+import io.discovery.catalog.registry.Registry;
 import io.discovery.dns.DnsResponder;
 import io.discovery.dns.DnsSettings;
 import io.discovery.dns.Transport;

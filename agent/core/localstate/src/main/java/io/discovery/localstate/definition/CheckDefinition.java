@@ -1,6 +1,6 @@
 package io.discovery.localstate.definition;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import java.time.Duration;
 
 /**

@@ -1,6 +1,6 @@
 package io.discovery.localstate.definition;
 
-import io.discovery.catalog.Check;
+import io.discovery.catalog.registry.Check;
 import io.discovery.document.Problem;
 import io.discovery.document.secret.CommandLine;
 import io.discovery.document.secret.Headers;

@@ -1,6 +1,6 @@
 package io.discovery.localstate.definition;
 
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Service;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.discovery.localstate.explanation;
 
-import io.discovery.catalog.AclRule.Resource;
-import io.discovery.catalog.Instance;
+import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.catalog.registry.Instance;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

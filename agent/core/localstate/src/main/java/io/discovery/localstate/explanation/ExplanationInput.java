@@ -1,6 +1,6 @@
 package io.discovery.localstate.explanation;
 
-import io.discovery.catalog.Instance;
+import io.discovery.catalog.registry.Instance;
 import io.discovery.document.Problem;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.definition.Declared;

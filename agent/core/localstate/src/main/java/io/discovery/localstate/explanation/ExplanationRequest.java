@@ -1,7 +1,7 @@
 package io.discovery.localstate.explanation;
 
 import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.QuerySelection;
+import io.discovery.catalog.queries.QuerySelection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,13 +1,13 @@
 package io.discovery.localstate.explanation;
 
 import io.discovery.catalog.Addresses;
-import io.discovery.catalog.Check;
-import io.discovery.catalog.Instance;
-import io.discovery.catalog.InstanceSelection;
-import io.discovery.catalog.Mirrored;
-import io.discovery.catalog.QuerySelection;
-import io.discovery.catalog.Service;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.queries.QuerySelection;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.registry.InstanceSelection;
+import io.discovery.catalog.registry.Mirrored;
+import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.ServiceReport.Measured;
 import io.discovery.localstate.explanation.ExplanationStep.Link;

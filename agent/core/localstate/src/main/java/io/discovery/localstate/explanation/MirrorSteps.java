@@ -1,9 +1,9 @@
 package io.discovery.localstate.explanation;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.Instance;
-import io.discovery.catalog.Mirrored;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.registry.Mirrored;
 import io.discovery.localstate.explanation.ExplanationStep.Link;
 import java.time.Instant;
 import java.util.Optional;

@@ -17,8 +17,9 @@
  * instance is the cause.
  *
  * <p><b>Invariant.</b> DNS answers an instance if and only if none of its steps stops it, because
- * the explanation and DNS use the same {@link io.discovery.catalog.InstanceSelection} and {@link
- * io.discovery.catalog.QuerySelection}. An address that no client can use stops an instance, too.
+ * the explanation and DNS use the same {@link io.discovery.catalog.registry.InstanceSelection} and
+ * {@link io.discovery.catalog.queries.QuerySelection}. An address that no client can use stops an
+ * instance, too.
  *
  * <p><b>Prepared queries.</b> {@link io.discovery.localstate.explanation.QueryExplanation} joins
  * the explanations of the query's service in each datacenter that it tries.

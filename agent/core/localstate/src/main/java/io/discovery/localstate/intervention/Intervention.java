@@ -1,8 +1,8 @@
 package io.discovery.localstate.intervention;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Service;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.discovery.localstate.parser;
 
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Service;
 import io.discovery.document.Fields;
 import io.discovery.document.Value;
 import io.discovery.localstate.definition.CheckDefinition;

@@ -2,7 +2,7 @@ package io.discovery.localstate.parser;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.discovery.catalog.RestartBudget;
+import io.discovery.catalog.rolling.RestartBudget;
 import io.discovery.document.Fields;
 import io.discovery.document.JsonDocument;
 import java.io.IOException;

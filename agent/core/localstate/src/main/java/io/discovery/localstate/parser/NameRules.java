@@ -1,6 +1,6 @@
 package io.discovery.localstate.parser;
 
-import io.discovery.catalog.Check;
+import io.discovery.catalog.registry.Check;
 import io.discovery.document.Fields;
 import io.discovery.localstate.definition.AnnouncePolicy;
 import io.discovery.localstate.intervention.Intervention;

@@ -1,6 +1,6 @@
 package io.discovery.localstate.parser;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.document.Keys;
 import io.discovery.document.Problem;
 import io.discovery.document.Problems;

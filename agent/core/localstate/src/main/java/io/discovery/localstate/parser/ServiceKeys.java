@@ -1,7 +1,7 @@
 package io.discovery.localstate.parser;
 
-import io.discovery.catalog.InstanceSelection;
-import io.discovery.catalog.RestartBudget;
+import io.discovery.catalog.registry.InstanceSelection;
+import io.discovery.catalog.rolling.RestartBudget;
 import java.util.List;
 import java.util.stream.Stream;
 

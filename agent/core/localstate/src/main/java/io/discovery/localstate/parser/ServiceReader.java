@@ -6,12 +6,12 @@ import static io.discovery.localstate.parser.ServiceKeys.NAME;
 import static io.discovery.localstate.parser.ServiceKeys.TAGS;
 
 import io.discovery.catalog.Addresses;
-import io.discovery.catalog.Contacts;
-import io.discovery.catalog.InstanceSelection;
-import io.discovery.catalog.RestartBudget;
-import io.discovery.catalog.Service;
-import io.discovery.catalog.ServiceAddress;
-import io.discovery.catalog.Weights;
+import io.discovery.catalog.alerts.Contacts;
+import io.discovery.catalog.registry.InstanceSelection;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.ServiceAddress;
+import io.discovery.catalog.registry.Weights;
+import io.discovery.catalog.rolling.RestartBudget;
 import io.discovery.document.Durations;
 import io.discovery.document.Fields;
 import io.discovery.document.Keys;

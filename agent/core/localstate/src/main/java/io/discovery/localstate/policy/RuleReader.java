@@ -1,6 +1,6 @@
 package io.discovery.localstate.policy;
 
-import io.discovery.catalog.AclRule;
+import io.discovery.catalog.acl.AclRule;
 import io.discovery.document.DocumentException;
 import io.discovery.document.Fields;
 import io.discovery.document.HclDocument;

@@ -1,9 +1,9 @@
 package io.discovery.localstate.query;
 
-import io.discovery.catalog.AclToken;
-import io.discovery.catalog.PreparedQuery;
-import io.discovery.catalog.QuerySelection;
-import io.discovery.catalog.QueryTemplate;
+import io.discovery.catalog.acl.AclToken;
+import io.discovery.catalog.queries.PreparedQuery;
+import io.discovery.catalog.queries.QuerySelection;
+import io.discovery.catalog.queries.QueryTemplate;
 import io.discovery.document.Durations;
 import io.discovery.document.Fields;
 import io.discovery.document.SecretFields;

@@ -2,13 +2,13 @@ package io.discovery.localstate.rolling;
 
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.Instance;
-import io.discovery.catalog.InstanceSelection;
-import io.discovery.catalog.RestartBudget;
-import io.discovery.catalog.RollingState;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.registry.InstanceSelection;
+import io.discovery.catalog.rolling.RestartBudget;
+import io.discovery.catalog.rolling.RollingState;
+import io.discovery.catalog.rolling.Turn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;

@@ -1,6 +1,6 @@
 package io.discovery.localstate.rolling;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 
 /**
  * What the checks of an instance on this machine say, or those of the machine itself. Times are

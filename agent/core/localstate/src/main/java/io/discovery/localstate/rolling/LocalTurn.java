@@ -1,7 +1,7 @@
 package io.discovery.localstate.rolling;
 
-import io.discovery.catalog.RollingState;
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.rolling.RollingState;
+import io.discovery.catalog.rolling.Turn;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

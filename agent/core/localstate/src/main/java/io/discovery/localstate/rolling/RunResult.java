@@ -1,6 +1,6 @@
 package io.discovery.localstate.rolling;
 
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.rolling.Turn;
 import java.util.List;
 
 /**

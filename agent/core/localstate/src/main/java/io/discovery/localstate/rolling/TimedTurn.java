@@ -1,6 +1,6 @@
 package io.discovery.localstate.rolling;
 
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.localstate.rolling.LocalTurn.Outcome;
 import io.discovery.localstate.rolling.LocalTurn.Phase;
 import java.util.function.Function;

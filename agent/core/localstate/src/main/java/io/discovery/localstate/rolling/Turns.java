@@ -1,9 +1,9 @@
 package io.discovery.localstate.rolling;
 
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.RollingCommands;
-import io.discovery.catalog.RollingState;
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.rolling.RollingState;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.localstate.rolling.LocalTurn.Outcome;
 import io.discovery.localstate.rolling.LocalTurn.Phase;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package io.discovery.localstate.rolling;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

@@ -5,12 +5,12 @@ import static io.discovery.localstate.explanation.ExplanationFixture.ofNode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.Instance;
-import io.discovery.catalog.InstanceSelection;
-import io.discovery.catalog.Service;
-import io.discovery.catalog.Weights;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.registry.InstanceSelection;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.Weights;
 import io.discovery.document.Position;
 import io.discovery.document.Problem;
 import io.discovery.localstate.Owner;

@@ -5,9 +5,9 @@ import static io.discovery.localstate.explanation.ExplanationFixture.ofNode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.explanation.RemoteAgentReports.Report;
 import java.util.List;

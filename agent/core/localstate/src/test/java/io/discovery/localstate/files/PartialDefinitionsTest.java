@@ -3,7 +3,7 @@ package io.discovery.localstate.files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.DefinitionPermissions;

@@ -3,7 +3,7 @@ package io.discovery.localstate.parser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.ServiceAddress;
+import io.discovery.catalog.registry.ServiceAddress;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.localstate.definition.Declaration;

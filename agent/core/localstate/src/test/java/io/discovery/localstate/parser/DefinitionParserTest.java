@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.Service;
-import io.discovery.catalog.ServiceAddress;
-import io.discovery.catalog.Weights;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.ServiceAddress;
+import io.discovery.catalog.registry.Weights;
 import io.discovery.document.secret.CommandLine;
 import io.discovery.document.secret.Headers;
 import io.discovery.document.secret.Secret;

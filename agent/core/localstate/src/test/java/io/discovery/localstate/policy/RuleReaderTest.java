@@ -3,9 +3,9 @@ package io.discovery.localstate.policy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.AclRule;
-import io.discovery.catalog.AclState;
-import io.discovery.catalog.AclTemplate;
+import io.discovery.catalog.acl.AclRule;
+import io.discovery.catalog.acl.AclState;
+import io.discovery.catalog.acl.AclTemplate;
 import io.discovery.document.Problems;
 import java.util.List;
 import java.util.Set;

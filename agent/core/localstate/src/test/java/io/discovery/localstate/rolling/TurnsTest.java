@@ -1,8 +1,8 @@
 package io.discovery.localstate.rolling;
 
-import static io.discovery.catalog.CheckStatus.CRITICAL;
-import static io.discovery.catalog.CheckStatus.PASSING;
-import static io.discovery.catalog.CheckStatus.WARNING;
+import static io.discovery.catalog.registry.CheckStatus.CRITICAL;
+import static io.discovery.catalog.registry.CheckStatus.PASSING;
+import static io.discovery.catalog.registry.CheckStatus.WARNING;
 import static io.discovery.localstate.rolling.Pool.FIRST_PROOF;
 import static io.discovery.localstate.rolling.Pool.GRACE;
 import static io.discovery.localstate.rolling.Pool.LATER_PROOF;
@@ -11,8 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.catalog.RestartBudget;
 import io.discovery.catalog.RollingCommands;
+import io.discovery.catalog.rolling.RestartBudget;
 import io.discovery.localstate.rolling.LocalTurn.Outcome;
 import io.discovery.localstate.rolling.LocalTurn.Phase;
 import java.util.List;

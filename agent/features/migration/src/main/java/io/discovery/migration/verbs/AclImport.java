@@ -3,7 +3,7 @@ package io.discovery.migration.verbs;
 import io.discovery.api.json.Json;
 import io.discovery.api.model.AclJson.Link;
 import io.discovery.api.model.AclJson.TemplatedPolicy;
-import io.discovery.catalog.AclPolicy;
+import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.command.ApiClient;
 import io.discovery.command.Response;
 import io.discovery.migration.verbs.ConsulState.Grantee;

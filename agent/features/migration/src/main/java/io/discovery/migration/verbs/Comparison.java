@@ -1,7 +1,7 @@
 package io.discovery.migration.verbs;
 
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.Mirrored;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Mirrored;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.Response;

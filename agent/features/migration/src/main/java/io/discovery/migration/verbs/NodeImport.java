@@ -1,8 +1,8 @@
 package io.discovery.migration.verbs;
 
 import io.discovery.api.json.Json;
-import io.discovery.catalog.Check;
-import io.discovery.catalog.Mirrored;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.Mirrored;
 import io.discovery.command.ApiClient;
 import io.discovery.localstate.CheckOutput;
 import io.discovery.migration.consul.ConsulJson.CheckEntry;

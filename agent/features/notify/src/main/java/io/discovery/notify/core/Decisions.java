@@ -1,9 +1,9 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.Contacts;
-import io.discovery.catalog.Incident;
-import io.discovery.catalog.Instance;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.alerts.Contacts;
+import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.registry.Instance;
 import io.discovery.notify.core.Notification.Event;
 import io.discovery.notify.core.Notification.Item;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.Instance;
-import io.discovery.catalog.InstanceSelection;
-import io.discovery.catalog.NodeEntry;
-import io.discovery.catalog.Registry;
-import io.discovery.catalog.Service;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.registry.InstanceSelection;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.Service;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

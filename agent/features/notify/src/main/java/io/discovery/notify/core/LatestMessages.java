@@ -1,7 +1,7 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.AlertMessage;
-import io.discovery.catalog.Incident;
+import io.discovery.catalog.alerts.AlertMessage;
+import io.discovery.catalog.alerts.Incident;
 import io.discovery.notify.core.Notification.Event;
 import java.util.ArrayList;
 import java.util.Collection;

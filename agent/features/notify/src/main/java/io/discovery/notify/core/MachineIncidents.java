@@ -1,8 +1,8 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.Incident;
-import io.discovery.catalog.NodeEntry;
-import io.discovery.catalog.Registry;
+import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Registry;
 import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Event;
 import io.discovery.notify.core.Notification.Item;

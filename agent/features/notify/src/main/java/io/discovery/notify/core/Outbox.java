@@ -1,7 +1,7 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.AlertMessage;
-import io.discovery.catalog.Contacts;
+import io.discovery.catalog.alerts.AlertMessage;
+import io.discovery.catalog.alerts.Contacts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

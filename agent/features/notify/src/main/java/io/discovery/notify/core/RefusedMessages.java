@@ -1,6 +1,6 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.AlertMessage;
+import io.discovery.catalog.alerts.AlertMessage;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

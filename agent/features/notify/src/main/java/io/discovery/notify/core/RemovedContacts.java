@@ -1,9 +1,9 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.AlertState;
-import io.discovery.catalog.Contacts;
-import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.alerts.AlertState;
+import io.discovery.catalog.alerts.Contacts;
+import io.discovery.catalog.registry.NodeEntry;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,8 +1,8 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.RollingState;
 import io.discovery.catalog.Snapshot;
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.rolling.RollingState;
+import io.discovery.catalog.rolling.Turn;
 import java.util.List;
 import java.util.function.Predicate;
 

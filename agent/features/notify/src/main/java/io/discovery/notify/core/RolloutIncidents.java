@@ -1,12 +1,12 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.Incident;
-import io.discovery.catalog.Instance;
-import io.discovery.catalog.RollingState;
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.rolling.RollingState;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Event;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.Check;
 import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.Incident;
-import io.discovery.catalog.NodeEntry;
-import io.discovery.catalog.Registry;
-import io.discovery.catalog.ServiceEntry;
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.ServiceEntry;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Event;
 import io.discovery.notify.core.Notification.Item;

@@ -1,9 +1,9 @@
 package io.discovery.notify.core;
 
 import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.NodeEntry;
-import io.discovery.catalog.Registry;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.Service;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.discovery.notify.core;
 
-import io.discovery.catalog.Incident;
+import io.discovery.catalog.alerts.Incident;
 import io.discovery.notify.core.Notification.Event;
 import java.util.ArrayList;
 import java.util.List;

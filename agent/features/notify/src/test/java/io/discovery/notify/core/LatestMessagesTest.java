@@ -2,8 +2,8 @@ package io.discovery.notify.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.catalog.AlertMessage;
-import io.discovery.catalog.Incident;
+import io.discovery.catalog.alerts.AlertMessage;
+import io.discovery.catalog.alerts.Incident;
 import java.util.Collection;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

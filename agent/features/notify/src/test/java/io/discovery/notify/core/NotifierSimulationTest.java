@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.AlertCommands;
-import io.discovery.catalog.AlertMessage;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Incident;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.SnapshotCodec;
+import io.discovery.catalog.alerts.AlertMessage;
+import io.discovery.catalog.alerts.Incident;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Incident;
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.rolling.Turn;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

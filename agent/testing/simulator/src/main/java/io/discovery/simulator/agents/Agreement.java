@@ -1,10 +1,10 @@
 package io.discovery.simulator.agents;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.NodeEntry;
-import io.discovery.catalog.Service;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.LocalView;
 import java.util.Objects;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.discovery.simulator.agents;
 
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.ServiceDefinition;
 import java.util.HashSet;

@@ -1,10 +1,10 @@
 package io.discovery.simulator.agents;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.CommandOutcome;
 import io.discovery.simulator.world.RandomSource;
 import io.discovery.simulator.world.World;

@@ -1,9 +1,9 @@
 package io.discovery.simulator.agents;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.NodeEntry;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.registry.NodeEntry;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -1,13 +1,13 @@
 package io.discovery.simulator.agents;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.NodeEntry;
-import io.discovery.catalog.Service;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.CommandOutcome;
 import io.discovery.localstate.Input;
 import io.discovery.localstate.LocalState;

@@ -1,8 +1,8 @@
 package io.discovery.simulator.locks;
 
 import io.discovery.catalog.Command;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.Session;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.sessions.Session;
 import io.discovery.history.LockTenure;
 import io.discovery.simulator.world.RandomSource;
 import io.discovery.simulator.world.World;

@@ -1,4 +1,0 @@
-package io.discovery.catalog;
-
-/** A named set of policies and identities that tokens can share. */
-public record AclRole(String id, String name, String description, AclGrants grants) {}

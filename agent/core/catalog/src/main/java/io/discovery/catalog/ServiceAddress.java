@@ -1,4 +1,0 @@
-package io.discovery.catalog;
-
-/** An address of a service for one role. */
-public record ServiceAddress(String address, int port) {}

@@ -1,0 +1,198 @@
+package io.discovery.catalog.alerts;
+
+import io.discovery.catalog.AlertCommands;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.wire.Alerts;
+import io.discovery.catalog.wire.SnapshotRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Converts incidents and notifications to and from the messages of {@code alerts.proto}. */
+public final class AlertCodec {
+  private AlertCodec() {}
+
+  public static Alerts.Change encode(Command.Alert command) {
+    Alerts.Change.Builder change = Alerts.Change.newBuilder();
+    switch (command) {
+      case AlertCommands.Decide c -> {
+        Alerts.Decide.Builder m =
+            Alerts.Decide.newBuilder().setVersion(c.version()).addAllClosed(c.closed());
+        c.open().forEach(each -> m.addOpen(encode(each)));
+        c.messages().forEach(each -> m.addMessages(encode(each)));
+        change.setDecide(m);
+      }
+      case AlertCommands.Acknowledge c ->
+          change.setAcknowledge(
+              Alerts.Acknowledge.newBuilder()
+                  .setName(c.name())
+                  .setAcknowledgement(encode(c.acknowledgement())));
+      case AlertCommands.Delivery c -> {
+        Alerts.Delivery.Builder m =
+            Alerts.Delivery.newBuilder()
+                .setMessage(c.message())
+                .setContact(c.contact())
+                .setFinished(c.finished());
+        AlertState.Failure failure = c.failure();
+        change.setDelivery(failure == null ? m : m.setFailure(encode(failure)));
+      }
+    }
+    return change.build();
+  }
+
+  public static Command decode(Alerts.Change m) {
+    return switch (m.getCommandCase()) {
+      case DECIDE ->
+          new AlertCommands.Decide(
+              m.getDecide().getVersion(),
+              m.getDecide().getOpenList().stream().map(AlertCodec::decode).toList(),
+              m.getDecide().getClosedList(),
+              m.getDecide().getMessagesList().stream().map(AlertCodec::decode).toList());
+      case ACKNOWLEDGE ->
+          new AlertCommands.Acknowledge(
+              m.getAcknowledge().getName(), decode(m.getAcknowledge().getAcknowledgement()));
+      case DELIVERY -> {
+        Alerts.Delivery d = m.getDelivery();
+        yield new AlertCommands.Delivery(
+            d.getMessage(),
+            d.getContact(),
+            d.getFinished(),
+            d.hasFailure() ? decode(d.getFailure()) : null);
+      }
+      case COMMAND_NOT_SET ->
+          throw new IllegalArgumentException("log entry contains a command of a newer version");
+    };
+  }
+
+  public static long recordCount(AlertState state) {
+    return (state.version() == 0 ? 0L : 1L)
+        + state.incidents().size()
+        + state.outbox().size()
+        + state.failures().size();
+  }
+
+  public static Stream<SnapshotRecord> records(AlertState state) {
+    Stream<Alerts.Stored.Builder> version =
+        state.version() == 0
+            ? Stream.empty()
+            : Stream.of(Alerts.Stored.newBuilder().setVersion(state.version()));
+    return Stream.of(
+            version,
+            state.incidents().values().stream()
+                .map(each -> Alerts.Stored.newBuilder().setIncident(encode(each))),
+            state.outbox().stream()
+                .map(each -> Alerts.Stored.newBuilder().setMessage(encode(each))),
+            state.failures().values().stream()
+                .map(each -> Alerts.Stored.newBuilder().setFailure(encode(each))))
+        .flatMap(part -> part)
+        .map(each -> SnapshotRecord.newBuilder().setAlert(each).build());
+  }
+
+  /** Adds a record of a snapshot. */
+  public static AlertState plus(AlertState s, Alerts.Stored m) {
+    return switch (m.getContentCase()) {
+      case VERSION -> new AlertState(m.getVersion(), s.incidents(), s.outbox(), s.failures());
+      case INCIDENT ->
+          new AlertState(
+              s.version(),
+              s.incidents().plus(m.getIncident().getId(), decode(m.getIncident())),
+              s.outbox(),
+              s.failures());
+      case MESSAGE -> {
+        if (s.outbox().size() == AlertState.MAX_OUTBOX) {
+          throw new IllegalArgumentException("snapshot has too many notifications");
+        }
+        List<AlertMessage> outbox = new ArrayList<>(s.outbox());
+        outbox.add(decode(m.getMessage()));
+        yield new AlertState(s.version(), s.incidents(), List.copyOf(outbox), s.failures());
+      }
+      case FAILURE ->
+          new AlertState(
+              s.version(),
+              s.incidents(),
+              s.outbox(),
+              s.failures().plus(m.getFailure().getContact(), decode(m.getFailure())));
+      case CONTENT_NOT_SET ->
+          throw new IllegalArgumentException("snapshot contains a record of a newer version");
+    };
+  }
+
+  private static Alerts.Incident.Builder encode(Incident i) {
+    Alerts.Incident.Builder m =
+        Alerts.Incident.newBuilder()
+            .setId(i.id())
+            .setKind(i.kind().name())
+            .addAllMembers(i.members())
+            .addAllServices(i.services())
+            .addAllContacts(i.contacts())
+            .setSince(i.sinceMillis())
+            .setSummary(i.last().summary())
+            .setUrgent(i.last().urgent())
+            .setNotified(i.last().timeMillis())
+            .setMessages(i.last().count());
+    Incident.Acknowledgement acknowledgement = i.acknowledgement();
+    return acknowledgement == null ? m : m.setAcknowledgement(encode(acknowledgement));
+  }
+
+  private static Incident decode(Alerts.Incident m) {
+    return new Incident(
+        m.getId(),
+        Incident.Kind.valueOf(m.getKind()),
+        m.getMembersList(),
+        m.getServicesList(),
+        m.getContactsList(),
+        m.getSince(),
+        new Incident.LastMessage(m.getSummary(), m.getUrgent(), m.getNotified(), m.getMessages()),
+        m.hasAcknowledgement() ? decode(m.getAcknowledgement()) : null);
+  }
+
+  private static Alerts.Acknowledgement.Builder encode(Incident.Acknowledgement a) {
+    return Alerts.Acknowledgement.newBuilder()
+        .setAuthor(a.author())
+        .setReason(a.reason())
+        .setTime(a.timeMillis());
+  }
+
+  private static Incident.Acknowledgement decode(Alerts.Acknowledgement m) {
+    return new Incident.Acknowledgement(m.getAuthor(), m.getReason(), m.getTime());
+  }
+
+  private static Alerts.Message.Builder encode(AlertMessage a) {
+    return Alerts.Message.newBuilder()
+        .setId(a.id())
+        .setIncident(a.incident())
+        .setEvent(a.event())
+        .setSeverity(a.severity())
+        .addAllServices(a.services())
+        .setSince(a.sinceMillis())
+        .setTime(a.timeMillis())
+        .setSubject(a.subject())
+        .setText(a.text())
+        .addAllContacts(a.contacts());
+  }
+
+  private static AlertMessage decode(Alerts.Message m) {
+    return new AlertMessage(
+        m.getId(),
+        m.getIncident(),
+        m.getEvent(),
+        m.getSeverity(),
+        m.getServicesList(),
+        m.getSince(),
+        m.getTime(),
+        m.getSubject(),
+        m.getText(),
+        m.getContactsList());
+  }
+
+  private static Alerts.Failure.Builder encode(AlertState.Failure f) {
+    return Alerts.Failure.newBuilder()
+        .setContact(f.contact())
+        .setText(f.text())
+        .setSince(f.sinceMillis());
+  }
+
+  private static AlertState.Failure decode(Alerts.Failure m) {
+    return new AlertState.Failure(m.getContact(), m.getText(), m.getSince());
+  }
+}

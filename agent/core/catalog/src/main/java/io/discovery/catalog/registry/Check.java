@@ -1,0 +1,115 @@
+package io.discovery.catalog.registry;
+
+import java.util.List;
+
+/**
+ * The state of one check of a node or of a service instance.
+ *
+ * @param id unique on its node
+ * @param notes free text for operators
+ * @param output the latest output of the check
+ * @param serviceId id of the instance that it checks, or empty if it checks the whole node
+ * @param serviceName name of that instance's service, or empty
+ * @param serviceTags tags of that instance
+ * @param type kind of the check: {@code script}, {@code http}, {@code tcp}, {@code ttl} or empty
+ * @param definitionDigest digest of the definition that created the check, or {@link
+ *     #NO_DEFINITION}. An agent that finds its own digest here after a restart continues with the
+ *     stored status instead of starting over. Not part of any API answer.
+ * @param externalDefinition how a monitor outside the agents runs the check: the JSON object {@code
+ *     Definition} of the catalog API, or empty. The catalog stores it and does not interpret it.
+ */
+public record Check(
+    String id,
+    String name,
+    CheckStatus status,
+    String notes,
+    String output,
+    String serviceId,
+    String serviceName,
+    List<String> serviceTags,
+    String type,
+    long definitionDigest,
+    String externalDefinition) {
+
+  /** Id of the check for the health of a node's agent; Consul uses the same name. */
+  public static final String SERF_HEALTH = "serfHealth";
+
+  /** Type of the check with which an operator puts a node or a service into maintenance. */
+  public static final String MAINTENANCE = "maintenance";
+
+  /** Type of the check with which an operator overrides the weight of an instance. */
+  public static final String WEIGHT = "weight";
+
+  /** Type of the check of Puppet's last run. */
+  public static final String PUPPET = "puppet";
+
+  /** Type of the check that keeps a new service out of answers until it is announced. */
+  public static final String ANNOUNCEMENT = "announce";
+
+  /**
+   * Digest of a check that was not created by a definition, for example through the catalog API.
+   */
+  public static final long NO_DEFINITION = 0;
+
+  public Check {
+    serviceTags = List.copyOf(serviceTags);
+  }
+
+  /** A check without a definition for an external monitor. */
+  public Check(
+      String id,
+      String name,
+      CheckStatus status,
+      String notes,
+      String output,
+      String serviceId,
+      String serviceName,
+      List<String> serviceTags,
+      String type,
+      long definitionDigest) {
+    this(
+        id,
+        name,
+        status,
+        notes,
+        output,
+        serviceId,
+        serviceName,
+        serviceTags,
+        type,
+        definitionDigest,
+        "");
+  }
+
+  /** The same check with another result. */
+  public Check withResult(CheckStatus found, String text) {
+    return new Check(
+        id,
+        name,
+        found,
+        notes,
+        text,
+        serviceId,
+        serviceName,
+        serviceTags,
+        type,
+        definitionDigest,
+        externalDefinition);
+  }
+
+  /** The same check with this {@link #externalDefinition}. */
+  public Check withExternalDefinition(String json) {
+    return new Check(
+        id,
+        name,
+        status,
+        notes,
+        output,
+        serviceId,
+        serviceName,
+        serviceTags,
+        type,
+        definitionDigest,
+        json);
+  }
+}

@@ -1,0 +1,117 @@
+package io.discovery.catalog.rolling;
+
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.RollingCommands.Decision;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.PSortedMap;
+import org.pcollections.PSortedSet;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
+
+/**
+ * The turns of rolling restarts, and the pauses. The keys are folded names.
+ *
+ * @param holding the nodes with a turn that holds slots
+ * @param waiting the nodes with a turn that waits
+ * @param pauses by service; the empty name stands for all
+ * @param floor last removal of a node's turns, which is version and index of every absent node
+ */
+public record RollingState(
+    PSortedMap<String, NodeTurns> nodes,
+    PSortedSet<String> holding,
+    PSortedSet<String> waiting,
+    PSortedMap<String, Pause> pauses,
+    BudgetState budgets,
+    long floor) {
+  public static final RollingState EMPTY =
+      new RollingState(
+          TreePMap.empty(),
+          TreePSet.empty(),
+          TreePSet.empty(),
+          TreePMap.empty(),
+          BudgetState.EMPTY,
+          0);
+
+  /** Most turns of one node, and most instances that one turn names. */
+  public static final int MAX_TURNS = 256;
+
+  /** Longest author, reason or problem, characters. */
+  public static final int MAX_TEXT = 512;
+
+  /** Longest allowance, ms: one that is forgotten must not leave a service unguarded. */
+  public static final long MAX_ALLOWANCE_MILLIS = 86_400_000;
+
+  static final int MAX_PAUSES = 1024;
+
+  /**
+   * The turns of one node.
+   *
+   * @param version index of the last declaration or release. A grant leaves it as it is.
+   * @param index last change of any kind
+   */
+  public record NodeTurns(String node, long version, long index, List<Turn> turns) {
+    public NodeTurns {
+      turns = List.copyOf(turns);
+    }
+  }
+
+  /** A pause and the cluster time of its start. */
+  public record Pause(Decision decision, long sinceMillis) {}
+
+  /** The turns of a node, also if it has never had one. */
+  public NodeTurns of(String node) {
+    NodeTurns found = nodes.get(FoldedNames.fold(node));
+    return found == null ? new NodeTurns(node, floor, floor, List.of()) : found;
+  }
+
+  /** The pause that applies to a service. */
+  public @Nullable Pause pauseOf(String service) {
+    Pause own = pauses.get(FoldedNames.fold(service));
+    return own == null ? pauses.get("") : own;
+  }
+
+  /** Whether the node reboots in its turn, and is not overdue at that cluster time. */
+  public boolean isRebooting(String node, long now) {
+    return of(node).turns().stream()
+        .anyMatch(
+            turn ->
+                turn.request().reboot()
+                    && turn.state() == Turn.State.HELD
+                    && now - turn.sinceMillis() < turn.request().limitMillis());
+  }
+
+  RollingState plus(NodeTurns next) {
+    String key = FoldedNames.fold(next.node());
+    boolean holds = next.turns().stream().anyMatch(turn -> turn.state().holds());
+    boolean waits = next.turns().stream().anyMatch(turn -> turn.state() == Turn.State.WAITING);
+    return new RollingState(
+        nodes.plus(key, next),
+        holds ? holding.plus(key) : holding.minus(key),
+        waits ? waiting.plus(key) : waiting.minus(key),
+        pauses,
+        budgets,
+        floor);
+  }
+
+  RollingState minus(String key, long index) {
+    return new RollingState(
+        nodes.minus(key), holding.minus(key), waiting.minus(key), pauses, budgets, index);
+  }
+
+  RollingState plus(Pause pause) {
+    return with(pauses.plus(FoldedNames.fold(pause.decision().service()), pause));
+  }
+
+  RollingState with(PSortedMap<String, Pause> others) {
+    return new RollingState(nodes, holding, waiting, others, budgets, floor);
+  }
+
+  RollingState with(BudgetState other) {
+    return new RollingState(nodes, holding, waiting, pauses, other, floor);
+  }
+
+  public RollingState withFloor(long index) {
+    return new RollingState(nodes, holding, waiting, pauses, budgets, index);
+  }
+}

@@ -1,0 +1,246 @@
+package io.discovery.catalog.rolling;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.catalog.Apply;
+import io.discovery.catalog.ApplyResult;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.CommandCodec;
+import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.RollingCommands;
+import io.discovery.catalog.RollingCommands.Decision;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.SnapshotCodec;
+import io.discovery.catalog.Topic;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.InstanceSelection;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.registry.Weights;
+import io.discovery.catalog.rolling.Turn.State;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RestartBudgetTest {
+  private Snapshot state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.SUPPORTED);
+  private long now = 1000;
+
+  /** Applies the command as the log has it, and checks that a snapshot keeps the result. */
+  private ApplyResult apply(Command command) {
+    Command logged = CommandCodec.decode(CommandCodec.encode(0, command)).command();
+    assertEquals(command, logged);
+    ApplyResult applied = Apply.apply(state, state.index() + 1, now, logged);
+    state = applied.next();
+    SnapshotCodec.Reader reader = new SnapshotCodec.Reader();
+    SnapshotCodec.records(state).forEachRemaining(reader::accept);
+    assertEquals(state.rolling(), reader.finish().rolling());
+    return applied;
+  }
+
+  private ApplyResult register(String node, String service, String limit, CheckStatus status) {
+    return register(node, service, Map.of(RestartBudget.KEY, limit), status);
+  }
+
+  private ApplyResult register(
+      String node, String service, Map<String, String> given, CheckStatus status) {
+    SortedMap<String, String> meta = new TreeMap<>(given);
+    return apply(
+        new Command.Register(
+            new Node(node, "", "192.0.2.1", new TreeMap<>(), new TreeMap<>()),
+            false,
+            List.of(
+                new Service(
+                    service,
+                    service,
+                    List.of(),
+                    "",
+                    80,
+                    new TreeMap<>(),
+                    meta,
+                    new Weights(1, 1),
+                    false)),
+            List.of(
+                new Check(service, "", status, "", "", service, service, List.of(), "ttl", 0))));
+  }
+
+  private void pool(String service, String limit, String... nodes) {
+    for (String node : nodes) {
+      register(node, service, limit, CheckStatus.PASSING);
+    }
+  }
+
+  /** Declares one turn; without a service it is a reboot. */
+  private ApplyResult declare(String node, State wanted, String... services) {
+    Turn.Request request =
+        new Turn.Request(
+            "1", List.of(services), services.length == 0, wanted, "kim", "", 60_000, "");
+    return apply(
+        new RollingCommands.Declare(node, state.rolling().of(node).version(), List.of(request)));
+  }
+
+  private List<String> holders() {
+    return List.copyOf(state.rolling().holding());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1", "3, 3", "25%, 2", "1%, 1", "100%, 9", "0, 1", "many, 1", "101%, 1"})
+  void theLimitIsANumberOrAShareRoundedDownButAtLeastOne(String limit, int expected) {
+    List<String> nodes = IntStream.range(0, 9).mapToObj(i -> "n" + i).toList();
+    pool("web", limit, nodes.toArray(String[]::new));
+    nodes.forEach(node -> declare(node, State.WAITING, "web"));
+    assertEquals(nodes.subList(0, expected), holders());
+  }
+
+  @Test
+  void theLowestLimitOfTheInstancesApplies() {
+    pool("web", "3", "a", "b");
+    pool("web", "2", "c");
+    assertEquals(2, new RestartBudget(state, "WEB").limit());
+    pool("web", "", "d");
+    assertEquals(1, new RestartBudget(state, "WEB").limit());
+  }
+
+  @Test
+  void serversOfLevel11IgnoreAnUnstatedLimitAndThePuppetRun() {
+    state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.EXTERNAL);
+    pool("web", "2", "a");
+    pool("web", "", "b");
+    assertEquals(2, new RestartBudget(state, "web").limit());
+    Turn.Run run = new Turn.Run(List.of("web"), 5, "digest", List.of("File[a]"), true);
+    Turn.Request request =
+        new Turn.Request("1", List.of("web"), false, State.WAITING, "", "", 1, "", run);
+    apply(new RollingCommands.Declare("a", 0, List.of(request)));
+    Turn stored = state.rolling().of("a").turns().getFirst();
+    assertEquals(Turn.Run.NONE, stored.request().run());
+    assertEquals(Turn.Admission.NONE, stored.admission());
+  }
+
+  @Test
+  void aStoppedAgentCountsUntilItsInstanceIsBack() {
+    pool("web", "1", "a", "b");
+    apply(new RollingCommands.Stop("b"));
+    apply(new Command.DeregisterNode("b"));
+    declare("a", State.WAITING, "web");
+    pool("other", "1", "b");
+    assertEquals(List.of(), holders());
+    pool("web", "1", "b");
+    assertEquals(List.of("a"), holders());
+    assertEquals(Map.of(), state.rolling().budgets().stopped());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void aStoppedAgentNoLongerCountsAfterAReleaseOrAnHour(boolean release) {
+    pool("web", "1", "a", "b");
+    apply(new RollingCommands.Stop("b"));
+    apply(new Command.DeregisterNode("b"));
+    now += release ? 0 : BudgetState.STOPPED_MILLIS;
+    if (release) {
+      assertEquals(
+          Apply.DONE, apply(new RollingCommands.Release("b", new Decision("", "", ""))).result());
+    }
+    declare("a", State.WAITING, "web");
+    assertEquals(List.of("a"), holders());
+  }
+
+  @Test
+  void criticalInstancesThatTheThresholdProtectsTakeTurns() {
+    for (String node : List.of("a", "b")) {
+      register(node, "web", Map.of(InstanceSelection.THRESHOLD, "50"), CheckStatus.CRITICAL);
+    }
+    declare("a", State.WAITING, "web");
+    declare("b", State.WAITING, "web");
+    assertEquals(List.of("a"), holders());
+  }
+
+  @Test
+  void anAllowanceGoesBeforeBudgetAndPause_untilItEnds() {
+    pool("web", "1", "a", "b", "c");
+    apply(new RollingCommands.Pause(new Decision("", "kim", "")));
+    declare("a", State.WAITING, "web");
+    apply(new RollingCommands.Allow(new Decision("WEB", "kim", "move"), 5000));
+    declare("b", State.WAITING, "web");
+    now += 5000;
+    declare("c", State.WAITING, "web");
+    assertEquals(List.of("a", "b"), holders());
+  }
+
+  @Test
+  void theEntryThatFreesASlotGrantsItToTheOldestTurnAndWakesNoOtherNode() {
+    pool("web", "1", "a", "b", "c");
+    List.of("a", "c", "b").forEach(node -> declare(node, State.WAITING, "web"));
+    Set<Topic> changed = declare("a", State.DONE, "web").changed();
+    assertEquals(Set.of(new Topic.TurnsOf("a"), new Topic.TurnsOf("c")), changed);
+    assertEquals(List.of("c"), holders());
+  }
+
+  @Test
+  void anInstanceThatIsDownUsesTheBudgetAndMayRestartItself() {
+    pool("web", "1", "a", "b");
+    register("c", "web", "1", CheckStatus.CRITICAL);
+    declare("a", State.WAITING, "web");
+    declare("c", State.WAITING, "web");
+    assertEquals(List.of("c"), holders());
+    declare("c", State.DONE, "web");
+    assertEquals(List.of(), holders());
+    register("c", "web", "1", CheckStatus.PASSING);
+    assertEquals(List.of("a"), holders());
+  }
+
+  @Test
+  void aHolderKeepsItsSlotWithoutItsServiceButNotWithoutItsNode() {
+    pool("web", "1", "a", "b");
+    declare("a", State.WAITING, "web");
+    declare("b", State.WAITING, "web");
+    apply(new Command.DeregisterService("a", "web"));
+    assertEquals(List.of("a"), holders());
+    apply(new Command.DeregisterNode("A"));
+    assertEquals(List.of("b"), holders());
+  }
+
+  @Test
+  void aRebootTakesAllSlotsOrNone() {
+    pool("web", "1", "a", "b");
+    pool("db", "1", "a", "c");
+    declare("c", State.WAITING, "db");
+    declare("a", State.WAITING);
+    declare("b", State.WAITING, "web");
+    assertEquals(List.of("b", "c"), holders());
+    declare("b", State.DONE, "web");
+    declare("c", State.DONE, "db");
+    assertEquals(List.of("a"), holders());
+    assertTrue(state.rolling().isRebooting("a", 60_999));
+    assertFalse(state.rolling().isRebooting("a", 61_000));
+  }
+
+  @Test
+  void aPauseAndAReleaseStandAgainstTheAgent() {
+    pool("web", "1", "a", "b");
+    declare("a", State.WAITING, "web");
+    declare("b", State.WAITING, "web");
+    apply(new RollingCommands.Pause(new Decision("", "kim", "freeze")));
+    apply(new RollingCommands.Release("a", new Decision("web", "kim", "")));
+    declare("a", State.FAILED, "web");
+    assertEquals(List.of(), holders());
+    apply(new RollingCommands.Resume(new Decision("", "kim", "")));
+    assertEquals(List.of("b"), holders());
+  }
+
+  @Test
+  void aDelayedDeclarationFreesNothing() {
+    pool("web", "1", "a");
+    declare("a", State.WAITING, "web");
+    assertEquals(Apply.CONFLICT, apply(new RollingCommands.Declare("a", 0, List.of())).result());
+    assertEquals(List.of("a"), holders());
+  }
+}
