@@ -2,11 +2,11 @@ package io.discovery.rpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Entry;
 import io.discovery.raft.Message;
 import io.discovery.raft.RaftCore;
 import io.discovery.raft.ReadConsistency;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
 import io.discovery.rpc.wire.Append;
 import io.discovery.rpc.wire.AppendRefused;
 import io.discovery.rpc.wire.Ballot;

@@ -2,8 +2,8 @@ package io.discovery.rpc;
 
 import io.discovery.os.Failures;
 import io.discovery.os.NettyChannels;
-import io.discovery.raft.Member;
 import io.discovery.raft.Message;
+import io.discovery.raft.persistent.Member;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Request;
 import io.discovery.telemetry.metrics.Metric;

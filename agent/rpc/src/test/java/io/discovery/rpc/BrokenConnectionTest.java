@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.freeports.Ports;
-import io.discovery.raft.Member;
 import io.discovery.raft.Message;
+import io.discovery.raft.persistent.Member;
 import io.discovery.rpc.wire.Frame;
 import io.discovery.rpc.wire.Response;
 import io.vertx.core.Vertx;

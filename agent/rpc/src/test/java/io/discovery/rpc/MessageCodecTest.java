@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Entry;
 import io.discovery.raft.Message;
 import io.discovery.raft.ReadConsistency;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
 import io.discovery.rpc.wire.Append;
 import io.discovery.rpc.wire.LogEntry;
 import io.discovery.rpc.wire.RaftMessage;

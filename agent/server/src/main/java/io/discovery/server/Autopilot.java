@@ -2,9 +2,9 @@ package io.discovery.server;
 
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Member;
 import io.discovery.raft.Status;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Member;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.discovery.server;
 
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Member;
 import io.discovery.raft.Status;
 import io.discovery.raft.Timing;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Member;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;

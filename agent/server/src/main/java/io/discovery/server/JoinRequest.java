@@ -1,9 +1,9 @@
 package io.discovery.server;
 
 import io.discovery.os.Failures;
-import io.discovery.raft.Configuration;
 import io.discovery.raft.Status;
 import io.discovery.raft.bootstrap.JoinableCluster;
+import io.discovery.raft.persistent.Configuration;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;

@@ -1,11 +1,11 @@
 package io.discovery.server;
 
 import io.discovery.catalog.Command;
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Member;
 import io.discovery.raft.MemberChange;
 import io.discovery.raft.Outcome;
 import io.discovery.raft.bootstrap.PeerStatus;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Member;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Member;
 import io.discovery.raft.Role;
 import io.discovery.raft.Status;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Member;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
-import io.discovery.raft.Member;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.raft.Status;
+import io.discovery.raft.persistent.Member;
 import io.discovery.tls.CertificateWatch;
 import io.discovery.tls.TestAuthority;
 import io.discovery.tls.Tls;

@@ -1,16 +1,16 @@
 package io.discovery.bench;
 
-import io.discovery.raft.Configuration;
 import io.discovery.raft.Input;
 import io.discovery.raft.Message;
 import io.discovery.raft.Outcome;
 import io.discovery.raft.Output;
-import io.discovery.raft.Persist;
 import io.discovery.raft.Proposal;
 import io.discovery.raft.RaftCore;
-import io.discovery.raft.RestoredState;
 import io.discovery.raft.Settings;
 import io.discovery.raft.Timing;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Persist;
+import io.discovery.raft.persistent.RestoredState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,13 +1,13 @@
 package io.discovery.bench;
 
-import io.discovery.raft.Entry;
-import io.discovery.raft.HardState;
 import io.discovery.raft.Input;
-import io.discovery.raft.Persist;
 import io.discovery.raft.log.FileDisk;
 import io.discovery.raft.log.LogStore;
 import io.discovery.raft.log.LogWriter;
 import io.discovery.raft.log.ServerIdentity;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.HardState;
+import io.discovery.raft.persistent.Persist;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import java.io.IOException;

@@ -21,7 +21,7 @@ import io.discovery.catalog.Versioned;
 import io.discovery.document.Durations;
 import io.discovery.document.Fields;
 import io.discovery.document.Problem;
-import io.discovery.raft.Configuration;
+import io.discovery.raft.persistent.Configuration;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

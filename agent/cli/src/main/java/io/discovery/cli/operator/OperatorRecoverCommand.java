@@ -3,7 +3,7 @@ package io.discovery.cli.operator;
 import io.discovery.catalog.Snapshot;
 import io.discovery.command.ApiException;
 import io.discovery.command.Verb;
-import io.discovery.raft.Member;
+import io.discovery.raft.persistent.Member;
 import io.discovery.raft.recovery.ClusterRecovery;
 import io.discovery.raft.recovery.SurvivingServer;
 import io.discovery.server.recovery.RecoveredCluster;

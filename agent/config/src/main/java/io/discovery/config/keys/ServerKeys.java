@@ -9,7 +9,7 @@ import io.discovery.config.schema.ConfigException.Kind;
 import io.discovery.config.schema.ConfigKey;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.ConfigValues;
-import io.discovery.raft.Configuration;
+import io.discovery.raft.persistent.Configuration;
 import java.time.Duration;
 
 /** Whether the agent is a server, how its cluster forms, and the limits of the catalog. */

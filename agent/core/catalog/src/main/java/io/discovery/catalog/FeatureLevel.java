@@ -11,8 +11,9 @@ import java.util.List;
  * The feature level determines which commands exist and which effect they have. It is agreed on by
  * the cluster and does not depend on the version of a single server. Every new command, and every
  * change of a command's effect in {@link Apply}, belongs to a feature level. The level is
- * replicated. It rises only once every voter supports it ({@code io.discovery.raft.Configuration}
- * contains the rule), so all servers change the effect at the same log entry.
+ * replicated. It rises only once every voter supports it ({@code
+ * io.discovery.raft.persistent.Configuration} contains the rule), so all servers change the effect
+ * at the same log entry.
  *
  * <p>To change the effect of a command, add a level here, raise {@link #SUPPORTED}, and check
  * {@link Snapshot#featureLevel} in {@link Apply}.

@@ -1,5 +1,6 @@
 package io.discovery.raft;
 
+import io.discovery.raft.persistent.Entry;
 import java.util.List;
 
 /** The leader's side of log replication: forms batches of entries, and sends them. */

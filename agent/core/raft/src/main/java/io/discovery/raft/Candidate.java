@@ -1,5 +1,6 @@
 package io.discovery.raft;
 
+import io.discovery.raft.persistent.Member;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -1,6 +1,10 @@
 package io.discovery.raft;
 
 import io.discovery.invariant.Invariant;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.Member;
+import io.discovery.raft.persistent.RestoredState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,5 +1,8 @@
 package io.discovery.raft;
 
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.HardState;
+import io.discovery.raft.persistent.Persist;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

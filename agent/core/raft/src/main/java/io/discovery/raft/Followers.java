@@ -1,5 +1,6 @@
 package io.discovery.raft;
 
+import io.discovery.raft.persistent.Member;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,5 +1,8 @@
 package io.discovery.raft;
 
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.Persist;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

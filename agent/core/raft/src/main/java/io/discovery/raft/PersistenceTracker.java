@@ -1,6 +1,8 @@
 package io.discovery.raft;
 
 import io.discovery.invariant.Invariant;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.HardState;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.discovery.raft;
 
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,6 +1,8 @@
 package io.discovery.raft;
 
 import io.discovery.invariant.Invariant;
+import io.discovery.raft.persistent.HardState;
+import io.discovery.raft.persistent.RestoredState;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

@@ -1,6 +1,11 @@
 package io.discovery.raft;
 
 import io.discovery.invariant.Invariant;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.HardState;
+import io.discovery.raft.persistent.Member;
+import io.discovery.raft.persistent.RestoredState;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;

@@ -1,5 +1,6 @@
 package io.discovery.raft;
 
+import io.discovery.raft.persistent.Configuration;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;

@@ -1,6 +1,9 @@
 package io.discovery.raft;
 
 import io.discovery.invariant.Invariant;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.RestoredState;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,5 +1,7 @@
 package io.discovery.raft;
 
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Member;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

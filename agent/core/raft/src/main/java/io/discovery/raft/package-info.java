@@ -4,8 +4,9 @@
  * <p>Begin reading with {@link io.discovery.raft.RaftCore}, then {@code Leader} and {@code
  * AppendHandler}. {@link io.discovery.raft.SafetyRules} contains the decisions on which safety
  * depends, and nothing else. The scenarios in {@code src/test/resources/clusters} show the messages
- * that servers exchange. The log on disk is in {@link io.discovery.raft.log}; how servers form a
- * new cluster is in {@link io.discovery.raft.bootstrap}.
+ * that servers exchange. What a server stores is in {@link io.discovery.raft.persistent}, the log
+ * on disk in {@link io.discovery.raft.log}; how servers form a new cluster is in {@link
+ * io.discovery.raft.bootstrap}.
  *
  * <p><b>Design.</b> {@link io.discovery.raft.RaftCore} is Raft as a plain state machine. Its caller
  * passes one {@link io.discovery.raft.Input} and the time, and gets one {@link
@@ -37,12 +38,12 @@
  * leader transfers leadership and when the configuration changes. Time spent in a pause of the
  * process counts too, so {@code now} must be read after the input has arrived.
  *
- * <p><b>Members.</b> A {@link io.discovery.raft.Configuration} is an entry like any other, but
- * takes effect as soon as it is in a log ({@code Configurations}). {@code Membership} changes one
- * server at a time. A server that joins is a learner first and becomes a voter once it has caught
- * up ({@code CatchUpRounds}). The same entry carries the feature level. The level rises when all
- * voters report that they support it. A server that does not support it stops before it would apply
- * any entry of that level ({@link io.discovery.raft.UnsupportedFeatureLevel}).
+ * <p><b>Members.</b> A {@link io.discovery.raft.persistent.Configuration} is an entry like any
+ * other, but takes effect as soon as it is in a log ({@code Configurations}). {@code Membership}
+ * changes one server at a time. A server that joins is a learner first and becomes a voter once it
+ * has caught up ({@code CatchUpRounds}). The same entry carries the feature level. The level rises
+ * when all voters report that they support it. A server that does not support it stops before it
+ * would apply any entry of that level ({@link io.discovery.raft.UnsupportedFeatureLevel}).
  *
  * <p><b>Snapshots.</b> {@code SnapshotPolicy} decides when one is taken. A follower that lacks
  * entries which the leader no longer holds gets the newest snapshot in chunks; each is read from
@@ -50,14 +51,14 @@
  * SnapshotTransfer}; {@code SnapshotReceiver} is the follower's side). So a slow follower costs one
  * chunk of memory and delays no other server.
  *
- * <p><b>Durability.</b> A {@link io.discovery.raft.Persist} is identified by term and index. The
- * index alone is not enough, because after a change of term another entry may have the same index
- * ({@code PersistenceTracker}). Votes, requests for votes and acknowledgements of entries are
- * {@link io.discovery.raft.Output.Waiting}: they are sent once the state that they depend on is
- * durable. All other messages are sent at once. To keep the identification unique, a server gives
- * no vote and replaces no suffix while a request of the same term is not durable yet; the candidate
- * or leader asks again. While the last chunk of a leader's snapshot is being stored, the core
- * requests no other write.
+ * <p><b>Durability.</b> A {@link io.discovery.raft.persistent.Persist} is identified by term and
+ * index. The index alone is not enough, because after a change of term another entry may have the
+ * same index ({@code PersistenceTracker}). Votes, requests for votes and acknowledgements of
+ * entries are {@link io.discovery.raft.Output.Waiting}: they are sent once the state that they
+ * depend on is durable. All other messages are sent at once. To keep the identification unique, a
+ * server gives no vote and replaces no suffix while a request of the same term is not durable yet;
+ * the candidate or leader asks again. While the last chunk of a leader's snapshot is being stored,
+ * the core requests no other write.
  *
  * <p><b>Invariants.</b> Term and index identify one entry for ever. No entry is committed before it
  * is durable on a majority, nor applied before it is durable on this server. A vote counts only
@@ -93,12 +94,12 @@
  * <p><b>A log whose tail was cut.</b> A server that lost power during a write may find the end of
  * its log torn. The entries that it cuts off were most likely never acknowledged, but they cannot
  * be distinguished from acknowledged entries that were damaged. So the server begins another term,
- * in which a leader counts its acknowledgements anew ({@link io.discovery.raft.HardState#tailCut}).
- * Until a leader of its term has replicated everything to it, its vote counts only if every member
- * consents, learners too, because an entry that it lacks may have made a learner a voter. If all
- * servers lost the ends of their logs, the most complete log wins. The price: where a majority
- * needs such a server and a member is missing, no leader is elected until the member returns or an
- * operator recovers the cluster.
+ * in which a leader counts its acknowledgements anew ({@link
+ * io.discovery.raft.persistent.HardState#tailCut}). Until a leader of its term has replicated
+ * everything to it, its vote counts only if every member consents, learners too, because an entry
+ * that it lacks may have made a learner a voter. If all servers lost the ends of their logs, the
+ * most complete log wins. The price: where a majority needs such a server and a member is missing,
+ * no leader is elected until the member returns or an operator recovers the cluster.
  *
  * <p><b>Which members must consent.</b> Those of the newest configuration known to be committed,
  * and of every later one in the log. Otherwise a write could be lost: a leader that is cut off

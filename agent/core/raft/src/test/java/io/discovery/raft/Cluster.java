@@ -1,5 +1,6 @@
 package io.discovery.raft;
 
+import io.discovery.raft.persistent.Configuration;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

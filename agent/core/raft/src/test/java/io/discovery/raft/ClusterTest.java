@@ -3,6 +3,7 @@ package io.discovery.raft;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.raft.persistent.Member;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,7 @@ package io.discovery.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.discovery.raft.persistent.Persist;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

@@ -7,6 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.HardState;
+import io.discovery.raft.persistent.Member;
+import io.discovery.raft.persistent.Persist;
+import io.discovery.raft.persistent.RestoredState;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;

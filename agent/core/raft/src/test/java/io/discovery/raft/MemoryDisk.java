@@ -1,5 +1,10 @@
 package io.discovery.raft;
 
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.HardState;
+import io.discovery.raft.persistent.Persist;
+import io.discovery.raft.persistent.RestoredState;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

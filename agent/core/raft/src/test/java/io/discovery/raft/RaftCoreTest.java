@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.HardState;
+import io.discovery.raft.persistent.RestoredState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

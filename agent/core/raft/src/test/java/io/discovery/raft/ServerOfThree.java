@@ -2,6 +2,11 @@ package io.discovery.raft;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.HardState;
+import io.discovery.raft.persistent.Persist;
+import io.discovery.raft.persistent.RestoredState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,5 +1,9 @@
 package io.discovery.raft;
 
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.Member;
+import io.discovery.raft.persistent.Persist;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package io.discovery.server.consensus;
 
-import io.discovery.raft.Configuration;
 import io.discovery.raft.Settings;
 import io.discovery.raft.Timing;
 import io.discovery.raft.log.ServerIdentity;
+import io.discovery.raft.persistent.Configuration;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.UUID;

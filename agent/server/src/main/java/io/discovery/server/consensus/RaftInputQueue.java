@@ -1,11 +1,11 @@
 package io.discovery.server.consensus;
 
-import io.discovery.raft.Entry;
 import io.discovery.raft.Input;
 import io.discovery.raft.MemberChange;
 import io.discovery.raft.Message;
 import io.discovery.raft.Outcome;
 import io.discovery.raft.ReadConsistency;
+import io.discovery.raft.persistent.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

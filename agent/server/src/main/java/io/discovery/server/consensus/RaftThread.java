@@ -1,17 +1,17 @@
 package io.discovery.server.consensus;
 
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Entry;
 import io.discovery.raft.Input;
 import io.discovery.raft.Message;
 import io.discovery.raft.Outcome;
 import io.discovery.raft.Output;
-import io.discovery.raft.Persist;
 import io.discovery.raft.RaftCore;
 import io.discovery.raft.Role;
 import io.discovery.raft.Status;
 import io.discovery.raft.UnsupportedFeatureLevel;
 import io.discovery.raft.log.LogWriter;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.Persist;
 import io.discovery.runtime.Loop;
 import io.discovery.telemetry.metrics.DurationHistogram;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.discovery.server.consensus;
 
 import io.discovery.raft.Input;
-import io.discovery.raft.Persist;
+import io.discovery.raft.persistent.Persist;
 import io.discovery.telemetry.metrics.DurationHistogram;
 import org.jspecify.annotations.Nullable;
 

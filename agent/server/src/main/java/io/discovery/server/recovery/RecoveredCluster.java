@@ -1,10 +1,10 @@
 package io.discovery.server.recovery;
 
-import io.discovery.raft.Configuration;
 import io.discovery.raft.log.DataDirectory;
 import io.discovery.raft.log.LogReplacement;
 import io.discovery.raft.log.RecoveredLogWriter;
 import io.discovery.raft.log.ServerIdentity;
+import io.discovery.raft.persistent.Configuration;
 import io.discovery.raft.recovery.ClusterRecovery;
 import io.discovery.server.replica.SurvivingState;
 import java.io.IOException;

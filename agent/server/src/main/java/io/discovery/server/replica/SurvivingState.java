@@ -1,11 +1,11 @@
 package io.discovery.server.replica;
 
 import io.discovery.catalog.Snapshot;
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Entry;
 import io.discovery.raft.log.LogTasks;
 import io.discovery.raft.log.StoredSnapshot;
 import io.discovery.raft.log.SurvivingLog;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
 import io.discovery.server.consensus.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;

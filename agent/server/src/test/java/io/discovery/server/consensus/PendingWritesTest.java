@@ -2,12 +2,12 @@ package io.discovery.server.consensus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.discovery.raft.Configuration;
 import io.discovery.raft.Input;
 import io.discovery.raft.Message;
 import io.discovery.raft.Output;
 import io.discovery.raft.Role;
 import io.discovery.raft.Status;
+import io.discovery.raft.persistent.Configuration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

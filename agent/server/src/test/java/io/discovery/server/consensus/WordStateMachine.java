@@ -1,8 +1,8 @@
 package io.discovery.server.consensus;
 
-import io.discovery.raft.Configuration;
 import io.discovery.raft.Role;
 import io.discovery.raft.Status;
+import io.discovery.raft.persistent.Configuration;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.discovery.simulator;
 
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Entry;
-import io.discovery.raft.HardState;
 import io.discovery.raft.Input;
-import io.discovery.raft.Persist;
-import io.discovery.raft.RestoredState;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.HardState;
+import io.discovery.raft.persistent.Persist;
+import io.discovery.raft.persistent.RestoredState;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;

@@ -1,7 +1,7 @@
 package io.discovery.simulator;
 
-import io.discovery.raft.Configuration;
 import io.discovery.raft.Status;
+import io.discovery.raft.persistent.Configuration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

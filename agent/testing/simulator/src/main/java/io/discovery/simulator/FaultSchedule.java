@@ -1,7 +1,7 @@
 package io.discovery.simulator;
 
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Member;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Member;
 import io.discovery.simulator.world.RandomSource;
 import io.discovery.simulator.world.World;
 import java.util.ArrayList;

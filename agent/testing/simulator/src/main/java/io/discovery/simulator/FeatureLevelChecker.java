@@ -1,8 +1,8 @@
 package io.discovery.simulator;
 
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Entry;
-import io.discovery.raft.Member;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.Member;
 import java.util.UUID;
 
 /** The feature level may rise only when every voter supports it, and never falls. */

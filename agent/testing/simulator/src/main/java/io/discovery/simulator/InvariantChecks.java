@@ -1,6 +1,6 @@
 package io.discovery.simulator;
 
-import io.discovery.raft.Configuration;
+import io.discovery.raft.persistent.Configuration;
 
 /**
  * The invariants that hold at any time, for all servers and across restarts. The checks know more

@@ -1,11 +1,11 @@
 package io.discovery.simulator;
 
-import io.discovery.raft.HardState;
 import io.discovery.raft.Input;
 import io.discovery.raft.Message;
 import io.discovery.raft.Output;
-import io.discovery.raft.Persist;
 import io.discovery.raft.Status;
+import io.discovery.raft.persistent.HardState;
+import io.discovery.raft.persistent.Persist;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.UUID;

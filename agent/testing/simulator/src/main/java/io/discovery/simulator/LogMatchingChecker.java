@@ -1,7 +1,7 @@
 package io.discovery.simulator;
 
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Entry;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

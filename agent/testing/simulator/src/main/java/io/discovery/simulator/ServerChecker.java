@@ -1,14 +1,14 @@
 package io.discovery.simulator;
 
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Entry;
-import io.discovery.raft.HardState;
 import io.discovery.raft.Input;
 import io.discovery.raft.Message;
 import io.discovery.raft.Output;
-import io.discovery.raft.Persist;
-import io.discovery.raft.RestoredState;
 import io.discovery.raft.Status;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.HardState;
+import io.discovery.raft.persistent.Persist;
+import io.discovery.raft.persistent.RestoredState;
 
 /** Checks one server: what it reads at each start, and every step. */
 final class ServerChecker {

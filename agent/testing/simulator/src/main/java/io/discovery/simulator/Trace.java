@@ -1,15 +1,15 @@
 package io.discovery.simulator;
 
 import io.discovery.catalog.Command;
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Entry;
 import io.discovery.raft.Input;
-import io.discovery.raft.Member;
 import io.discovery.raft.Message;
 import io.discovery.raft.Output;
-import io.discovery.raft.Persist;
 import io.discovery.raft.Proposal;
 import io.discovery.raft.Status;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.Member;
+import io.discovery.raft.persistent.Persist;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

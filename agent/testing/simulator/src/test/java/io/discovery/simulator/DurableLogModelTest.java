@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.discovery.catalog.Snapshot;
-import io.discovery.raft.Entry;
 import io.discovery.raft.Input;
-import io.discovery.raft.Persist;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.Persist;
 import io.discovery.simulator.world.World;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.discovery.raft.bootstrap;
 
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Member;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.discovery.raft.bootstrap;
 
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Member;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Member;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

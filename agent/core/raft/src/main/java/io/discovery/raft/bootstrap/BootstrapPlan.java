@@ -1,7 +1,7 @@
 package io.discovery.raft.bootstrap;
 
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Member;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Member;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;

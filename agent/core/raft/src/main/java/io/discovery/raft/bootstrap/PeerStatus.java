@@ -1,6 +1,6 @@
 package io.discovery.raft.bootstrap;
 
-import io.discovery.raft.Configuration;
+import io.discovery.raft.persistent.Configuration;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

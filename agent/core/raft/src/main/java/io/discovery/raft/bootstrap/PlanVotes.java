@@ -1,6 +1,6 @@
 package io.discovery.raft.bootstrap;
 
-import io.discovery.raft.Member;
+import io.discovery.raft.persistent.Member;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;

@@ -1,6 +1,6 @@
 package io.discovery.raft.bootstrap;
 
-import io.discovery.raft.Configuration;
+import io.discovery.raft.persistent.Configuration;
 import java.util.List;
 import java.util.UUID;
 

@@ -1,6 +1,6 @@
 package io.discovery.raft.log;
 
-import io.discovery.raft.HardState;
+import io.discovery.raft.persistent.HardState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;

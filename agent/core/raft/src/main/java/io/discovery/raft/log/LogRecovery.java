@@ -1,9 +1,9 @@
 package io.discovery.raft.log;
 
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Entry;
-import io.discovery.raft.HardState;
-import io.discovery.raft.RestoredState;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.HardState;
+import io.discovery.raft.persistent.RestoredState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

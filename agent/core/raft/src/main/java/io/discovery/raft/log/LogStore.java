@@ -1,10 +1,10 @@
 package io.discovery.raft.log;
 
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Entry;
-import io.discovery.raft.HardState;
-import io.discovery.raft.Persist;
-import io.discovery.raft.RestoredState;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.HardState;
+import io.discovery.raft.persistent.Persist;
+import io.discovery.raft.persistent.RestoredState;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package io.discovery.raft.log;
 
 import io.discovery.raft.Input;
 import io.discovery.raft.Output;
-import io.discovery.raft.Persist;
+import io.discovery.raft.persistent.Persist;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;

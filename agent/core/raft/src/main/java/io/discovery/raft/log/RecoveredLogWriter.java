@@ -1,7 +1,7 @@
 package io.discovery.raft.log;
 
-import io.discovery.raft.Configuration;
 import io.discovery.raft.bootstrap.BootstrapState;
+import io.discovery.raft.persistent.Configuration;
 import java.io.IOException;
 
 /** Writes the log with which a recovered cluster begins. */

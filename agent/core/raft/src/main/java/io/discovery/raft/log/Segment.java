@@ -1,6 +1,6 @@
 package io.discovery.raft.log;
 
-import io.discovery.raft.Entry;
+import io.discovery.raft.persistent.Entry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.discovery.raft.log;
 
-import io.discovery.raft.Entry;
 import io.discovery.raft.RaftCore;
+import io.discovery.raft.persistent.Entry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

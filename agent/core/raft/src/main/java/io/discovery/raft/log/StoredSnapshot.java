@@ -1,6 +1,6 @@
 package io.discovery.raft.log;
 
-import io.discovery.raft.Configuration;
+import io.discovery.raft.persistent.Configuration;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.UUID;

@@ -57,10 +57,11 @@
  * <p>{@code snapshot-TERM-INDEX}: chunks from byte 48 on: CRC32C 4 of the rest, length of the
  * content 4 (at most 64 KiB), type 4 (1 data, 2 end, 3 configuration), number of the chunk from 0
  * on 4, content. The first chunk is the configuration ({@link
- * io.discovery.raft.Configuration#encode}). Data follows; all data chunks but the last have 64 KiB,
- * so that any position is found without reading the chunks before it. The content of the end chunk
- * is the sum of all data lengths, 8; the file ends there. The file gets this name when it is
- * complete and synced. The last two snapshots are kept, with the log after the older one.
+ * io.discovery.raft.persistent.Configuration#encode}). Data follows; all data chunks but the last
+ * have 64 KiB, so that any position is found without reading the chunks before it. The content of
+ * the end chunk is the sum of all data lengths, 8; the file ends there. The file gets this name
+ * when it is complete and synced. The last two snapshots are kept, with the log after the older
+ * one.
  *
  * <p>{@code *.tmp} is an incomplete file, which is removed at the next start.
  *

@@ -1,6 +1,6 @@
 package io.discovery.raft.bootstrap;
 
-import io.discovery.raft.Member;
+import io.discovery.raft.persistent.Member;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

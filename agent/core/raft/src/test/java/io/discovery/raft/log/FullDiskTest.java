@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.raft.Entry;
 import io.discovery.raft.Input;
+import io.discovery.raft.persistent.Entry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.raft.Configuration;
 import io.discovery.raft.Input;
 import io.discovery.raft.Output;
-import io.discovery.raft.RestoredState;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.RestoredState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.raft.Entry;
-import io.discovery.raft.HardState;
 import io.discovery.raft.Input;
-import io.discovery.raft.Persist;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.HardState;
+import io.discovery.raft.persistent.Persist;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Member;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Member;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,11 @@
 package io.discovery.simulator.bootstrap;
 
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Member;
 import io.discovery.raft.bootstrap.BootstrapPlan;
 import io.discovery.raft.bootstrap.BootstrapState;
 import io.discovery.raft.bootstrap.FormedCluster;
 import io.discovery.raft.bootstrap.PeerStatus;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Member;
 import io.discovery.simulator.Violation;
 import java.util.HashMap;
 import java.util.HashSet;

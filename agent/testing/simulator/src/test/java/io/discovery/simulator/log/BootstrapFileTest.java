@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.raft.Member;
 import io.discovery.raft.bootstrap.BootstrapPlan;
 import io.discovery.raft.bootstrap.BootstrapState;
 import io.discovery.raft.log.BootstrapFile;
 import io.discovery.raft.log.LogCorruption;
 import io.discovery.raft.log.LogStore;
 import io.discovery.raft.log.StorageFull;
+import io.discovery.raft.persistent.Member;
 import io.discovery.simulator.disk.Crash;
 import io.discovery.simulator.disk.SimulatedDisk;
 import java.io.IOException;

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Entry;
-import io.discovery.raft.RestoredState;
 import io.discovery.raft.log.LogCorruption;
 import io.discovery.raft.log.LogStore;
 import io.discovery.raft.log.SnapshotFile;
 import io.discovery.raft.log.StorageFull;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.RestoredState;
 import io.discovery.simulator.disk.Crash;
 import io.discovery.simulator.disk.SimulatedDisk;
 import io.discovery.simulator.world.RandomSource;

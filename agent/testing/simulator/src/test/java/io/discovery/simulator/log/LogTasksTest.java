@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.raft.HardState;
 import io.discovery.raft.Input;
 import io.discovery.raft.Output;
-import io.discovery.raft.Persist;
 import io.discovery.raft.log.LogTasks;
 import io.discovery.raft.log.StoredSnapshot;
+import io.discovery.raft.persistent.HardState;
+import io.discovery.raft.persistent.Persist;
 import io.discovery.simulator.disk.SimulatedDisk;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.discovery.raft.Entry;
-import io.discovery.raft.HardState;
-import io.discovery.raft.Persist;
 import io.discovery.raft.log.LogStore;
 import io.discovery.raft.log.StorageFull;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.HardState;
+import io.discovery.raft.persistent.Persist;
 import io.discovery.simulator.disk.Crash;
 import io.discovery.simulator.disk.SimulatedDisk;
 import java.io.IOException;

@@ -1,7 +1,5 @@
 package io.discovery.simulator.log;
 
-import io.discovery.raft.Configuration;
-import io.discovery.raft.Entry;
 import io.discovery.raft.Input;
 import io.discovery.raft.Limits;
 import io.discovery.raft.Outcome;
@@ -16,6 +14,8 @@ import io.discovery.raft.log.Disk;
 import io.discovery.raft.log.LogStore;
 import io.discovery.raft.log.LogTasks;
 import io.discovery.raft.log.StoredSnapshot;
+import io.discovery.raft.persistent.Configuration;
+import io.discovery.raft.persistent.Entry;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.raft.Configuration;
 import io.discovery.raft.log.BootstrapFile;
 import io.discovery.raft.log.LogStore;
 import io.discovery.raft.log.RecoveredLogWriter;
 import io.discovery.raft.log.ServerIdentity;
 import io.discovery.raft.log.SurvivingLog;
+import io.discovery.raft.persistent.Configuration;
 import io.discovery.raft.recovery.ClusterRecovery;
 import io.discovery.raft.recovery.SurvivingServer;
 import io.discovery.simulator.disk.SimulatedDisk;

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.discovery.raft.Entry;
-import io.discovery.raft.HardState;
-import io.discovery.raft.Persist;
-import io.discovery.raft.RestoredState;
 import io.discovery.raft.log.LogCorruption;
 import io.discovery.raft.log.LogStore;
 import io.discovery.raft.log.StorageFull;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.HardState;
+import io.discovery.raft.persistent.Persist;
+import io.discovery.raft.persistent.RestoredState;
 import io.discovery.simulator.disk.Crash;
 import io.discovery.simulator.disk.SimulatedDisk;
 import io.discovery.simulator.world.RandomSource;

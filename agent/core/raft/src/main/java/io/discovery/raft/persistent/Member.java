@@ -1,4 +1,4 @@
-package io.discovery.raft;
+package io.discovery.raft.persistent;
 
 import java.util.UUID;
 
@@ -39,7 +39,7 @@ public record Member(UUID id, String address, Suffrage suffrage) {
     }
   }
 
-  Member with(Suffrage another) {
+  public Member with(Suffrage another) {
     return new Member(id, address, another);
   }
 }

@@ -1,4 +1,4 @@
-package io.discovery.raft;
+package io.discovery.raft.persistent;
 
 import io.discovery.invariant.Invariant;
 import java.util.List;

@@ -1,11 +1,11 @@
-package io.discovery.raft;
+package io.discovery.raft.persistent;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * State to be made durable, the hard state before the entries. Term and index identify the request
- * and are returned in {@link Input.Persisted}. The index alone is not enough: after a change of
+ * and are returned in {@code Input.Persisted}. The index alone is not enough: after a change of
  * term another entry may have the same index.
  *
  * @param term the server's term at the time of the request

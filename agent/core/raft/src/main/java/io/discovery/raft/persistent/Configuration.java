@@ -1,4 +1,4 @@
-package io.discovery.raft;
+package io.discovery.raft.persistent;
 
 import io.discovery.invariant.Invariant;
 import java.io.ByteArrayInputStream;
@@ -81,25 +81,25 @@ public record Configuration(List<Member> members, int featureLevel) {
   }
 
   /** Members of this configuration that the other one lacks. */
-  List<Member> membersMissingIn(Configuration other) {
+  public List<Member> membersMissingIn(Configuration other) {
     return members.stream().filter(each -> other.find(each.id()) == null).toList();
   }
 
   /** A copy with this member, which replaces one with the same id. */
-  Configuration with(Member member) {
+  public Configuration with(Member member) {
     List<Member> next = new ArrayList<>(without(member.id()).members);
     next.add(member);
     return new Configuration(next, featureLevel);
   }
 
   /** A copy without the member. */
-  Configuration without(UUID id) {
+  public Configuration without(UUID id) {
     return new Configuration(
         members.stream().filter(each -> !each.id().equals(id)).toList(), featureLevel);
   }
 
   /** A copy with another feature level. */
-  Configuration at(int level) {
+  public Configuration at(int level) {
     return new Configuration(members, level);
   }
 

@@ -1,4 +1,4 @@
-package io.discovery.raft;
+package io.discovery.raft.persistent;
 
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param votedFor the candidate that it voted for in that term
  * @param tailCut whether the tail of its log was cut at a start and no leader has replicated
  *     everything to it since. It may have acknowledged the entries that it lacks, so its vote is
- *     restricted (see {@link RaftCore})
+ *     restricted (see {@code RaftCore})
  */
 public record HardState(long term, @Nullable UUID votedFor, boolean tailCut) {
   /** The hard state of a server that has never taken part in a cluster. */
   public static final HardState INITIAL = new HardState(0, null, false);
 
   /** A copy without {@link #tailCut}. */
-  HardState withCompleteTail() {
+  public HardState withCompleteTail() {
     return new HardState(term, votedFor, false);
   }
 }

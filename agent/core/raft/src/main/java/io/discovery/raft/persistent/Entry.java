@@ -1,4 +1,4 @@
-package io.discovery.raft;
+package io.discovery.raft.persistent;
 
 /**
  * One entry of the log. Term and index identify it for ever: no two entries of a cluster have both
@@ -23,11 +23,11 @@ public record Entry(Kind kind, long term, long index, byte[] payload) {
 
   private static final byte[] NOTHING = {};
 
-  static Entry termStart(long term, long index) {
+  public static Entry termStart(long term, long index) {
     return new Entry(Kind.TERM_START, term, index, NOTHING);
   }
 
-  static Entry of(Configuration configuration, long term, long index) {
+  public static Entry of(Configuration configuration, long term, long index) {
     return new Entry(Kind.CONFIGURATION, term, index, configuration.encode());
   }
 }
