@@ -22,7 +22,7 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-catalog</artifactId>
+      <artifactId>discovery-document</artifactId>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>

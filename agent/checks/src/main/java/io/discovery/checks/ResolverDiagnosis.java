@@ -1,8 +1,8 @@
 package io.discovery.checks;
 
 import io.discovery.catalog.Sha256;
-import io.discovery.catalog.ShellWords;
 import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.document.shell.ShellWords;
 import io.discovery.localstate.definition.CheckKind;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.discovery.serf;
 
-import io.discovery.catalog.ShellWords;
+import io.discovery.document.shell.ShellWords;
 import io.discovery.gossip.Output;
 import io.discovery.gossip.message.Endpoint;
 import io.discovery.gossip.message.Message;

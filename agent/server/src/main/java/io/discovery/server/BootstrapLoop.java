@@ -1,6 +1,6 @@
 package io.discovery.server;
 
-import io.discovery.catalog.ShellWords;
+import io.discovery.document.shell.ShellWords;
 import io.discovery.os.FileFailure;
 import io.discovery.raft.bootstrap.Bootstrap;
 import io.discovery.raft.bootstrap.BootstrapState;

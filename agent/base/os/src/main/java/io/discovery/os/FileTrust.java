@@ -1,6 +1,6 @@
 package io.discovery.os;
 
-import io.discovery.catalog.ShellWords;
+import io.discovery.document.shell.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

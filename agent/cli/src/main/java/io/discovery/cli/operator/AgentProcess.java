@@ -1,10 +1,10 @@
 package io.discovery.cli.operator;
 
 import io.discovery.agent.Version;
-import io.discovery.catalog.ShellWords;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.Response;
+import io.discovery.document.shell.ShellWords;
 import io.discovery.os.HostPort;
 import io.discovery.os.Listeners;
 import java.io.IOException;

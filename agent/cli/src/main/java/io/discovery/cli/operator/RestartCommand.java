@@ -1,12 +1,12 @@
 package io.discovery.cli.operator;
 
-import io.discovery.catalog.ShellWords;
 import io.discovery.catalog.acl.AclToken;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Deadline;
 import io.discovery.command.RestartLock;
 import io.discovery.document.Durations;
+import io.discovery.document.shell.ShellWords;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;

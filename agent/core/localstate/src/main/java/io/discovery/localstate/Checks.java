@@ -1,11 +1,11 @@
 package io.discovery.localstate;
 
-import io.discovery.catalog.ShellWords;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
+import io.discovery.document.shell.ShellWords;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
 import java.util.Collection;

@@ -1,6 +1,5 @@
 package io.discovery.doctor;
 
-import io.discovery.catalog.ShellWords;
 import io.discovery.command.AgentProgram;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.AgentOptions;
@@ -11,6 +10,7 @@ import io.discovery.config.schema.ConfigException;
 import io.discovery.doctor.Finding.Status;
 import io.discovery.document.FileFormat;
 import io.discovery.document.Problem;
+import io.discovery.document.shell.ShellWords;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.AccessMode;

@@ -1,12 +1,12 @@
 package io.discovery.doctor;
 
-import io.discovery.catalog.ShellWords;
 import io.discovery.doctor.LocalInstallation.Server;
 import io.discovery.doctor.firewall.IptablesRules;
 import io.discovery.doctor.firewall.NftRules;
 import io.discovery.doctor.firewall.Packet;
 import io.discovery.doctor.firewall.Ruleset;
 import io.discovery.document.DocumentException;
+import io.discovery.document.shell.ShellWords;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;

@@ -1,9 +1,9 @@
 package io.discovery.doctor;
 
-import io.discovery.catalog.ShellWords;
 import io.discovery.checks.process.ProcessResult;
 import io.discovery.checks.process.ProcessRunner;
 import io.discovery.document.Durations;
+import io.discovery.document.shell.ShellWords;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

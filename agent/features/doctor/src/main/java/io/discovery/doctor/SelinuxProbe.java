@@ -1,6 +1,6 @@
 package io.discovery.doctor;
 
-import io.discovery.catalog.ShellWords;
+import io.discovery.document.shell.ShellWords;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

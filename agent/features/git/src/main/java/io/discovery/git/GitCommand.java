@@ -1,12 +1,12 @@
 package io.discovery.git;
 
-import io.discovery.catalog.ShellWords;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Columns;
 import io.discovery.command.Response;
 import io.discovery.command.VerbGroup;
+import io.discovery.document.shell.ShellWords;
 import io.discovery.git.GitJson.KeyChange;
 import io.discovery.git.GitJson.PlanJson;
 import io.discovery.git.GitJson.SourceJson;

@@ -1,10 +1,10 @@
 package io.discovery.git;
 
 import io.discovery.catalog.FeatureLevel;
-import io.discovery.catalog.ShellWords;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.git.GitProblem;
 import io.discovery.catalog.git.GitSource;
+import io.discovery.document.shell.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.discovery.git;
 
-import io.discovery.catalog.ShellWords;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
 import io.discovery.command.Arguments;
 import io.discovery.command.TerminalText;
+import io.discovery.document.shell.ShellWords;
 import io.discovery.git.GitJson.HistoryJson;
 import io.discovery.git.GitJson.KeyVersion;
 import java.nio.ByteBuffer;

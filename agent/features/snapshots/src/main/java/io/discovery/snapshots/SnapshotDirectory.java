@@ -1,6 +1,6 @@
 package io.discovery.snapshots;
 
-import io.discovery.catalog.ShellWords;
+import io.discovery.document.shell.ShellWords;
 import io.discovery.os.FileFailure;
 import io.discovery.os.PrivateFile;
 import io.discovery.snapshots.archive.Archive;

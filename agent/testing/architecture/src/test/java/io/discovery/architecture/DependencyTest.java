@@ -69,8 +69,8 @@ class DependencyTest {
   }
 
   @Test
-  void theCoreOfNotificationsDependsOnlyOnTheCatalog() {
-    dependsOnlyOn(ModuleClasses.NOTIFY, ModuleClasses.CATALOG);
+  void theCoreOfNotificationsDependsOnlyOnTheCatalogAndShellWords() {
+    dependsOnlyOn(ModuleClasses.NOTIFY, ModuleClasses.CATALOG, "io.discovery.document.shell");
   }
 
   @Test

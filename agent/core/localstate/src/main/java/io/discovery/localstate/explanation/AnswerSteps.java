@@ -1,11 +1,11 @@
 package io.discovery.localstate.explanation;
 
 import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.ShellWords;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.registry.Instance;
 import io.discovery.catalog.registry.Service;
+import io.discovery.document.shell.ShellWords;
 import io.discovery.localstate.explanation.ExplanationStep.Link;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

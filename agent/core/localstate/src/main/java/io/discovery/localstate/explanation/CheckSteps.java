@@ -1,10 +1,10 @@
 package io.discovery.localstate.explanation;
 
-import io.discovery.catalog.ShellWords;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
+import io.discovery.document.shell.ShellWords;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.ServiceReport.Measured;
 import io.discovery.localstate.definition.CheckKind;

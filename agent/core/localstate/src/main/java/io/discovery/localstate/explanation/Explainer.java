@@ -1,8 +1,8 @@
 package io.discovery.localstate.explanation;
 
 import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.ShellWords;
 import io.discovery.catalog.registry.Instance;
+import io.discovery.document.shell.ShellWords;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.explanation.ExplanationStep.Link;
 import java.util.ArrayList;

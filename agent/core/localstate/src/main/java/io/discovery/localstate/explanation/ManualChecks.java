@@ -1,7 +1,7 @@
 package io.discovery.localstate.explanation;
 
-import io.discovery.catalog.ShellWords;
 import io.discovery.document.secret.CommandLine;
+import io.discovery.document.shell.ShellWords;
 import io.discovery.localstate.definition.CheckKind;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.discovery.localstate.explanation;
 
-import io.discovery.catalog.ShellWords;
+import io.discovery.document.shell.ShellWords;
 import io.discovery.localstate.explanation.ExplanationStep.Link;
 import java.util.ArrayList;
 import java.util.HashSet;

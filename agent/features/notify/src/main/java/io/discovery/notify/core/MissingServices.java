@@ -1,13 +1,13 @@
 package io.discovery.notify.core;
 
 import io.discovery.catalog.FoldedNames;
-import io.discovery.catalog.ShellWords;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
 import io.discovery.catalog.alerts.Incident;
 import io.discovery.catalog.kv.KvEntry;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.document.shell.ShellWords;
 import io.discovery.notify.core.Decisions.Report;
 import io.discovery.notify.core.Notification.Event;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package io.discovery.catalog;
+package io.discovery.document.shell;
 
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,4 +1,4 @@
-package io.discovery.catalog;
+package io.discovery.document.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
