@@ -15,6 +15,7 @@
     <module>testing/progress</module>
     <module>testing/freeports</module>
     <module>base/invariant</module>
+    <module>base/runtime</module>
     <module>core/raft</module>
     <module>core/gossip</module>
     <module>core/catalog</module>
@@ -22,7 +23,6 @@
     <module>core/localstate</module>
     <module>core/dns</module>
     <module>core/federation</module>
-    <module>base/runtime</module>
     <module>base/document</module>
     <module>base/os</module>
     <module>base/telemetry</module>

@@ -18,10 +18,6 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-raft</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
       <artifactId>discovery-document</artifactId>
     </dependency>
     <dependency>

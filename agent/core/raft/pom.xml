@@ -16,5 +16,9 @@
       <groupId>io.discovery</groupId>
       <artifactId>discovery-invariant</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-runtime</artifactId>
+    </dependency>
   </dependencies>
 </project>

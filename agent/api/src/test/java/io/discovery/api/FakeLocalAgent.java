@@ -11,7 +11,7 @@ import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.localstate.definition.ServiceDefinition;
 import io.discovery.localstate.intervention.Intervention;
-import io.discovery.raft.log.StorageFull;
+import io.discovery.runtime.StorageFull;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.discovery.local;
 
 import io.discovery.localstate.Output;
 import io.discovery.os.FileFailure;
-import io.discovery.raft.log.StorageFull;
+import io.discovery.runtime.StorageFull;
 import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import io.discovery.gossip.message.Coordinate;
 import io.discovery.gossip.message.Endpoint;
 import io.discovery.gossip.swim.SwimRules;
 import io.discovery.os.Failures;
-import io.discovery.raft.log.StorageFull;
+import io.discovery.runtime.StorageFull;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.io.IOException;

@@ -15,7 +15,7 @@ import io.discovery.document.Fields;
 import io.discovery.document.JsonDocument;
 import io.discovery.document.Problems;
 import io.discovery.os.FileFailure;
-import io.discovery.raft.log.StorageFull;
+import io.discovery.runtime.StorageFull;
 import io.discovery.runtime.Threads;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;

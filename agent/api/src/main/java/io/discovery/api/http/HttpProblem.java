@@ -3,7 +3,7 @@ package io.discovery.api.http;
 import io.discovery.backend.CommandFailure;
 import io.discovery.backend.access.AccessControl;
 import io.discovery.local.LocalAgent;
-import io.discovery.raft.log.StorageFull;
+import io.discovery.runtime.StorageFull;
 import io.discovery.serf.GossipFailure;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;

@@ -1,6 +1,6 @@
 package io.discovery.os;
 
-import io.discovery.raft.log.StorageFull;
+import io.discovery.runtime.StorageFull;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -11,6 +11,8 @@
  *
  * <p>All threads are daemons and start with their first task. Those of loops and pools end when
  * they are idle.
+ *
+ * <p>{@link io.discovery.runtime.StorageFull} is the failure that all writers of files share.
  */
 @NullMarked
 package io.discovery.runtime;

@@ -2,8 +2,8 @@ package io.discovery.simulator;
 
 import io.discovery.raft.UnsupportedFeatureLevel;
 import io.discovery.raft.log.LogCorruption;
-import io.discovery.raft.log.StorageFull;
 import io.discovery.raft.persistent.Configuration;
+import io.discovery.runtime.StorageFull;
 import io.discovery.simulator.disk.Crash;
 import io.discovery.simulator.disk.SimulatedDisk;
 import io.discovery.simulator.world.RandomSource;

@@ -1,6 +1,7 @@
 package io.discovery.raft.log;
 
 import io.discovery.raft.bootstrap.BootstrapState;
+import io.discovery.runtime.StorageFull;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;

@@ -1,5 +1,6 @@
 package io.discovery.raft.log;
 
+import io.discovery.runtime.StorageFull;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

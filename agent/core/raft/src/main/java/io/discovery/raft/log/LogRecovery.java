@@ -4,6 +4,7 @@ import io.discovery.raft.persistent.Configuration;
 import io.discovery.raft.persistent.Entry;
 import io.discovery.raft.persistent.HardState;
 import io.discovery.raft.persistent.RestoredState;
+import io.discovery.runtime.StorageFull;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

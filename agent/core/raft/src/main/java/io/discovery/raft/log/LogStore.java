@@ -5,6 +5,7 @@ import io.discovery.raft.persistent.Entry;
 import io.discovery.raft.persistent.HardState;
 import io.discovery.raft.persistent.Persist;
 import io.discovery.raft.persistent.RestoredState;
+import io.discovery.runtime.StorageFull;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,6 +3,7 @@ package io.discovery.raft.log;
 import io.discovery.raft.Input;
 import io.discovery.raft.Output;
 import io.discovery.raft.persistent.Persist;
+import io.discovery.runtime.StorageFull;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;

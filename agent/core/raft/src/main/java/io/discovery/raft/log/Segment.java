@@ -1,6 +1,7 @@
 package io.discovery.raft.log;
 
 import io.discovery.raft.persistent.Entry;
+import io.discovery.runtime.StorageFull;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.discovery.raft.log;
 
 import io.discovery.raft.persistent.Configuration;
+import io.discovery.runtime.StorageFull;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

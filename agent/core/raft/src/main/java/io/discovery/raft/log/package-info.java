@@ -89,7 +89,7 @@
  * all written data can be read, and an incomplete record was never synced. So a killed process
  * never restricts its vote.
  *
- * <p><b>Failures.</b> After {@link io.discovery.raft.log.StorageFull} the write is durably undone
+ * <p><b>Failures.</b> After {@link io.discovery.runtime.StorageFull} the write is durably undone
  * and refused; writes resume when there is space. After any other failure to write or sync the log
  * must not be used again: the process stops, and the next start reads what is really on disk
  * (Rebello et al., "Can Applications Recover from fsync Failures?", ATC 2020).

@@ -4,7 +4,7 @@ import io.discovery.raft.bootstrap.Bootstrap;
 import io.discovery.raft.bootstrap.BootstrapState;
 import io.discovery.raft.bootstrap.Settings;
 import io.discovery.raft.log.BootstrapFile;
-import io.discovery.raft.log.StorageFull;
+import io.discovery.runtime.StorageFull;
 import io.discovery.simulator.Violation;
 import io.discovery.simulator.disk.Crash;
 import io.discovery.simulator.disk.SimulatedDisk;

@@ -13,7 +13,7 @@ import io.discovery.raft.log.BootstrapFile;
 import io.discovery.raft.log.LogSizes;
 import io.discovery.raft.log.LogStore;
 import io.discovery.raft.log.ServerIdentity;
-import io.discovery.raft.log.StorageFull;
+import io.discovery.runtime.StorageFull;
 import io.discovery.simulator.world.World;
 import java.io.IOException;
 import java.util.UUID;

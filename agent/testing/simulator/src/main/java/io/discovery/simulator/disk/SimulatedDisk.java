@@ -1,7 +1,7 @@
 package io.discovery.simulator.disk;
 
 import io.discovery.raft.log.Disk;
-import io.discovery.raft.log.StorageFull;
+import io.discovery.runtime.StorageFull;
 import io.discovery.simulator.world.RandomSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.discovery.raft.log.LogStore;
-import io.discovery.raft.log.StorageFull;
 import io.discovery.raft.persistent.Entry;
 import io.discovery.raft.persistent.HardState;
 import io.discovery.raft.persistent.Persist;
+import io.discovery.runtime.StorageFull;
 import io.discovery.simulator.disk.Crash;
 import io.discovery.simulator.disk.SimulatedDisk;
 import java.io.IOException;

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.raft.log.LogCorruption;
 import io.discovery.raft.log.LogStore;
-import io.discovery.raft.log.StorageFull;
 import io.discovery.raft.persistent.Entry;
 import io.discovery.raft.persistent.HardState;
 import io.discovery.raft.persistent.Persist;
 import io.discovery.raft.persistent.RestoredState;
+import io.discovery.runtime.StorageFull;
 import io.discovery.simulator.disk.Crash;
 import io.discovery.simulator.disk.SimulatedDisk;
 import io.discovery.simulator.world.RandomSource;

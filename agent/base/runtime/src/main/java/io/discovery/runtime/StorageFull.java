@@ -1,11 +1,14 @@
-package io.discovery.raft.log;
+package io.discovery.runtime;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** A disk is full. The message names the file and the remedy. */
+/**
+ * A disk is full. The message names the file and the remedy. Both {@code os} and the Raft log throw
+ * it; it is in this module so that Raft does not depend on the libraries of {@code os}.
+ */
 public final class StorageFull extends IOException {
   private static final long serialVersionUID = 1L;
 
