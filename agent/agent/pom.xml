@@ -17,6 +17,10 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
+      <artifactId>discovery-datacenters</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
       <artifactId>discovery-git</artifactId>
     </dependency>
     <dependency>

@@ -118,7 +118,14 @@ final class ServerBackend implements AgentBackend {
             catalog, config.datacenter(), config.access(), access.mode(), access.tokens());
     authorization = new ClientAuthorization(access.control(identities), identities, catalog);
     datacenters =
-        cluster.federate(datacenterSettings(config, tls, data), catalog, authorization.access());
+        new ServerDatacenters(
+            datacenterSettings(config, tls, data),
+            cluster::rpcVertx,
+            cluster::identity,
+            cluster.connections(),
+            catalog,
+            authorization.access());
+    cluster.federateWith(datacenters);
     sessions = new SessionKeeper(Scheduler.SYSTEM, catalog, leadership);
     renewals =
         new SessionRenewals(cluster.leader(), catalog, sessions, new LeaderRetry(Scheduler.SYSTEM));

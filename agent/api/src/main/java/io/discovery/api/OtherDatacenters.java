@@ -15,12 +15,12 @@ import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.CatalogAccess;
+import io.discovery.backend.ConnectedDatacenters;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.acl.AclRule;
 import io.discovery.catalog.acl.AclToken;
-import io.discovery.datacenters.ServerDatacenters;
 import io.vertx.core.Context;
 import java.util.HashMap;
 import java.util.List;
@@ -144,7 +144,7 @@ final class OtherDatacenters {
 
   private void forward(Route row, HttpExchange exchange, String datacenter) {
     String secret = Authentication.clientSecret(exchange);
-    if (!(of.datacenters() instanceof ServerDatacenters server)) {
+    if (!(of.datacenters() instanceof ConnectedDatacenters server)) {
       forwarding.serve(row, exchange, forwarding.servers(), exchange.request().caller(), secret);
       return;
     }

@@ -1,7 +1,6 @@
 package io.discovery.server;
 
-import io.discovery.backend.CatalogAccess;
-import io.discovery.backend.access.AccessControl;
+import io.discovery.backend.DatacenterService;
 import io.discovery.backend.access.ServerIdentities;
 import io.discovery.backend.clientrpc.ClientRpcHandler;
 import io.discovery.backend.sessions.Renewals;
@@ -9,8 +8,6 @@ import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
-import io.discovery.datacenters.DatacenterService;
-import io.discovery.datacenters.ServerDatacenters;
 import io.discovery.raft.Status;
 import io.discovery.raft.bootstrap.BootstrapState;
 import io.discovery.raft.bootstrap.FormedCluster;
@@ -212,13 +209,14 @@ public final class ServerCluster
     return agents;
   }
 
-  /** Prepares the connections to other datacenters, before this server listens. Blocks. */
-  public ServerDatacenters federate(
-      ServerDatacenters.Settings with, CatalogAccess own, AccessControl access) {
-    ServerDatacenters made =
-        new ServerDatacenters(with, rpc, this::identity, connections, own, access);
-    datacenters = made;
-    return made;
+  /** Sets what serves the other datacenters, before this server listens. */
+  public void federateWith(DatacenterService others) {
+    datacenters = others;
+  }
+
+  /** Returns the Vert.x instance of the server port. */
+  public Vertx rpcVertx() {
+    return rpc.get();
   }
 
   DatacenterService datacenters() {
@@ -274,7 +272,8 @@ public final class ServerCluster
     return opened == null ? LogIndexes.NONE : opened.indexes();
   }
 
-  PeerIdentity identity() {
+  /** Returns what this server tells others about itself. */
+  public PeerIdentity identity() {
     return new PeerIdentity(self, cluster, settings.datacenter(), settings.nodeName());
   }
 

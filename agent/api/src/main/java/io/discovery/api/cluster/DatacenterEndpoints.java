@@ -12,11 +12,11 @@ import io.discovery.api.model.OperatorJson.DatacenterJson;
 import io.discovery.api.model.OperatorJson.DatacenterServer;
 import io.discovery.api.model.OperatorJson.RemovalJson;
 import io.discovery.api.parts.AgentParts;
+import io.discovery.backend.ConnectedDatacenters;
+import io.discovery.backend.DatacenterReport;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.acl.AclRule;
-import io.discovery.datacenters.DatacenterReport;
-import io.discovery.datacenters.ServerDatacenters;
-import io.discovery.datacenters.WanAddress;
+import io.discovery.config.keys.WanAddress;
 import io.discovery.federation.Announcement;
 import io.discovery.federation.Directory;
 import io.discovery.os.HostPort;
@@ -50,7 +50,9 @@ public record DatacenterEndpoints(AgentParts agent) implements Endpoints {
   }
 
   private List<DatacenterReport> reports() {
-    return agent.datacenters() instanceof ServerDatacenters server ? server.reports() : List.of();
+    return agent.datacenters() instanceof ConnectedDatacenters server
+        ? server.reports()
+        : List.of();
   }
 
   private void list(HttpExchange exchange) {
@@ -78,7 +80,7 @@ public record DatacenterEndpoints(AgentParts agent) implements Endpoints {
   private void remove(HttpExchange exchange) {
     String name =
         FoldedNames.fold(exchange.tail("Missing datacenter: write /v1/operator/datacenters/NAME"));
-    if (!(agent.datacenters() instanceof ServerDatacenters server)
+    if (!(agent.datacenters() instanceof ConnectedDatacenters server)
         || name.equalsIgnoreCase(agent.datacenter())
         || !Directory.isName(name)) {
       throw HttpProblem.bad(
@@ -99,7 +101,7 @@ public record DatacenterEndpoints(AgentParts agent) implements Endpoints {
 
   /** {@code /v1/agent/join/ADDRESS?wan}. */
   public void join(HttpExchange exchange, String written) {
-    if (!(agent.datacenters() instanceof ServerDatacenters server)) {
+    if (!(agent.datacenters() instanceof ConnectedDatacenters server)) {
       throw HttpProblem.bad("Must be a server to join WAN cluster: run the command on a server");
     }
     // The other datacenter can write here afterwards.

@@ -1,5 +1,6 @@
 package io.discovery.datacenters;
 
+import io.discovery.backend.ConnectedDatacenters;
 import io.discovery.os.HostPort;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerConnections;
@@ -15,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Joins and forgets datacenters on all servers of the cluster. The servers are called directly, not
  * through the log, so that this works without a leader. Any thread; returns at once.
  */
-public final class DatacenterChanges {
+public final class DatacenterChanges implements ConnectedDatacenters.Changes {
   /** Timeout of a call to another server, ms. */
   private static final int CALL_MILLIS = 3_000;
 
@@ -32,16 +33,13 @@ public final class DatacenterChanges {
     this.local = local;
   }
 
-  /**
-   * Adds an address and connects to it. Fails with {@link CommandFailure} if that fails; the
-   * address is kept and tried again.
-   */
+  @Override
   public CompletableFuture<?> join(String address) {
     return onAll(ChangeRequest.newBuilder().setJoin(address).build())
         .thenCompose(_ -> local.dial(address));
   }
 
-  /** Forgets a datacenter. Completes with the addresses of the servers that did not confirm it. */
+  @Override
   public CompletableFuture<List<String>> remove(String datacenter) {
     return onAll(ChangeRequest.newBuilder().setRemove(datacenter).build());
   }

@@ -2,6 +2,7 @@ package io.discovery.datacenters;
 
 import io.discovery.catalog.FoldedNames;
 import io.discovery.config.keys.NetworkKeys;
+import io.discovery.config.keys.WanAddress;
 import io.discovery.config.schema.ConfigKey;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.ConfigValues;

@@ -3,7 +3,9 @@ package io.discovery.datacenters;
 import io.discovery.acl.Caller;
 import io.discovery.backend.CatalogAccess;
 import io.discovery.backend.CommandFailure;
-import io.discovery.backend.Datacenters;
+import io.discovery.backend.ConnectedDatacenters;
+import io.discovery.backend.DatacenterReport;
+import io.discovery.backend.DatacenterService;
 import io.discovery.backend.access.AccessControl;
 import io.discovery.backend.clientrpc.ClientRpcHandler;
 import io.discovery.backend.forwarding.RequestForwarder;
@@ -46,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * once; the state changes on the {@code datacenters}.
  */
 public final class ServerDatacenters
-    implements Datacenters,
+    implements ConnectedDatacenters,
         DatacenterService,
         DatacenterHandler,
         MetricValues.Source,
@@ -303,17 +305,17 @@ public final class ServerDatacenters
     return known.of(datacenter);
   }
 
-  /** Returns the commands that concern all servers of the cluster. */
+  @Override
   public DatacenterChanges changes() {
     return changes;
   }
 
-  /** Returns the other datacenters, the nearest first. */
+  @Override
   public List<DatacenterReport> reports() {
     return reports;
   }
 
-  /** Returns what forwards HTTP requests to a datacenter; null if it is unknown. */
+  @Override
   public @Nullable RequestForwarder forwarder(String datacenter) {
     RemoteDatacenter remote = byName.get(datacenter);
     return remote == null ? null : remote::forward;

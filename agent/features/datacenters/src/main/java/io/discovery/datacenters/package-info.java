@@ -8,6 +8,9 @@
  * io.discovery.datacenters.ClientDatacenters} instead, and asks only its own servers. Both read
  * through a {@code FollowedCatalog}; {@code PollResponder} is the other end of it.
  *
+ * <p>{@code server} and {@code api} know this module only by the interfaces of {@code backend} that
+ * it implements; the backends in {@code agent} create it.
+ *
  * <p><b>Isolation.</b> Nothing here needs a leader or writes to the log. Contents are encoded and
  * decoded on the thread {@code datacenters}, which exists only if there is another datacenter. No
  * request waits for an unreachable datacenter: it fails at once.

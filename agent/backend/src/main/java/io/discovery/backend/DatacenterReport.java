@@ -1,4 +1,4 @@
-package io.discovery.datacenters;
+package io.discovery.backend;
 
 import io.discovery.federation.Announcement;
 import io.discovery.federation.Reachability;
@@ -27,7 +27,7 @@ public record DatacenterReport(
     List<Announcement.Server> servers,
     Set<String> connected) {
   /** By whole milliseconds, so that equally near datacenters keep their order. */
-  static final Comparator<DatacenterReport> NEAREST_FIRST =
+  public static final Comparator<DatacenterReport> NEAREST_FIRST =
       Comparator.comparingLong(
               (DatacenterReport each) ->
                   each.roundTripMicros < 0
@@ -38,7 +38,8 @@ public record DatacenterReport(
   private static final double MILLIS = 1e3;
   private static final double MICROS = 1e6;
 
-  void collect(MetricValues values) {
+  /** Adds the metrics of this datacenter. */
+  public void collect(MetricValues values) {
     values.add(Metric.DATACENTER_REACHABLE, reach.reachable(), reach.name());
     values.add(Metric.DATACENTER_TOPICS, topics, reach.name());
     values.add(Metric.DATACENTER_AGE, ageMillis / MILLIS, reach.name());

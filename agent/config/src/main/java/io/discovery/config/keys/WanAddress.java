@@ -1,7 +1,5 @@
-package io.discovery.datacenters;
+package io.discovery.config.keys;
 
-import io.discovery.config.keys.Addresses;
-import io.discovery.config.keys.NetworkKeys;
 import io.discovery.config.schema.ConfigException;
 import org.jspecify.annotations.Nullable;
 

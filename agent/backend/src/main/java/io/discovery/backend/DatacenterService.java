@@ -1,4 +1,4 @@
-package io.discovery.datacenters;
+package io.discovery.backend;
 
 import io.discovery.acl.Caller;
 import io.discovery.federation.Reachability;
