@@ -6,6 +6,7 @@ import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.localstate.ExternalAssignments.Item;
 import io.discovery.localstate.ExternalAssignments.Known;
+import io.discovery.localstate.StandaloneChecks.Step;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.localstate.definition.Declared;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,9 +38,8 @@ public final class ExternalChecks {
   private static final long NO_VERSION = -1;
 
   private final String node;
-  private final TimerQueue timers = new TimerQueue();
   private final Set<String> dirty = new LinkedHashSet<>();
-  private final Checks checks;
+  private final StandaloneChecks checks;
   private final Map<String, Slot> slots = new LinkedHashMap<>();
   private Map<String, List<CheckDefinition>> own = Map.of();
   private Map<String, List<CheckDefinition>> parsed = Map.of();
@@ -93,8 +92,7 @@ public final class ExternalChecks {
    */
   public ExternalChecks(String node, long seed) {
     this.node = node;
-    checks = new Checks(timers, seed, dirty::add);
-    checks.rememberAll(null, new StepContext(0));
+    checks = new StandaloneChecks(seed, dirty::add);
   }
 
   /** Whether a kind of check only connects to its target. */
@@ -118,10 +116,7 @@ public final class ExternalChecks {
 
   /** Processes the timers that are due, then the event. */
   public Effects step(long now, Event event) {
-    StepContext step = new StepContext(now);
-    for (TimerQueue.Entry due = timers.poll(now); due != null; due = timers.poll(now)) {
-      checks.handle(due.due(), step);
-    }
+    Step step = checks.begin(now);
     switch (event) {
       case Event.Assigned(ExternalAssignments view) -> {
         if (view.version() < version) {
@@ -137,20 +132,16 @@ public final class ExternalChecks {
         own = copies.byDigest();
         follow(step, /* isNews= */ false);
       }
-      case Event.Finished run -> checks.finished(run.run(), run.status(), run.output(), step);
+      case Event.Finished run -> step.finished(run.run(), run.status(), run.output());
       case Event.Settled settled -> settled(settled.outcome());
       case Event.TimePassed _ -> {}
     }
-    checks.start(step);
-    dirty.addAll(step.touchedChecks);
-    Output output =
-        step.output(
-            new LocalView(new TreeMap<>(), new TreeMap<>()), false, Set.of(), timers.next());
+    Output output = step.end();
     return new Effects(output.stop(), output.start(), report(), output.notices(), output.wakeAt());
   }
 
   /** Declares the checks of the items; news replace what is known of the catalog. */
-  private void follow(StepContext step, boolean isNews) {
+  private void follow(Step step, boolean isNews) {
     Map<String, Slot> before = new LinkedHashMap<>(slots);
     Map<String, List<CheckDefinition>> used = new HashMap<>();
     slots.clear();
@@ -170,13 +161,11 @@ public final class ExternalChecks {
       }
     }
     parsed = used;
-    before.keySet().stream()
-        .filter(id -> !slots.containsKey(id))
-        .forEach(id -> checks.declare(id, null, null, step));
+    before.keySet().stream().filter(id -> !slots.containsKey(id)).forEach(step::remove);
   }
 
   /** Programs never come from the catalog. */
-  private List<CheckDefinition> parse(Item item, StepContext step) {
+  private List<CheckDefinition> parse(Item item, Step step) {
     List<CheckDefinition> known = parsed.get(item.digest());
     if (known != null) {
       return known;
@@ -196,8 +185,7 @@ public final class ExternalChecks {
     return List.of();
   }
 
-  private void declare(
-      String id, Slot slot, CheckDefinition of, boolean confirms, StepContext step) {
+  private void declare(String id, Slot slot, CheckDefinition of, boolean confirms, Step step) {
     // The runner has counted the failures already.
     ResultHandling handling = confirms ? ResultHandling.DEFAULT : of.handling();
     CheckDefinition check =
@@ -228,7 +216,7 @@ public final class ExternalChecks {
                 "",
                 check.digest());
     slots.put(id, slot);
-    checks.declare(id, check, last, step);
+    step.declare(check, last);
   }
 
   private void settled(CommandOutcome outcome) {
@@ -265,9 +253,8 @@ public final class ExternalChecks {
         ids.remove()) {
       String id = ids.next();
       Slot slot = slots.get(id);
-      CheckState state = checks.get(id);
-      if (slot != null && state != null && state.measured) {
-        Check shown = state.shown(null);
+      Check shown = checks.measured(id);
+      if (slot != null && shown != null) {
         Known result = new Known(slot.known().id(), shown.status(), shown.output());
         if (!result.equals(slot.known())) {
           results.put(id, result);

@@ -22,7 +22,8 @@
  * results change the status. {@code Schedule}: when a check runs. {@code AntiEntropy}: commands for
  * the differences to the catalog. {@code UndeclaredEntries}: entries of other writers. {@code
  * SyncNotices}: log lines about changes in the catalog. {@code Interventions}: decisions of
- * operators. {@code TimerQueue}: all timers.
+ * operators. {@code TimerQueue}: all timers. {@code StandaloneChecks}: the same checks and timers
+ * without the rest, for external services.
  *
  * <p><b>Invariants.</b>
  *

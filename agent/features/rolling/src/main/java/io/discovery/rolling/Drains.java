@@ -1,9 +1,9 @@
 package io.discovery.rolling;
 
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.intervention.Intervention;
 import io.discovery.localstate.rolling.Order;
-import io.discovery.localstate.rolling.Turns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +55,7 @@ final class Drains {
             changes.add(
                 local.intervene(
                     new Intervention(
-                        key, 0, reason, Turns.DRAIN_AUTHOR, now, Intervention.NO_EXPIRY)));
+                        key, 0, reason, Turn.DRAIN_AUTHOR, now, Intervention.NO_EXPIRY)));
           }
         });
     weights.forEach(
@@ -80,7 +80,7 @@ final class Drains {
   }
 
   private static boolean isOurs(Intervention weight) {
-    return weight.author().equals(Turns.DRAIN_AUTHOR);
+    return weight.author().equals(Turn.DRAIN_AUTHOR);
   }
 
   private Map<String, Intervention> weights() {

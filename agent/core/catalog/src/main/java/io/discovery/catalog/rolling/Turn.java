@@ -20,6 +20,9 @@ public record Turn(
     long queued,
     long sinceMillis,
     Admission admission) {
+  /** The author of the drains of turns, by which they are known also after a restart. */
+  public static final String DRAIN_AUTHOR = "discovery rolling";
+
   public Turn {
     instances = Collections.unmodifiableSortedMap(new TreeMap<>(instances));
   }

@@ -4,12 +4,12 @@ import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.document.shell.ShellWords;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.ServiceReport.Measured;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.localstate.explanation.ExplanationStep.Link;
-import io.discovery.localstate.rolling.Turns;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -112,7 +112,7 @@ final class CheckSteps {
   private ExplanationStep weight(Check check) {
     String text = "it is at " + check.output() + reason(check);
     String remedy =
-        check.output().startsWith("drained by " + Turns.DRAIN_AUTHOR + " until")
+        check.output().startsWith("drained by " + Turn.DRAIN_AUTHOR + " until")
             ? "wait for the end of its turn; discovery rolling status shows the progress"
             : ShellWords.of("discovery", "drain", "-disable", "-service", check.serviceId()) + on();
     return service.weights().passing() == 0

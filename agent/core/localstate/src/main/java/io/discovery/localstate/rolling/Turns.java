@@ -27,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  * a reboot.
  */
 public final class Turns {
-  /** The author of the drains of turns, by which they are known also after a restart. */
-  public static final String DRAIN_AUTHOR = "discovery rolling";
-
   /** A command that should renew its turn and is silent for so long has ended. */
   public static final long LEASE = 30 * TimedTurn.SECOND;
 
