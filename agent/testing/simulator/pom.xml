@@ -38,6 +38,14 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
+      <artifactId>discovery-rolling</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-external</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
       <artifactId>discovery-history</artifactId>
     </dependency>
   </dependencies>

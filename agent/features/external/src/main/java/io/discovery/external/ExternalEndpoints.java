@@ -19,7 +19,7 @@ import io.discovery.catalog.external.ExternalState;
 import io.discovery.catalog.registry.Service;
 import io.discovery.external.ExternalJson.RunnerJson;
 import io.discovery.external.ExternalJson.ServiceJson;
-import io.discovery.localstate.ExternalAssignments;
+import io.discovery.external.core.ExternalAssignments;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -2,11 +2,11 @@ package io.discovery.rolling;
 
 import io.discovery.api.json.Json;
 import io.discovery.command.ApiException;
-import io.discovery.localstate.rolling.LocalTurn.Outcome;
-import io.discovery.localstate.rolling.LocalTurn.Phase;
 import io.discovery.rolling.RollingJson.ReportJson;
 import io.discovery.rolling.TurnClient.Postponed;
 import io.discovery.rolling.TurnClient.Undecided;
+import io.discovery.rolling.core.LocalTurn.Outcome;
+import io.discovery.rolling.core.LocalTurn.Phase;
 import io.discovery.runtime.Threads;
 import java.io.BufferedReader;
 import java.io.IOException;

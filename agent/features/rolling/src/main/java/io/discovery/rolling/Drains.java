@@ -3,7 +3,7 @@ package io.discovery.rolling;
 import io.discovery.catalog.rolling.Turn;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.intervention.Intervention;
-import io.discovery.localstate.rolling.Order;
+import io.discovery.rolling.core.Order;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

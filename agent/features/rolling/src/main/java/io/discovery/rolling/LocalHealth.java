@@ -9,7 +9,7 @@ import io.discovery.localstate.Owner;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.ServiceReport.Measured;
 import io.discovery.localstate.definition.CheckKind;
-import io.discovery.localstate.rolling.InstanceHealth;
+import io.discovery.rolling.core.InstanceHealth;
 import io.discovery.runtime.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
-import io.discovery.localstate.rolling.LocalTurn;
+import io.discovery.rolling.core.LocalTurn;
 import io.discovery.runtime.Scheduler;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;

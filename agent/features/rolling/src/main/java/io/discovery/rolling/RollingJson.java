@@ -1,10 +1,10 @@
 package io.discovery.rolling;
 
 import io.discovery.catalog.rolling.Turn;
-import io.discovery.localstate.rolling.CatalogTurns;
-import io.discovery.localstate.rolling.LocalTurn;
-import io.discovery.localstate.rolling.Order;
-import io.discovery.localstate.rolling.RunResult;
+import io.discovery.rolling.core.CatalogTurns;
+import io.discovery.rolling.core.LocalTurn;
+import io.discovery.rolling.core.Order;
+import io.discovery.rolling.core.RunResult;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

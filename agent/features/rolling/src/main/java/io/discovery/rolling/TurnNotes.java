@@ -2,7 +2,7 @@ package io.discovery.rolling;
 
 import io.discovery.api.parts.AgentParts;
 import io.discovery.catalog.rolling.Turn;
-import io.discovery.localstate.rolling.LocalTurn;
+import io.discovery.rolling.core.LocalTurn;
 import java.util.List;
 import java.util.function.BiConsumer;
 

@@ -1,7 +1,7 @@
 /**
  * Rolling restarts: the shell around the machine's turns, their routes, and the verb {@code
  * rolling}. Begin reading with {@link io.discovery.rolling.RollingCommand}. The catalog grants the
- * slots; {@code io.discovery.localstate.rolling} decides the steps of a turn.
+ * slots; {@link io.discovery.rolling.core} decides the steps of a turn.
  */
 @NullMarked
 package io.discovery.rolling;

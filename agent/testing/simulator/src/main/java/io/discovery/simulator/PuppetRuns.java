@@ -1,12 +1,12 @@
 package io.discovery.simulator;
 
 import io.discovery.catalog.registry.CheckStatus;
-import io.discovery.localstate.rolling.LocalTurn;
-import io.discovery.localstate.rolling.LocalTurn.Outcome;
-import io.discovery.localstate.rolling.LocalTurn.Phase;
-import io.discovery.localstate.rolling.Order;
-import io.discovery.localstate.rolling.RunResult;
-import io.discovery.localstate.rolling.Turns;
+import io.discovery.rolling.core.LocalTurn;
+import io.discovery.rolling.core.LocalTurn.Outcome;
+import io.discovery.rolling.core.LocalTurn.Phase;
+import io.discovery.rolling.core.Order;
+import io.discovery.rolling.core.RunResult;
+import io.discovery.rolling.core.Turns;
 import io.discovery.simulator.world.RandomSource;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.rolling.Turn;
-import io.discovery.localstate.rolling.LocalTurn;
+import io.discovery.rolling.core.LocalTurn;
 import io.discovery.simulator.agents.ServerConnection;
 import io.discovery.simulator.world.RandomSource;
 import io.discovery.simulator.world.World;

@@ -1,4 +1,4 @@
-package io.discovery.localstate.rolling;
+package io.discovery.rolling.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -11,8 +11,8 @@ import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.Weights;
-import io.discovery.localstate.rolling.LocalTurn.Outcome;
-import io.discovery.localstate.rolling.LocalTurn.Phase;
+import io.discovery.rolling.core.LocalTurn.Outcome;
+import io.discovery.rolling.core.LocalTurn.Phase;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

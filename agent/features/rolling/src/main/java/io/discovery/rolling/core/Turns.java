@@ -1,11 +1,11 @@
-package io.discovery.localstate.rolling;
+package io.discovery.rolling.core;
 
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.rolling.RollingState;
 import io.discovery.catalog.rolling.Turn;
-import io.discovery.localstate.rolling.LocalTurn.Outcome;
-import io.discovery.localstate.rolling.LocalTurn.Phase;
+import io.discovery.rolling.core.LocalTurn.Outcome;
+import io.discovery.rolling.core.LocalTurn.Phase;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package io.discovery.localstate;
+package io.discovery.external.core;
 
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;

@@ -1,11 +1,14 @@
-package io.discovery.localstate;
+package io.discovery.external.core;
 
 import io.discovery.catalog.ExternalCommands;
 import io.discovery.catalog.ExternalCommands.Finding;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
-import io.discovery.localstate.ExternalAssignments.Item;
-import io.discovery.localstate.ExternalAssignments.Known;
+import io.discovery.external.core.ExternalAssignments.Item;
+import io.discovery.external.core.ExternalAssignments.Known;
+import io.discovery.localstate.CommandOutcome;
+import io.discovery.localstate.Output;
+import io.discovery.localstate.StandaloneChecks;
 import io.discovery.localstate.StandaloneChecks.Step;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;

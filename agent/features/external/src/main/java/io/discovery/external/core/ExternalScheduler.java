@@ -1,4 +1,4 @@
-package io.discovery.catalog.leader;
+package io.discovery.external.core;
 
 import io.discovery.catalog.Command;
 import io.discovery.catalog.ExternalCommands;

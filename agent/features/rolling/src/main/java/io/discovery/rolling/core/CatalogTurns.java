@@ -1,4 +1,4 @@
-package io.discovery.localstate.rolling;
+package io.discovery.rolling.core;
 
 import io.discovery.catalog.FeatureLevel;
 import io.discovery.catalog.FoldedNames;

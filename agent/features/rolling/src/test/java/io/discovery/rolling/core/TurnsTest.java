@@ -1,20 +1,20 @@
-package io.discovery.localstate.rolling;
+package io.discovery.rolling.core;
 
 import static io.discovery.catalog.registry.CheckStatus.CRITICAL;
 import static io.discovery.catalog.registry.CheckStatus.PASSING;
 import static io.discovery.catalog.registry.CheckStatus.WARNING;
-import static io.discovery.localstate.rolling.Pool.FIRST_PROOF;
-import static io.discovery.localstate.rolling.Pool.GRACE;
-import static io.discovery.localstate.rolling.Pool.LATER_PROOF;
-import static io.discovery.localstate.rolling.Pool.TIMEOUT;
+import static io.discovery.rolling.core.Pool.FIRST_PROOF;
+import static io.discovery.rolling.core.Pool.GRACE;
+import static io.discovery.rolling.core.Pool.LATER_PROOF;
+import static io.discovery.rolling.core.Pool.TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.RollingCommands;
 import io.discovery.catalog.rolling.RestartBudget;
-import io.discovery.localstate.rolling.LocalTurn.Outcome;
-import io.discovery.localstate.rolling.LocalTurn.Phase;
+import io.discovery.rolling.core.LocalTurn.Outcome;
+import io.discovery.rolling.core.LocalTurn.Phase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

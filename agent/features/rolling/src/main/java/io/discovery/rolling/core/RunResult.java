@@ -1,4 +1,4 @@
-package io.discovery.localstate.rolling;
+package io.discovery.rolling.core;
 
 import io.discovery.catalog.rolling.Turn;
 import java.util.List;

@@ -1,8 +1,8 @@
-package io.discovery.localstate.rolling;
+package io.discovery.rolling.core;
 
 import io.discovery.catalog.rolling.Turn;
-import io.discovery.localstate.rolling.LocalTurn.Outcome;
-import io.discovery.localstate.rolling.LocalTurn.Phase;
+import io.discovery.rolling.core.LocalTurn.Outcome;
+import io.discovery.rolling.core.LocalTurn.Phase;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
