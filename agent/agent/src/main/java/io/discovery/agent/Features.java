@@ -24,7 +24,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The list of features, and the features of one run of an agent. */
 public final class Features {
-  /** A new feature needs a line here, and no other outside its folder. */
+  /**
+   * A new feature needs a line here and its module in the POMs. Outside its folder stay its
+   * replicated state and commands ({@code catalog}), their permissions ({@code acl}), and what code
+   * below the features reads; see rule 4 in ARCHITECTURE.md. {@code datacenters} is not listed: the
+   * backends create it, because they need it before any feature is opened.
+   */
   public static final List<Feature> ALL =
       List.of(
           new DoctorFeature(),

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.telemetry.metrics.Metric;
+import io.discovery.telemetry.metrics.MetricFamily;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
@@ -49,9 +49,10 @@ class MetricsTest {
           Metric.SNAPSHOT_BYTES,
           Metric.SNAPSHOT_OVERDUE,
           Metric.TEMPLATE_STUCK,
-          Metric.TURN_FAILED,
-          Metric.TURN_PENDING,
           Metric.WATCH_RUNS);
+
+  private static final Set<String> OF_TURNS =
+      Set.of("discovery_turn_failed", "discovery_turn_pending_seconds");
 
   @TempDir Path definitions;
 
@@ -73,9 +74,10 @@ class MetricsTest {
               .map(line -> line.split(" ", -1)[2])
               .collect(Collectors.toSet());
       Set<String> expected =
-          Arrays.stream(Metric.values())
+          MetricsPageTest.declared().stream()
               .filter(each -> !NOT_REPORTED.contains(each))
-              .map(Metric::published)
+              .map(MetricFamily::published)
+              .filter(name -> !OF_TURNS.contains(name))
               .collect(Collectors.toSet());
       assertEquals(expected, reported);
       assertTrue(text.contains("discovery_raft_leading 1\n"), text);

@@ -10,6 +10,7 @@ import io.discovery.api.http.Routes;
 import io.discovery.telemetry.metrics.DurationHistogram;
 import io.discovery.telemetry.metrics.Exposition;
 import io.discovery.telemetry.metrics.Metric;
+import io.discovery.telemetry.metrics.MetricFamily;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.discovery.telemetry.metrics.MetricsCollector;
 import java.nio.charset.StandardCharsets;
@@ -95,7 +96,7 @@ public record AgentMetricsEndpoint(MetricsCollector collector) implements Endpoi
             new ArrayList<>(),
             new ArrayList<>());
     runtime(report.gauges(), metrics);
-    for (Metric metric : Metric.values()) {
+    for (MetricFamily metric : metrics.families()) {
       List<Value> out =
           switch (metric.kind()) {
             case GAUGE -> report.gauges();
@@ -107,7 +108,7 @@ public record AgentMetricsEndpoint(MetricsCollector collector) implements Endpoi
     return report;
   }
 
-  private static Value value(Metric metric, MetricValues.Value of) {
+  private static Value value(MetricFamily metric, MetricValues.Value of) {
     String name = metric.published();
     DurationHistogram.Counted counted = of.counted();
     if (counted != null) {

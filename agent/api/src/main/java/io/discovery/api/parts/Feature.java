@@ -8,6 +8,7 @@ import io.discovery.checks.CheckRunners;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.FollowedValues;
+import io.discovery.telemetry.metrics.FeatureMetric;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -34,6 +35,11 @@ public interface Feature {
   /** Its verbs by name: subclasses of {@code io.discovery.command.Verb}. No agent calls this. */
   default Map<String, Class<?>> verbs() {
     return Map.of();
+  }
+
+  /** The metrics that it declares itself; {@link Running#collect} adds their values. */
+  default List<FeatureMetric> metrics() {
+    return List.of();
   }
 
   /** Creates the feature for one run of an agent. It does nothing before it is used or started. */

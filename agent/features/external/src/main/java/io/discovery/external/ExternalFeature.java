@@ -12,7 +12,7 @@ import io.discovery.external.ExternalJson.RunnerJson;
 import io.discovery.external.ExternalJson.ServiceJson;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
-import io.discovery.telemetry.metrics.Metric;
+import io.discovery.telemetry.metrics.FeatureMetric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +35,11 @@ public final class ExternalFeature implements Feature {
   @Override
   public Map<String, Class<?>> verbs() {
     return Map.of("external", ExternalCommand.class);
+  }
+
+  @Override
+  public List<FeatureMetric> metrics() {
+    return ExternalMetrics.ALL;
   }
 
   @Override
@@ -181,10 +186,10 @@ public final class ExternalFeature implements Feature {
     @Override
     public void collect(MetricValues values) {
       RunnerLoop running = runner;
-      values.add(Metric.EXTERNAL_CHECKS, running == null ? 0 : running.count());
+      values.add(ExternalMetrics.CHECKS, running == null ? 0 : running.count());
       if (declarations != null) {
         values.add(
-            Metric.EXTERNAL_UNCHECKED, listed().filter(each -> !each.problem().isEmpty()).count());
+            ExternalMetrics.UNCHECKED, listed().filter(each -> !each.problem().isEmpty()).count());
       }
     }
 

@@ -6,7 +6,7 @@ import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
 import io.discovery.rolling.core.LocalTurn;
 import io.discovery.runtime.Scheduler;
-import io.discovery.telemetry.metrics.Metric;
+import io.discovery.telemetry.metrics.FeatureMetric;
 import io.discovery.telemetry.metrics.MetricValues;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +19,11 @@ public final class RollingFeature implements Feature {
   @Override
   public Map<String, Class<?>> verbs() {
     return Map.of("rolling", RollingCommand.class);
+  }
+
+  @Override
+  public List<FeatureMetric> metrics() {
+    return RollingMetrics.ALL;
   }
 
   @Override
@@ -60,8 +65,8 @@ public final class RollingFeature implements Feature {
           failed.merge(id, turn.phase() == LocalTurn.Phase.FAILED, Boolean::logicalOr);
         }
       }
-      pending.forEach((id, millis) -> values.add(Metric.TURN_PENDING, millis / 1000.0, id));
-      failed.forEach((id, has) -> values.add(Metric.TURN_FAILED, has, id));
+      pending.forEach((id, millis) -> values.add(RollingMetrics.TURN_PENDING, millis / 1000.0, id));
+      failed.forEach((id, has) -> values.add(RollingMetrics.TURN_FAILED, has, id));
     }
 
     @Override

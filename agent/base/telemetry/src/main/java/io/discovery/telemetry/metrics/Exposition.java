@@ -18,16 +18,16 @@ public final class Exposition {
 
   private Exposition() {}
 
-  /** Writes all metrics that have a value, in the order of {@link Metric}. */
+  /** Writes all metrics that have a value. */
   public static String of(MetricValues values) {
     Exposition text = new Exposition();
-    for (Metric metric : Metric.values()) {
+    for (MetricFamily metric : values.families()) {
       text.metric(metric, values);
     }
     return text.out.toString();
   }
 
-  private void metric(Metric metric, MetricValues values) {
+  private void metric(MetricFamily metric, MetricValues values) {
     boolean first = true;
     for (MetricValues.Value value : values.of(metric)) {
       if (first) {

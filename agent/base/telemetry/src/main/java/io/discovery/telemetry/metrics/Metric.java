@@ -3,10 +3,10 @@ package io.discovery.telemetry.metrics;
 import java.util.List;
 
 /**
- * All metrics. A new metric needs a constant here and a line in docs/metrics.md. A published name
- * keeps its meaning; a metric with another meaning gets a new name.
+ * The metrics of the agent, except those that a feature declares as a {@link FeatureMetric}. A new
+ * one needs a constant here and a line in docs/metrics.md.
  */
-public enum Metric {
+public enum Metric implements MetricFamily {
   INFO(
       "discovery_info",
       Kind.GAUGE,
@@ -235,26 +235,8 @@ public enum Metric {
   SYNC_PENDING(
       "discovery_sync_commands_pending", Kind.GAUGE, "Catalog updates without a result yet."),
 
-  TURN_PENDING(
-      "discovery_turn_pending_seconds",
-      Kind.GAUGE,
-      "How long a change or restart of an instance has been held back.",
-      "service"),
-  TURN_FAILED(
-      "discovery_turn_failed",
-      Kind.GAUGE,
-      "1 while the turn of an instance has failed.",
-      "service"),
-
   TEMPLATE_STUCK(
       "discovery_template_stuck", Kind.GAUGE, "1 while a file cannot follow the catalog.", "path"),
-
-  EXTERNAL_CHECKS(
-      "discovery_external_checks", Kind.GAUGE, "Checks of external services that this agent runs."),
-  EXTERNAL_UNCHECKED(
-      "discovery_external_unchecked",
-      Kind.GAUGE,
-      "On servers: external services whose checks no machine runs."),
 
   WATCH_RUNS(
       "discovery_watch_runs_total",
@@ -302,22 +284,22 @@ public enum Metric {
     this.labels = String.join(" ", labels);
   }
 
-  /** Returns the published name. */
+  @Override
   public String published() {
     return published;
   }
 
-  /** Returns the type of the metric. */
+  @Override
   public Kind kind() {
     return kind;
   }
 
-  /** Returns the help text. */
+  @Override
   public String help() {
     return help;
   }
 
-  /** Returns the names of the labels; each value has all of them. */
+  @Override
   public List<String> labels() {
     return labels.isEmpty() ? List.of() : List.of(labels.split(" ", -1));
   }

@@ -1,7 +1,7 @@
 package io.discovery.telemetry.metrics;
 
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -37,39 +37,42 @@ public final class MetricValues {
       double value,
       DurationHistogram.@Nullable Counted counted) {}
 
-  private final Map<Metric, List<Value>> values = new EnumMap<>(Metric.class);
+  private final Map<MetricFamily, List<Value>> values = new LinkedHashMap<>();
 
   /**
    * Adds a value of a gauge or a counter.
    *
    * @param labels one value for each label of the metric, in the metric's order
    */
-  public void add(Metric metric, double value, String... labels) {
+  public void add(MetricFamily metric, double value, String... labels) {
     store(metric, value, null, labels);
   }
 
   /** Adds a whole number; beyond 2^53 it is not exact. */
-  public void add(Metric metric, long value, String... labels) {
+  public void add(MetricFamily metric, long value, String... labels) {
     add(metric, (double) value, labels);
   }
 
   /** Adds 1 for true and 0 for false. */
-  public void add(Metric metric, boolean value, String... labels) {
+  public void add(MetricFamily metric, boolean value, String... labels) {
     add(metric, value ? 1 : 0, labels);
   }
 
   /** Adds a histogram. */
-  public void add(Metric metric, DurationHistogram durations, String... labels) {
+  public void add(MetricFamily metric, DurationHistogram durations, String... labels) {
     store(metric, 0, durations.counted(), labels);
   }
 
   /** Adds a summary: a number of events and their total duration. */
-  public void add(Metric metric, long count, double seconds, String... labels) {
+  public void add(MetricFamily metric, long count, double seconds, String... labels) {
     store(metric, 0, DurationHistogram.Counted.of(count, seconds), labels);
   }
 
   private void store(
-      Metric metric, double value, DurationHistogram.@Nullable Counted counted, String... labels) {
+      MetricFamily metric,
+      double value,
+      DurationHistogram.@Nullable Counted counted,
+      String... labels) {
     List<String> names = metric.labels();
     if (labels.length != names.size()) {
       throw new IllegalArgumentException(metric + " has the labels " + names);
@@ -85,8 +88,19 @@ public final class MetricValues {
     all.add(new Value(named, value, counted));
   }
 
+  /** Returns the metrics that have a value, in the order of the output. */
+  public List<MetricFamily> families() {
+    List<FeatureMetric> ofFeatures = new ArrayList<>();
+    for (MetricFamily each : values.keySet()) {
+      if (each instanceof FeatureMetric ofFeature) {
+        ofFeatures.add(ofFeature);
+      }
+    }
+    return MetricFamily.allWith(ofFeatures).stream().filter(values::containsKey).toList();
+  }
+
   /** Returns the values of a metric, or an empty list. */
-  public List<Value> of(Metric metric) {
+  public List<Value> of(MetricFamily metric) {
     return List.copyOf(values.getOrDefault(metric, List.of()));
   }
 }

@@ -1,6 +1,7 @@
 /**
  * Metrics of the agent in Prometheus' format. {@link io.discovery.telemetry.metrics.Metric} lists
- * all of them; each component provides its own values when they are requested.
+ * them, and a feature adds its own as a {@link io.discovery.telemetry.metrics.FeatureMetric}. Each
+ * component provides its own values when they are requested.
  *
  * <p><b>Problem.</b> Metrics must cost nothing while they are not requested, and almost nothing
  * where queries are answered by the hundred thousand.
@@ -13,8 +14,8 @@
  * beans are loaded with the first request.
  *
  * <p>Names follow the conventions of Prometheus and never change their meaning. A test compares
- * docs/metrics.md with the table. Deliberately absent: pushing to statsd and similar systems, for
- * which there are exporters.
+ * docs/metrics.md with the declarations. Deliberately absent: pushing to statsd and similar
+ * systems, for which there are exporters.
  */
 @NullMarked
 package io.discovery.telemetry.metrics;

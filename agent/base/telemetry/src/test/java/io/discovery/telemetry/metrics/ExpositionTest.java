@@ -3,12 +3,24 @@ package io.discovery.telemetry.metrics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Tests the text that Prometheus reads. */
 class ExpositionTest {
   private final MetricValues values = new MetricValues();
+
+  @Test
+  void theMetricOfAFeatureIsWrittenAtItsDeclaredPosition() {
+    MetricValues values = new MetricValues();
+    values.add(Metric.THREADS, 3);
+    values.add(FeatureMetric.gauge(Metric.RAFT_TERM, "discovery_own", "Own.", "name"), 2, "a");
+    values.add(Metric.RAFT_LEADING, 1);
+    assertEquals(
+        List.of("discovery_raft_leading 1", "discovery_own{name=\"a\"} 2", "jvm_threads_current 3"),
+        Exposition.of(values).lines().filter(line -> !line.startsWith("#")).toList());
+  }
 
   @Test
   void valuesFollowTheHelpTextOfTheirMetric() {

@@ -1,19 +1,20 @@
-package io.discovery.telemetry.metrics;
+package io.discovery.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.discovery.telemetry.metrics.MetricFamily;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** docs/metrics.md lists exactly the published metrics. */
-class DocumentationTest {
+class MetricsPageTest {
   /** Path from the directory of this module. */
-  private static final Path PAGE = Path.of("..", "..", "..", "docs", "metrics.md");
+  private static final Path PAGE = Path.of("..", "..", "docs", "metrics.md");
 
   @Test
   void thePageListsAllMetrics() throws IOException {
@@ -21,14 +22,17 @@ class DocumentationTest {
         Files.readAllLines(PAGE).stream()
             .filter(line -> line.startsWith("| `"))
             .collect(Collectors.joining("\n"));
-    String table =
-        Arrays.stream(Metric.values())
-            .map(DocumentationTest::row)
-            .collect(Collectors.joining("\n"));
+    String table = declared().stream().map(MetricsPageTest::row).collect(Collectors.joining("\n"));
     assertEquals(table, page, "replace the table in docs/metrics.md with the expected one");
   }
 
-  private static String row(Metric metric) {
+  /** The metrics of the agent and of all features. */
+  static List<MetricFamily> declared() {
+    return MetricFamily.allWith(
+        Features.ALL.stream().flatMap(each -> each.metrics().stream()).toList());
+  }
+
+  private static String row(MetricFamily metric) {
     return "| `%s` | %s | %s | %s |"
         .formatted(
             metric.published(),
