@@ -1,8 +1,10 @@
 package io.discovery.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -20,6 +22,8 @@ class DependencyTest {
   private static final Pattern IN_ITS_MODULE =
       Pattern.compile("/(\\w+)/src/\\w+/java/io/discovery/\\1/|/jgit/src/test/");
 
+  private static final String RUNTIME = "io.discovery.runtime..";
+
   private static final Set<String> MEANINGLESS_NAMES =
       Set.of(
           "util",
@@ -34,8 +38,20 @@ class DependencyTest {
           "misc");
 
   @Test
-  void raftDependsOnlyOnInvariant() {
-    dependsOnlyOn(ModuleClasses.RAFT, ModuleClasses.INVARIANT);
+  void raftDependsOnlyOnInvariantAndItsLogAlsoOnStorageFull() {
+    dependsOnlyOn(ModuleClasses.RAFT, ModuleClasses.INVARIANT, RUNTIME);
+    noClasses()
+        .that(
+            resideInAPackage(ModuleClasses.RAFT)
+                .and(resideOutsideOfPackage(ModuleClasses.RAFT_LOG)))
+        .should()
+        .dependOnClassesThat(resideInAPackage(RUNTIME))
+        .check(ModuleClasses.CLASSES);
+    noClasses()
+        .that(resideInAPackage(ModuleClasses.RAFT_LOG))
+        .should()
+        .dependOnClassesThat(resideInAPackage(RUNTIME).and(not(simpleName("StorageFull"))))
+        .check(ModuleClasses.CLASSES);
   }
 
   @Test
@@ -74,6 +90,16 @@ class DependencyTest {
   }
 
   @Test
+  void theCoreOfTurnsDependsOnlyOnTheCatalog() {
+    dependsOnlyOn(ModuleClasses.ROLLING, ModuleClasses.CATALOG);
+  }
+
+  @Test
+  void theCoreOfExternalChecksDependsOnlyOnTheCatalogAndTheLocalState() {
+    dependsOnlyOn(ModuleClasses.EXTERNAL, ModuleClasses.CATALOG, ModuleClasses.LOCALSTATE);
+  }
+
+  @Test
   void federationDependsOnlyOnTheCatalog() {
     dependsOnlyOn(ModuleClasses.FEDERATION, ModuleClasses.CATALOG);
   }
@@ -87,7 +113,7 @@ class DependencyTest {
   void theSimulatorDependsOnlyOnCoresTheServersShellAndHistory() {
     dependsOnlyOn(
         ModuleClasses.SIMULATOR,
-        "io.discovery.runtime..",
+        RUNTIME,
         "io.discovery.rpc..",
         "io.discovery.backend..",
         "io.discovery.server..",
@@ -96,6 +122,8 @@ class DependencyTest {
         ModuleClasses.DOCUMENT,
         ModuleClasses.CATALOG,
         ModuleClasses.FEDERATION,
+        ModuleClasses.ROLLING,
+        ModuleClasses.EXTERNAL,
         ModuleClasses.HISTORY);
   }
 

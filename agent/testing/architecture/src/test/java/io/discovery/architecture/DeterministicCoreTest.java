@@ -29,6 +29,8 @@ class DeterministicCoreTest {
     ModuleClasses.ACL,
     ModuleClasses.FEDERATION,
     ModuleClasses.NOTIFY,
+    ModuleClasses.ROLLING,
+    ModuleClasses.EXTERNAL,
     ModuleClasses.HISTORY,
     ModuleClasses.SIMULATOR
   };
@@ -37,7 +39,7 @@ class DeterministicCoreTest {
    * The only interface that is implemented in the package of its core: the log on disk, with its
    * files and its thread.
    */
-  private static final String LOG_ON_DISK = "io.discovery.raft.log..";
+  private static final String LOG_ON_DISK = ModuleClasses.RAFT_LOG;
 
   /**
    * Methods that read a clock, start a thread, return random values or use the network, as

@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 final class ModuleClasses {
   static final String INVARIANT = "io.discovery.invariant..";
   static final String RAFT = "io.discovery.raft..";
+  static final String RAFT_LOG = "io.discovery.raft.log..";
   static final String GOSSIP = "io.discovery.gossip..";
   static final String CATALOG = "io.discovery.catalog..";
   static final String ACL = "io.discovery.acl..";
@@ -18,6 +19,8 @@ final class ModuleClasses {
   static final String DNS = "io.discovery.dns..";
   static final String FEDERATION = "io.discovery.federation..";
   static final String NOTIFY = "io.discovery.notify.core..";
+  static final String ROLLING = "io.discovery.rolling.core..";
+  static final String EXTERNAL = "io.discovery.external.core..";
   static final String CLI = "io.discovery.cli..";
   static final String HISTORY = "io.discovery.history..";
   static final String SIMULATOR = "io.discovery.simulator..";

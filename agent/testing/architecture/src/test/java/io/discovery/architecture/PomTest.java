@@ -57,14 +57,14 @@ class PomTest {
     assertEquals(List.of(), missing, "add it to the <modules> of the parent pom.xml");
   }
 
-  private static Element document(Path pom) throws Exception {
+  static Element document(Path pom) throws Exception {
     return DocumentBuilderFactory.newInstance()
         .newDocumentBuilder()
         .parse(Project.ROOT.resolve(pom).toFile())
         .getDocumentElement();
   }
 
-  private static String child(Element parent, String name) {
+  static String child(Element parent, String name) {
     for (var node = parent.getFirstChild(); node != null; node = node.getNextSibling()) {
       if (node.getNodeName().equals(name)) {
         return node.getTextContent().strip();
