@@ -18,11 +18,7 @@
     </dependency>
     <dependency>
       <groupId>io.discovery</groupId>
-      <artifactId>discovery-raft</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.discovery</groupId>
-      <artifactId>discovery-catalog</artifactId>
+      <artifactId>discovery-document</artifactId>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>

@@ -21,10 +21,10 @@ import io.discovery.backend.clientrpc.ClientRpcHandler;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.sessions.Renewals;
 import io.discovery.backend.sessions.SessionKeeper;
-import io.discovery.catalog.Node;
-import io.discovery.catalog.Service;
 import io.discovery.catalog.StateSizeLimit;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Service;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.DnsKeys;
 import io.discovery.config.keys.ListenerKeys;
@@ -118,7 +118,14 @@ final class ServerBackend implements AgentBackend {
             catalog, config.datacenter(), config.access(), access.mode(), access.tokens());
     authorization = new ClientAuthorization(access.control(identities), identities, catalog);
     datacenters =
-        cluster.federate(datacenterSettings(config, tls, data), catalog, authorization.access());
+        new ServerDatacenters(
+            datacenterSettings(config, tls, data),
+            cluster::rpcVertx,
+            cluster::identity,
+            cluster.connections(),
+            catalog,
+            authorization.access());
+    cluster.federateWith(datacenters);
     sessions = new SessionKeeper(Scheduler.SYSTEM, catalog, leadership);
     renewals =
         new SessionRenewals(cluster.leader(), catalog, sessions, new LeaderRetry(Scheduler.SYSTEM));

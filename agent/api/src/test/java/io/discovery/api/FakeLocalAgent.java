@@ -1,8 +1,8 @@
 package io.discovery.api;
 
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Service;
 import io.discovery.local.LocalAgent;
 import io.discovery.local.LocalViews;
 import io.discovery.localstate.LocalView;
@@ -11,7 +11,7 @@ import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;
 import io.discovery.localstate.definition.ServiceDefinition;
 import io.discovery.localstate.intervention.Intervention;
-import io.discovery.raft.log.StorageFull;
+import io.discovery.runtime.StorageFull;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.discovery.server;
 
-import io.discovery.catalog.ShellWords;
+import io.discovery.document.shell.ShellWords;
 import io.discovery.os.FileFailure;
 import io.discovery.raft.bootstrap.Bootstrap;
 import io.discovery.raft.bootstrap.BootstrapState;
@@ -14,12 +14,12 @@ import io.discovery.raft.bootstrap.Settings;
 import io.discovery.raft.log.BootstrapFile;
 import io.discovery.raft.log.DataDirectory;
 import io.discovery.raft.log.Disk;
-import io.discovery.raft.log.StorageFull;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerConnections;
 import io.discovery.rpc.Reply;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.StorageFull;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

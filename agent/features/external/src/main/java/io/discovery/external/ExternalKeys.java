@@ -1,15 +1,15 @@
 package io.discovery.external;
 
-import io.discovery.catalog.ExternalService;
-import io.discovery.catalog.ExternalState;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.external.ExternalService;
+import io.discovery.catalog.external.ExternalState;
+import io.discovery.catalog.registry.Service;
 import io.discovery.config.schema.ConfigKey;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.Entries;
 import io.discovery.config.schema.FollowedKey;
 import io.discovery.document.Fields;
+import io.discovery.external.core.ExternalChecks;
 import io.discovery.local.DefinitionWriter;
-import io.discovery.localstate.ExternalChecks;
 import io.discovery.localstate.definition.AnnouncePolicy;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.CheckKind;

@@ -1,15 +1,15 @@
 package io.discovery.rolling;
 
 import io.discovery.api.parts.AgentParts;
-import io.discovery.catalog.Check;
-import io.discovery.catalog.CheckStatus;
-import io.discovery.catalog.Service;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Service;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.Owner;
 import io.discovery.localstate.ServiceReport;
 import io.discovery.localstate.ServiceReport.Measured;
 import io.discovery.localstate.definition.CheckKind;
-import io.discovery.localstate.rolling.InstanceHealth;
+import io.discovery.rolling.core.InstanceHealth;
 import io.discovery.runtime.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.discovery.rolling;
 
-import io.discovery.catalog.AclToken;
+import io.discovery.catalog.acl.AclToken;
 import io.discovery.command.ApiClient;
 import io.discovery.command.ApiException;
 import io.discovery.command.ApiVerb;
-import io.discovery.localstate.rolling.LocalTurn.Phase;
 import io.discovery.rolling.TurnClient.Postponed;
 import io.discovery.rolling.TurnClient.Undecided;
+import io.discovery.rolling.core.LocalTurn.Phase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

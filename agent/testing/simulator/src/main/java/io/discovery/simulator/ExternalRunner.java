@@ -1,11 +1,11 @@
 package io.discovery.simulator;
 
-import io.discovery.catalog.CheckStatus;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
-import io.discovery.localstate.ExternalAssignments;
-import io.discovery.localstate.ExternalChecks;
-import io.discovery.localstate.ExternalChecks.Event;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.external.core.ExternalAssignments;
+import io.discovery.external.core.ExternalChecks;
+import io.discovery.external.core.ExternalChecks.Event;
 import io.discovery.localstate.Output;
 import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.simulator.agents.ServerConnection;

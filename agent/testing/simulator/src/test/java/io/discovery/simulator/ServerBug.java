@@ -2,14 +2,14 @@ package io.discovery.simulator;
 
 import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
-import io.discovery.catalog.KvStore;
 import io.discovery.catalog.PendingRestore;
 import io.discovery.catalog.Snapshot;
-import io.discovery.raft.Entry;
-import io.discovery.raft.HardState;
+import io.discovery.catalog.kv.KvStore;
 import io.discovery.raft.Message;
-import io.discovery.raft.RestoredState;
 import io.discovery.raft.log.Disk;
+import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.HardState;
+import io.discovery.raft.persistent.RestoredState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
