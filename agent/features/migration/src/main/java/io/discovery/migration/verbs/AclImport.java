@@ -5,7 +5,6 @@ import io.discovery.api.model.AclJson.Link;
 import io.discovery.api.model.AclJson.TemplatedPolicy;
 import io.discovery.catalog.AclPolicy;
 import io.discovery.command.ApiClient;
-import io.discovery.command.Response;
 import io.discovery.migration.verbs.ConsulState.Grantee;
 import io.discovery.migration.verbs.ConsulState.Policy;
 import io.discovery.migration.verbs.ImportRun.Outcome;
@@ -66,8 +65,8 @@ final class AclImport {
     if (state.tokens.isEmpty() && state.policies.isEmpty()) {
       return;
     }
-    Response answer = run.ours.send("GET", "/v1/acl/policies");
-    if (answer.status() == 401) {
+    // The list of policies would not tell: it is also answered while ACLs are off.
+    if (run.ours.send("GET", "/v1/acl/roles").status() == 401) {
       String why = ": ACLs are off here; set acl.enabled (docs/acl.md), and import again";
       state.policies.forEach(each -> run.omitted("policies" + why, each.name()));
       state.roles.forEach(each -> run.omitted("roles" + why, each.name()));
@@ -81,7 +80,9 @@ final class AclImport {
     Map<String, Policy> ourPolicies =
         ImportRun.by(
             Policy::name,
-            answer.ok().list(Policy.class).stream().filter(each -> each.file().isEmpty()).toList());
+            run.ours.get("/v1/acl/policies").list(Policy.class).stream()
+                .filter(each -> each.file().isEmpty())
+                .toList());
     state.policies.forEach(each -> policy(each, ourPolicies.get(each.name())));
     Map<String, Grantee> ourRoles = ImportRun.by(Grantee::name, list("roles"));
     state.roles.forEach(each -> role(each, ourRoles.get(each.name())));
