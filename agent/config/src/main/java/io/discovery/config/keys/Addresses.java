@@ -141,7 +141,7 @@ public final class Addresses {
   /** The host of an address with or without a port; an IPv6 address is in brackets. */
   public static String host(String key, String address) throws ConfigException {
     if (isLiteral(address)) {
-      return address.indexOf(':') >= 0 ? "[" + address + "]" : address;
+      return address.indexOf(':') >= 0 && !address.startsWith("[") ? "[" + address + "]" : address;
     }
     if (HOST.matcher(address).matches()) {
       return address;
