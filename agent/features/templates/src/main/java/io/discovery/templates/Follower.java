@@ -22,6 +22,7 @@ final class Follower {
   private @Nullable Rendering rendering;
   private @Nullable String offered;
   private String problem = "";
+  private List<String> omitted = List.of();
   private String silence = "";
   private long silentSince = NEVER;
   private boolean confirmed;
@@ -45,17 +46,20 @@ final class Follower {
       return;
     }
     rendering = null;
-    problem = "";
     Map<String, Source.Found> found = new HashMap<>();
     for (Feed feed : feeds) {
       Source.Answer answer = feed.answer();
       if (answer == null) {
+        // The file is no better than before, so what was wrong with it stands.
         return;
       }
       found.putAll(answer.found());
     }
+    problem = "";
+    omitted = List.of();
     try {
       rendering = Rendering.of(template, found);
+      omitted = rendering.omitted();
     } catch (Rendering.Stuck e) {
       problem = String.valueOf(e.getMessage());
     }
@@ -101,9 +105,10 @@ final class Follower {
                     : "the helper has not written the file; see journalctl -u discovery-templates");
     silentSince = waitsFor.isEmpty() ? NEVER : Math.min(silentSince, now);
     silence = silentSince != NEVER && now - silentSince >= PATIENCE.toNanos() ? waitsFor : "";
+    boolean outdated = !silence.isEmpty() && feeds.stream().anyMatch(it -> it.answer() == null);
     // A failure of the helper stands until it has succeeded, whatever it was given since.
     String why =
-        Stream.of(problem, status.problem(), silence)
+        Stream.of(outdated ? "" : problem, status.problem(), silence)
             .filter(it -> !it.isEmpty())
             .findFirst()
             .orElse("");
@@ -114,7 +119,7 @@ final class Follower {
             .map(Source::name)
             .toList(),
         why,
-        rendering == null ? List.of() : rendering.omitted());
+        omitted);
   }
 
   /** Whether a time limit runs. */
