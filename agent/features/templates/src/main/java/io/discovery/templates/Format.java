@@ -36,6 +36,11 @@ enum Format {
     return this != NFTABLES_SET && this != PROMETHEUS && this != HOSTS;
   }
 
+  /** Whether the file has a backend, upstream, database or set, which needs a name. */
+  boolean hasName() {
+    return this != HOSTS && this != JSON && this != PROMETHEUS;
+  }
+
   /**
    * Why the instance is left out; empty if it is not.
    *

@@ -90,7 +90,10 @@ final class TemplateKeys {
     Map<String, Source> sources = sources(fields, format);
     Source own = sources.get(Template.INSTANCES);
     String name = fields.text("name", own == null ? "" : own.name().replaceAll("\\W", "_"));
-    if (format != null && own != null && !name.matches("[A-Za-z][A-Za-z0-9_.-]*")) {
+    if (format != null
+        && format.hasName()
+        && own != null
+        && !name.matches("[A-Za-z][A-Za-z0-9_.-]*")) {
       fields.refuse(
           "name", "is no name for a pool or set", "write a letter, then letters, digits and _");
     }
