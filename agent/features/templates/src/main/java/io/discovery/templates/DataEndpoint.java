@@ -85,7 +85,9 @@ record DataEndpoint(AgentParts agent) implements Endpoints {
     byte[] request = exchange.query().text("request").getBytes(StandardCharsets.UTF_8);
     try {
       Map<String, Source> sources = Json.read(request, Source.Request.class).sources();
-      if (!sources.isEmpty() && sources.size() <= TemplateKeys.MAX_SOURCES) {
+      if (!sources.isEmpty()
+          && sources.size() <= TemplateKeys.MAX_SOURCES
+          && sources.values().stream().allMatch(each -> each.kind() != null)) {
         return sources;
       }
     } catch (IllegalArgumentException e) {
