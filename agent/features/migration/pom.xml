@@ -33,6 +33,16 @@
       <artifactId>discovery-freeports</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-queries</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-web</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <!-- Test fixtures of other modules. They are not built if tests are skipped. -->
@@ -54,6 +64,12 @@
         <dependency>
           <groupId>io.discovery</groupId>
           <artifactId>discovery-serf</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.discovery</groupId>
+          <artifactId>discovery-command</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
