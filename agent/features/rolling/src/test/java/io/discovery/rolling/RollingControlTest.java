@@ -1,0 +1,170 @@
+package io.discovery.rolling;
+
+import static io.discovery.catalog.Turn.State.DONE;
+import static io.discovery.catalog.Turn.State.FAILED;
+import static io.discovery.catalog.Turn.State.PENDING;
+import static io.discovery.catalog.Turn.State.WAITING;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.api.AclApi;
+import io.discovery.api.FeatureAgent;
+import io.discovery.catalog.Turn;
+import io.discovery.command.VerbRun;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The subcommands for operators, by the section "Control" of docs/rolling.md. */
+@Timeout(120)
+class RollingControlTest {
+  @AutoClose private final FeatureAgent agent;
+  private final OtherMachines others;
+
+  RollingControlTest(@TempDir Path data) {
+    agent = FeatureAgent.withAcls(new RollingFeature(), data);
+    others = new OtherMachines(agent);
+    others.register("web1", "web2", "web3", "web4");
+  }
+
+  private VerbRun as(String token, String words) {
+    return VerbRun.of(
+        new RollingFeature(), "rolling " + words, agent.addressOption(), "-token=" + token);
+  }
+
+  private VerbRun rolling(String words) {
+    return as(AclApi.ADMIN, words);
+  }
+
+  /** Without the times. */
+  private List<String> status() {
+    return rolling("status").succeeds().replaceAll("\\d{4}-\\S+Z", "TIME").lines().toList();
+  }
+
+  private Turn.State stateOf(String node) {
+    return agent.parts().state().rolling().of(node).turns().getFirst().state();
+  }
+
+  @Test
+  void theStatusHasTheProgress_andThenTheOpenTurnsWithTheHolderFirst() {
+    assertEquals(List.of("No restart is in progress or pending."), status());
+    others.declare("web1", WAITING, DONE);
+    others.declare("web4", PENDING);
+    others.declare("web3", WAITING);
+    others.declare("web2", WAITING);
+    String obstacle = "    web may have 1 of 4 instances unavailable, and web3 restarts";
+    assertEquals(
+        List.of(
+            "web: 1 of 4 restarted, waiting for web3, 2 pending",
+            "  web3: restart in progress since TIME, by alice (update)",
+            "  web4: restart pending since TIME, by alice (update)",
+            obstacle,
+            "  web2: restart waiting since TIME, by alice (update)",
+            obstacle),
+        status());
+  }
+
+  @Test
+  void aCompleteRolloutIsShownForAnHour_andAnOpenOneAlways() {
+    others.declare("web1", WAITING, DONE);
+    long end = agent.parts().state().clusterTime();
+    assertEquals(1, rolloutsAt(end + Duration.ofMinutes(59).toMillis()));
+    assertEquals(0, rolloutsAt(end + Duration.ofMinutes(61).toMillis()));
+    others.declare("web2", PENDING);
+    assertEquals(1, rolloutsAt(end + Duration.ofDays(30).toMillis()));
+  }
+
+  private int rolloutsAt(long millis) {
+    return new Rollouts(agent.parts().state()).status(millis).rollouts().size();
+  }
+
+  @Test
+  void aPauseHoldsUpTurnsAndNamesItsAuthor_untilItIsResumed() {
+    rolling("pause -service web -author bob -reason freeze").succeeds();
+    others.declare("web1", WAITING);
+    assertEquals(WAITING, stateOf("web1"));
+    assertEquals(
+        List.of(
+            "Paused since TIME for web by bob: freeze", "web: 0 of 4 restarted, 1 pending, paused"),
+        status().subList(0, 2));
+    rolling("resume -service web").succeeds();
+    assertEquals(Turn.State.HELD, stateOf("web1"));
+  }
+
+  @Test
+  void anAllowedOutageGrantsEveryTurnForAnHour() {
+    List<String> nodes = List.of("web1", "web2", "web3", "web4");
+    nodes.forEach(node -> others.declare(node, WAITING));
+    rolling("allow").succeeds();
+    long now = agent.parts().state().clusterTime();
+    RollingJson.StatusJson status = new Rollouts(agent.parts().state()).status(now);
+    assertEquals(
+        "0 of 4 restarted, waiting for web1, web2, web3 and 1 more",
+        status.rollouts().getFirst().summary());
+    long end = now + Duration.ofHours(1).toMillis();
+    assertEquals(RollingJson.time(end), status.allowances().getFirst().until());
+    assertEquals(List.of(), new Rollouts(agent.parts().state()).status(end).allowances());
+  }
+
+  @Test
+  void aFailedTurnShowsInStatusAndWhy_untilItIsReleased() {
+    others.declare("web1", WAITING, FAILED);
+    others.declare("web2", WAITING);
+    others.declare("web3", PENDING);
+    assertEquals(
+        List.of("  web1: restart failed since TIME, by alice (update)", "    check c: refused"),
+        status().subList(1, 3));
+    String why = agent.get("/v1/agent/why/web");
+    assertTrue(why.contains("web1 has not come back from its restart, and keeps its slot"), why);
+    assertTrue(why.contains("a restart of web3 is pending since"), why);
+    rolling("release web1 -service web -reason hardware").succeeds();
+    assertEquals(Turn.State.HELD, stateOf("web2"));
+    assertFalse(status().toString().contains("web1"));
+  }
+
+  @Test
+  void aDecisionWithoutEffectIsRefused() {
+    long index = agent.parts().state().index();
+    rolling("pause -service wbe").fails(1, "There is no service \"wbe\"");
+    rolling("allow -service wbe").fails(1, "There is no service \"wbe\"");
+    rolling("allow -for 25h").fails(1, "up to 24h");
+    rolling("allow -for soon").fails(2, "is not a duration");
+    assertEquals(index, agent.parts().state().index());
+    rolling("resume").fails(1, "There is no such pause");
+    rolling("release web1").fails(1, "There is no such turn");
+  }
+
+  @Test
+  void decisionsNeedTheDocumentedPermissions() {
+    others.declare("web1", WAITING);
+    others.declare("web2", WAITING);
+    String operator = agent.token("operator = 'write'");
+    String machine = agent.token("node 'web1' { policy = 'write' }");
+    for (String verb : List.of("pause", "allow", "resume")) {
+      as(machine, verb).fails(1, "Permission denied");
+      as(operator, verb).succeeds();
+    }
+    as(machine, "status").fails(1, "Permission denied");
+    as(machine, "release web2").fails(1, "Permission denied");
+    as(machine, "release web1").succeeds();
+  }
+
+  @Test
+  void whatHoldsUpATurnIsToldOnlyToThoseWhoMayReadTheOtherNodes() {
+    others.declare("web1", WAITING);
+    others.declare("web2", WAITING);
+    String target = "/v1/rolling/node/web2?explain";
+    assertTrue(agent.get(target).contains("web1 restarts"));
+    String token = "&token=" + agent.token("node 'web2' { policy = 'write' }");
+    HttpResponse<String> own = agent.api.get(target + token);
+    assertEquals(200, own.statusCode());
+    assertFalse(own.body().contains("web1"), own::body);
+    assertEquals(403, agent.api.get("/v1/rolling/node/web1?explain" + token).statusCode());
+  }
+}

@@ -1,0 +1,251 @@
+package io.discovery.rolling;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.api.FeatureAgent;
+import io.discovery.api.Polling;
+import io.discovery.api.json.Json;
+import io.discovery.catalog.CheckStatus;
+import io.discovery.localstate.intervention.Intervention;
+import io.discovery.localstate.rolling.LocalTurn.Phase;
+import io.discovery.localstate.rolling.Turns;
+import io.discovery.rolling.RollingJson.LocalTurnJson;
+import io.discovery.telemetry.metrics.Metric;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The steps of a turn on its machine, with the real local state and a TTL check. */
+@Timeout(120)
+class TurnEndpointsTest {
+  private static final String ROUTES = "/v1/agent/rolling/";
+  private static final String TIMES = "&grace=0s&timeout=1h";
+  private static final Intervention.Key WEIGHT =
+      new Intervention.Key(Intervention.Kind.WEIGHT, "web");
+
+  private final Path data;
+  @AutoClose private FeatureAgent agent;
+
+  TurnEndpointsTest(@TempDir Path data) {
+    this.data = data;
+    agent = start(data);
+    agent.registerLocal("{'Name': 'web', 'Check': {'TTL': '1h'}}");
+    report(CheckStatus.PASSING);
+  }
+
+  private static FeatureAgent start(Path data) {
+    FeatureAgent started = new FeatureAgent(new RollingFeature(), data);
+    new OtherMachines(started).register("web2");
+    return started;
+  }
+
+  private void report(CheckStatus status) {
+    FeatureAgent.join(agent.local().report("service:web", status, "reported"));
+  }
+
+  private LocalTurnJson put(String target) {
+    byte[] answer = agent.put(ROUTES + target, "").getBytes(StandardCharsets.UTF_8);
+    return Json.read(answer, LocalTurnJson.class);
+  }
+
+  private LocalTurnJson step(String id, String step) {
+    return put("turn/" + id + "?step=" + step);
+  }
+
+  private LocalTurnJson await(String id, Phase phase) {
+    return Polling.await(() -> step(id, "await"), turn -> turn.phase() == phase);
+  }
+
+  /** Returns the id of a turn whose command runs. */
+  private String running(String query) {
+    String id = put("begin?" + query).id();
+    var _ = await(id, Phase.READY);
+    assertEquals(Phase.RUNNING, step(id, "start").phase());
+    return id;
+  }
+
+  private void refused(int status, String target, String reason) {
+    HttpResponse<String> response = agent.api.put(ROUTES + target, "");
+    assertEquals(status, response.statusCode(), () -> target + ": " + response.body());
+    assertTrue(response.body().contains(reason), response::body);
+  }
+
+  /** Weight and author, if the weight of {@code web} is not that of its definition. */
+  private List<String> weight() {
+    return agent.local().view().interventions().stream()
+        .map(each -> each.weight() + " by " + each.author())
+        .toList();
+  }
+
+  private void operatorSetsWeight(int weight) {
+    FeatureAgent.join(
+        agent
+            .local()
+            .intervene(new Intervention(WEIGHT, weight, "", "bob", 0, Intervention.NO_EXPIRY)));
+  }
+
+  @Test
+  void aBadRequestBeginsNoTurn() {
+    refused(400, "begin?reboot&service=web" + TIMES, "either ?service=ID or ?reboot");
+    refused(400, "begin?" + TIMES, "either ?service=ID or ?reboot");
+    refused(400, "begin?service=wbe" + TIMES, "no service with the id \"wbe\"");
+    refused(400, "begin?service=web&timeout=1m", "Invalid grace");
+    refused(400, "begin?service=web&grace=-1s&timeout=1m", "Invalid grace");
+    refused(400, "begin?service=web&grace=1s&timeout=25h", "Invalid timeout");
+    refused(400, "change?service=&run-age=1s&catalog-age=1s" + TIMES, "?service=ID");
+    refused(400, "change?service=web&run-age=1s" + TIMES, "Invalid catalog-age");
+    refused(404, "turn/unknown?step=start", "no such turn");
+    assertEquals("[]", agent.get("/v1/agent/rolling").strip());
+  }
+
+  @Test
+  void aSecondCommandOrAnUnknownStepLeavesTheTurnAsItIs() {
+    String id = running("service=web&author=alice" + TIMES);
+    refused(409, "begin?reboot" + TIMES, "the restart of web by alice is in progress");
+    refused(400, "turn/" + id + "?step=skip", "Invalid step");
+    refused(400, "turn/" + id + "?step=report", "Invalid report");
+    assertEquals(Phase.RUNNING, step(id, "await").phase());
+  }
+
+  @Test
+  void aTtlCheckNeedsANewReport_andTheDrainLastsUntilThen() {
+    String id = running("service=web" + TIMES);
+    assertEquals(Phase.CHECKING, step(id, "succeed").phase());
+    assertEquals(Phase.CHECKING, step(id, "await&phase=checking&wait=300ms").phase());
+    assertEquals(List.of("0 by discovery rolling"), weight());
+    assertTrue(agent.feature().needsNode());
+    report(CheckStatus.PASSING);
+    var _ = await(id, Phase.DONE);
+    assertEquals(List.of(), weight());
+    assertFalse(agent.feature().needsNode());
+  }
+
+  @Test
+  void aFailedTurnLastsUntilTheInstanceIsAsHealthyAsBefore() {
+    String id = running("service=web&grace=0s&timeout=0s");
+    var _ = step(id, "succeed");
+    assertTrue(await(id, Phase.FAILED).problem().contains("has no new result"));
+    report(CheckStatus.WARNING);
+    assertEquals(Phase.FAILED, step(id, "await").phase());
+    assertEquals(Map.of("web", 1.0), agent.metric(Metric.TURN_FAILED));
+    assertTrue(agent.get("/v1/agent/why/web").contains("has not come back from its restart"));
+    report(CheckStatus.PASSING);
+    var _ = await(id, Phase.DONE);
+    assertEquals(Map.of(), agent.metric(Metric.TURN_FAILED));
+  }
+
+  @Test
+  void afterAFailedCommandACriticalCheckFailsTheTurnAtOnce() {
+    String id = running("service=web" + TIMES);
+    var _ = step(id, "fail");
+    report(CheckStatus.CRITICAL);
+    assertEquals("check service:web: reported", await(id, Phase.FAILED).problem());
+  }
+
+  @Test
+  void aTurnGivesUpIfAnotherInstanceFailsDuringTheGracePeriod() {
+    String id = put("begin?service=web&grace=1h&timeout=1h").id();
+    var _ = await(id, Phase.DRAINING);
+    new OtherMachines(agent).setStatus("web2", "critical");
+    assertTrue(
+        await(id, Phase.PENDING).problem().contains("another instance has become unavailable"));
+    assertEquals(List.of(), weight());
+    assertEquals(Set.of("web"), agent.metric(Metric.TURN_PENDING).keySet());
+    assertTrue(agent.get("/v1/agent/why/web").contains("is pending since"));
+  }
+
+  @Test
+  void aDrainOfAnOperatorOutlastsTheTurn() {
+    operatorSetsWeight(0);
+    String id = running("service=web" + TIMES);
+    var _ = step(id, "succeed");
+    report(CheckStatus.PASSING);
+    var _ = await(id, Phase.DONE);
+    assertEquals(List.of("0 by bob"), weight());
+  }
+
+  @Test
+  void aWeightThatHasExpiredDuringTheTurnDoesNotReturn() {
+    Drains drains =
+        new Drains(agent.local(), List.of(new Intervention(WEIGHT, 5, "", "bob", 0, 1000)));
+    FeatureAgent.join(
+        agent
+            .local()
+            .intervene(
+                new Intervention(WEIGHT, 0, "", Turns.DRAIN_AUTHOR, 0, Intervention.NO_EXPIRY)));
+    FeatureAgent.join(drains.set(Map.of(), 1000));
+    assertEquals(List.of(), weight());
+  }
+
+  @Test
+  void aTurnAndTheWeightThatItHasReplacedOutlastARestartOfTheAgent() {
+    operatorSetsWeight(5);
+    String id = running("service=web" + TIMES);
+    agent.close();
+    agent = start(data);
+    assertTrue(agent.feature().needsNode());
+    assertEquals(List.of("0 by discovery rolling"), weight());
+    assertEquals(Phase.CHECKING, step(id, "succeed").phase());
+    report(CheckStatus.PASSING);
+    var _ = await(id, Phase.DONE);
+    assertEquals(List.of("5 by bob"), weight());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "{\"Turns\": [", "[]", "{\"Turns\": [{\"Phase\": \"NEWER\"}]}"})
+  void aDamagedFileOfTurnsBlocksNoFurtherTurn(String content) throws IOException {
+    agent.close();
+    Files.writeString(data.resolve("rolling.json"), content);
+    agent = start(data);
+    assertFalse(agent.feature().needsNode());
+    var _ = running("service=web" + TIMES);
+  }
+
+  @Test
+  void aCommandMayNotStartWhileItsTurnCannotBeStored() throws IOException {
+    String id = put("begin?service=web" + TIMES).id();
+    var _ = await(id, Phase.READY);
+    Path file = data.resolve("rolling.json");
+    Files.delete(file);
+    Files.createDirectory(file);
+    refused(500, "turn/" + id + "?step=start", "the turn cannot be stored");
+    Files.delete(file);
+    var _ = step(id, "await");
+    assertTrue(Files.isRegularFile(file), "the next step stores the turn");
+  }
+
+  @Test
+  void aRebootDoesNotAwaitAnInstanceThatWasCriticalBefore() {
+    agent.registerLocal("{'Name': 'broken', 'Check': {'TTL': '1h'}}");
+    String id = put("begin?reboot" + TIMES).id();
+    assertEquals(List.of("broken", "web"), await(id, Phase.READY).services());
+    assertEquals(List.of("web"), new TurnFile(data).read().turns().getFirst().order().awaited());
+  }
+
+  @Test
+  void onlyAClientThatMayWriteTheServiceTakesItsTurn(@TempDir Path other) {
+    agent.close();
+    agent = FeatureAgent.withAcls(new RollingFeature(), other);
+    agent.registerLocal("{'Name': 'web'}");
+    String db = "&token=" + agent.token("service 'db' { policy = 'write' }");
+    String web = "&token=" + agent.token("service 'web' { policy = 'write' }");
+    refused(403, "begin?service=web" + TIMES + db, "Permission denied");
+    refused(403, "begin?reboot" + TIMES + web, "Permission denied");
+    String id = running("service=web" + TIMES);
+    refused(403, "turn/" + id + "?step=succeed" + db, "Permission denied");
+    assertEquals(200, agent.api.put(ROUTES + "turn/" + id + "?step=await" + web, "").statusCode());
+  }
+}
