@@ -1,0 +1,160 @@
+package io.discovery.external;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import io.discovery.api.FeatureAgent;
+import io.discovery.api.Polling;
+import io.discovery.api.RunningApi;
+import io.discovery.api.json.Json;
+import io.discovery.command.VerbRun;
+import io.discovery.telemetry.metrics.Metric;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** External services on one server, which leads and runs their checks. */
+@Timeout(120)
+class ExternalFeatureTest {
+  private static final String DB = "'name': 'db', 'node': 'db1.example.lan'";
+
+  @AutoClose private final FeatureAgent server;
+  private final Path data;
+
+  ExternalFeatureTest(@TempDir Path data) {
+    this.data = data;
+    server =
+        new FeatureAgent(
+            new ExternalFeature(), data, FeatureAgent.Role.SERVER, RunningApi.ACCESS, "");
+  }
+
+  private void declare(String file, String keys) {
+    server.writeFile(file, "{'external_services': [{" + keys + "}]}");
+  }
+
+  private void awaitInstances(String service, String... expected) {
+    Polling.awaitEquals(List.of(expected), () -> instances(service));
+  }
+
+  private List<String> instances(String service) {
+    return server.parts().state().registry().instances(service).stream()
+        .map(it -> it.effectiveAddress() + " " + it.status().wireName())
+        .toList();
+  }
+
+  private VerbRun external(String... options) {
+    return VerbRun.of(new ExternalFeature(), "external " + server.addressOption(), options);
+  }
+
+  @Test
+  void aDeclarationRegistersItsInstance_untilItsFileIsRemoved() {
+    assertEquals("No server declares an external service.\n", external().succeeds());
+    declare("db.json", DB);
+    awaitInstances("db", "db1.example.lan passing");
+    assertEquals(
+        "db1.example.lan db - - " + RunningApi.NODE + " /etc/discovery/conf.d/db.json",
+        external().succeeds().lines().toList().getLast().replaceAll(" +", " "));
+    declare("db.json", DB + ", 'address': '192.0.2.1'");
+    awaitInstances("db", "192.0.2.1 passing");
+    server.removeFile("db.json");
+    awaitInstances("db");
+  }
+
+  @Test
+  void aBrokenFileWithdrawsNothing() {
+    declare("db.json", DB);
+    awaitInstances("db", "db1.example.lan passing");
+    int number = 0;
+    for (String content :
+        List.of("", "{'external_services': [{'name': 'db'}]}", "{'external_service': []}")) {
+      server.writeFile("db.json", content);
+      // Declarations are applied in order, so the later one shows that the earlier one was read.
+      String later = "later" + ++number;
+      declare("later.json", "'name': '%s', 'node': 'n'".formatted(later));
+      awaitInstances(later, "n passing");
+      assertEquals(List.of("db1.example.lan passing"), instances("db"), content);
+    }
+  }
+
+  @Test
+  void theRunnerReportsEachChangeOfACheck_whoseSecretsNoClientReads() throws IOException {
+    AtomicInteger status = new AtomicInteger(204);
+    HttpServer target =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    target.createContext(
+        "/",
+        exchange -> {
+          boolean known = "s3cr3t".equals(exchange.getRequestHeaders().getFirst("Key"));
+          exchange.sendResponseHeaders(known ? status.get() : 403, -1);
+          exchange.close();
+        });
+    target.start();
+    try {
+      String check =
+          "'http': 'http://127.0.0.1:%s/', 'header': {'Key': ['s3cr3t']}, 'interval': '1s'"
+              .formatted(target.getAddress().getPort());
+      declare(
+          "db.json", "%s, 'run_on': ['%s'], 'check': {%s}".formatted(DB, RunningApi.NODE, check));
+      awaitInstances("db", "db1.example.lan passing");
+      assertEquals(Map.of("", 1.0), server.metric(Metric.EXTERNAL_CHECKS));
+      assertEquals(Map.of("", 0.0), server.metric(Metric.EXTERNAL_UNCHECKED));
+      String shown = external("-format=json").succeeds() + server.get("/v1/health/service/db");
+      assertFalse(shown.contains("s3cr3t"), shown);
+      assertEquals(403, server.api.get("/v1/external/runner/" + RunningApi.NODE).statusCode());
+      status.set(500);
+      awaitInstances("db", "db1.example.lan critical");
+      server.removeFile("db.json");
+      Polling.awaitEquals(Map.of("", 0.0), () -> server.metric(Metric.EXTERNAL_CHECKS));
+    } finally {
+      target.stop(0);
+    }
+  }
+
+  @Test
+  void aServiceThatNoMachineChecksFailsTheVerb_andShowsInWhyAndTheMetric() {
+    declare("db.json", DB + ", 'run_on': ['dmz'], 'check': {'args': ['true'], 'interval': '1s'}");
+    awaitInstances("db", "db1.example.lan critical");
+    external().fails(1, "db1.example.lan/db is not checked: none of dmz answers", "its own files");
+    assertTrue(server.get("/v1/agent/why/db").contains("on db1.example.lan is not checked"));
+    assertEquals(Map.of("", 1.0), server.metric(Metric.EXTERNAL_UNCHECKED));
+  }
+
+  @Test
+  void aDeclarationForTheNodeOfAnAgentHasNoEffect_andSaysSo() {
+    declare("db.json", "'name': 'db', 'node': '" + RunningApi.NODE + "'");
+    Polling.await(this::external, run -> run.status() != 0).fails(1, "the node has an agent");
+    assertEquals(List.of(), instances("db"));
+  }
+
+  @Test
+  void aClientAgentOffersOnlyTheProgramsOfItsOwnFiles_andDeclaresNothing() throws IOException {
+    try (FeatureAgent client =
+        new FeatureAgent(new ExternalFeature(), Files.createDirectory(data.resolve("client")))) {
+      assertEquals(
+          List.of(), Polling.await(() -> probe(client), ExternalJson.RunnerJson::ready).digests());
+      client.writeFile(
+          "db.json",
+          "{'external_services': [{%s, 'check': {'args': ['true'], 'interval': '1s'}}]}"
+              .formatted(DB));
+      assertEquals(1, probe(client).digests().size());
+      assertEquals(Map.of(), client.parts().state().external().entries());
+    }
+  }
+
+  private static ExternalJson.RunnerJson probe(FeatureAgent agent) {
+    byte[] answer = agent.get(ExternalEndpoints.PROBE).getBytes(StandardCharsets.UTF_8);
+    return Json.read(answer, ExternalJson.RunnerJson.class);
+  }
+}
