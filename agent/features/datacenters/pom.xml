@@ -20,6 +20,11 @@
       <groupId>io.discovery</groupId>
       <artifactId>discovery-backend</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <!-- Test fixtures of other modules. They are not built if tests are skipped. -->
@@ -35,6 +40,12 @@
         <dependency>
           <groupId>io.discovery</groupId>
           <artifactId>discovery-backend</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.discovery</groupId>
+          <artifactId>discovery-tls</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
