@@ -1,6 +1,9 @@
 # frozen_string_literal: true
 
 module Discovery
+  # For temporary files. In memory, because the disk may be full.
+  SCRATCH = ENV.fetch('DISCOVERY_SCRATCH_DIR', '/run')
+
   # Why a file stays as it is, in words for the operator.
   class Problem < StandardError
     # Without the name of the C function, which Ruby adds to the message of a system call.
@@ -21,8 +24,8 @@ module Discovery
 
     # Returns nil, or the status and the end of the output of a command that has failed.
     def self.failure(what, words)
-      # No pipe: a daemon that the command starts would keep it open. In memory, because the disk may be full.
-      File.open('/run', File::RDWR | File::TMPFILE, 0o600) do |output|
+      # No pipe: a daemon that the command starts would keep it open.
+      File.open(SCRATCH, File::RDWR | File::TMPFILE, 0o600) do |output|
         pid = spawn('timeout', '--kill-after=5', TIMEOUT_SECONDS.to_s, *words, in: File::NULL, out: output, err: output)
         status = Process.wait2(pid).last
         next if status.success?

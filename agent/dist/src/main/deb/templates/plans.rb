@@ -3,6 +3,7 @@
 require 'fileutils'
 require 'json'
 require 'tmpdir'
+require_relative 'command'
 
 module Discovery
   # How to write one file. The source is the file with its declaration.
@@ -150,7 +151,7 @@ module Discovery
       return [[], []] if files.empty?
 
       # In memory, so that a full disk is met where it can be reported.
-      Dir.mktmpdir('discovery-templates', '/run') do |work|
+      Dir.mktmpdir('discovery-templates', SCRATCH) do |work|
         next unless system(COMMAND, 'template', 'plan', "-config-format=#{@format}", "#{work}/plans", *files, in: File::NULL)
 
         result = JSON.parse(File.read("#{work}/plans", encoding: 'UTF-8'))
