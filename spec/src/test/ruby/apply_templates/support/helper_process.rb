@@ -1,0 +1,82 @@
+# frozen_string_literal: true
+
+require 'io/wait'
+require 'rbconfig'
+require 'socket'
+
+# The real `apply-templates`, started as by its socket unit, with all its directories below one.
+class HelperProcess
+  SCRIPT = File.expand_path('../../../../../../agent/dist/src/main/deb/apply-templates', __dir__)
+
+  # Ruby starts several times faster without RubyGems.
+  RUBY = [RbConfig.ruby, '--disable-gems'].freeze
+
+  # In seconds, far above the duration of a round on a busy machine.
+  TIME_LIMIT = 60
+
+  def initialize(home, configuration)
+    @home = home
+    @configuration = configuration
+    File.write("#{home}/discovery", "#!/bin/sh\ncd '#{home}' && exec #{RUBY.join(' ')} '#{__dir__}/plan.rb' \"$@\"\n", perm: 0o755)
+    @listener = UNIXServer.new("#{home}/socket")
+  end
+
+  # Wakes the helper as the agent does, and returns when it waits again or has ended. The block runs whenever it sleeps.
+  def round
+    start unless running?
+    UNIXSocket.new(@listener.path).close
+    while (pause = next_pause) == 'sleep'
+      yield if block_given?
+      @pauses.puts
+    end
+    reap unless pause
+  end
+
+  def running?
+    !@pid.nil?
+  end
+
+  def kill
+    return unless running?
+
+    Process.kill(:KILL, @pid)
+    reap
+  end
+
+  def close
+    kill
+    @listener.close
+  end
+
+  private
+
+  # A unit has no locale. Only root can write to /run, and not every file system has O_TMPFILE.
+  def start
+    environment = { 'DISCOVERY_COMMAND' => "#{@home}/discovery", 'DISCOVERY_DEFAULTS' => "#{@home}/defaults",
+                    'DISCOVERY_RENDERED_DIR' => "#{@home}/rendered", 'DISCOVERY_TEMPLATE_STATE_DIR' => "#{@home}/state",
+                    'DISCOVERY_SCRATCH_DIR' => '/dev/shm' }
+    @pauses, theirs = UNIXSocket.pair
+    @pid = spawn(environment, *RUBY, "-r#{__dir__}/pauses", SCRIPT, *@configuration,
+                 3 => @listener, 4 => theirs, %i[out err] => ["#{@home}/log", 'a'], unsetenv_others: true, umask: 0o077)
+    theirs.close
+    next_pause || reap
+  end
+
+  # Returns nil if the helper has ended.
+  def next_pause
+    raise "the helper hangs: #{log}" unless @pauses.wait_readable(TIME_LIMIT)
+
+    @pauses.gets(chomp: true)
+  end
+
+  def reap
+    status = Process.wait2(@pid).last
+    @pid = nil
+    @pauses.close
+    raise "the helper has crashed: #{log}" if status.exitstatus&.positive?
+  end
+
+  def log
+    File.read("#{@home}/log", encoding: 'UTF-8')
+  end
+end
