@@ -78,4 +78,17 @@ RSpec.describe 'apply-templates, when it reads declarations' do
     round
     expect(files).to eq ['kept']
   end
+
+  ['', '{"Plans": [', '[]', 'null', '{"Plans": []}', '{"Plans": [7], "Refused": []}', '{"Plans": [{}], "Refused": []}',
+   '{"Plans": [], "Refused": 7}', '{"Plans": [{"Reload": ["s3cr3t"'].each do |answer|
+    it "follows the last plans, and logs one line, if the command answers #{answer.inspect}" do
+      declare('pool')
+      round
+      write('answer', answer)
+      declare('pool', 'newer', mode: '0600')
+      round
+      expect(content('pool')).to eq 'newer'
+      expect(log).to eq "#{path('discovery')} template plan has written no valid plans; the last ones stay in effect\n"
+    end
+  end
 end

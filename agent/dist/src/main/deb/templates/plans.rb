@@ -8,6 +8,13 @@ require_relative 'command'
 module Discovery
   # How to write one file. The source is the file with its declaration.
   Plan = Struct.new(:id, :source, :path, :owner, :group, :mode, :validate, :reload) do
+    # Raises TypeError unless the values are those of a plan.
+    def self.of(values)
+      raise TypeError unless values.is_a?(Array) && values.map(&:class) == ([String] * 6) + ([Array] * 2)
+
+      new(*values)
+    end
+
     # The Puppet type discovery_template_successors creates this file beside the directory puppet.d.
     def successor_marker
       "#{File.dirname(source).sub(%r{/puppet\.d\z}, '')}/.#{File.basename(source)}.succeeded"
@@ -154,9 +161,21 @@ module Discovery
       Dir.mktmpdir('discovery-templates', SCRATCH) do |work|
         next unless system(COMMAND, 'template', 'plan', "-config-format=#{@format}", "#{work}/plans", *files, in: File::NULL)
 
-        result = JSON.parse(File.read("#{work}/plans", encoding: 'UTF-8'))
-        [result.fetch('Plans').map { |plan| Plan.new(*plan.values_at(*KEYS)) }, result.fetch('Refused')]
+        parse(File.read("#{work}/plans", encoding: 'UTF-8'))
       end
+    end
+
+    def parse(text)
+      plans, refused = expect(Hash, JSON.parse(text)).values_at('Plans', 'Refused').map { |list| expect(Array, list) }
+      [plans.map { |plan| Plan.of(expect(Hash, plan).values_at(*KEYS)) }, refused]
+    rescue JSON::ParserError, TypeError
+      # The parser's message may quote a command, and so a secret.
+      warn "#{COMMAND} template plan has written no valid plans; the last ones stay in effect"
+      nil
+    end
+
+    def expect(type, value)
+      value.is_a?(type) ? value : raise(TypeError)
     end
 
     def load
