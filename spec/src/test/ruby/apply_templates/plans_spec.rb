@@ -91,4 +91,15 @@ RSpec.describe 'apply-templates, when it reads declarations' do
       expect(log).to eq "#{path('discovery')} template plan has written no valid plans; the last ones stay in effect\n"
     end
   end
+
+  ['', '{"plans": [', "\0\0\0\0", '[]', 'null', '{"plans": 7}', '{"plans": [[]]}', '{"plans": [[1,2,3,4,5,6,7,8,9]]}'].each do |stored|
+    it "reads the declarations again if its stored plans are #{stored.inspect}" do
+      Dir.mkdir(path('state/plans'))
+      write('state/plans/plans.json', stored)
+      declare('pool')
+      round
+      expect(content('pool')).to eq 'new'
+      expect(log).to eq "#{path('state/plans/plans.json')} is damaged; the declarations are read again\n"
+    end
+  end
 end

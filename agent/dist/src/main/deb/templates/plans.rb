@@ -42,9 +42,7 @@ module Discovery
       @configuration = configuration
       @format = config_format
       @declares = {}
-      stored = load
-      @all = stored.fetch('plans', []).map { |values| Plan.new(*values) }
-      @version = stored['version']
+      @all, @version = load
     end
 
     # Reads changed declarations, and yields each template that is no longer declared.
@@ -178,13 +176,15 @@ module Discovery
       value.is_a?(type) ? value : raise(TypeError)
     end
 
+    # Returns the stored plans and the version of their declarations.
     def load
-      JSON.parse(File.read("#{@directory}/plans.json", encoding: 'UTF-8'))
+      stored = expect(Hash, JSON.parse(File.read("#{@directory}/plans.json", encoding: 'UTF-8')))
+      [expect(Array, stored['plans']).map { |values| Plan.of(values) }, stored['version']]
     rescue Errno::ENOENT
-      {}
-    rescue JSON::ParserError
+      [[], nil]
+    rescue JSON::ParserError, TypeError
       warn "#{@directory}/plans.json is damaged; the declarations are read again"
-      {}
+      [[], nil]
     end
 
     def store
