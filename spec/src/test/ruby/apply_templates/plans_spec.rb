@@ -102,4 +102,21 @@ RSpec.describe 'apply-templates, when it reads declarations' do
       expect(log).to eq "#{path('state/plans/plans.json')} is damaged; the declarations are read again\n"
     end
   end
+
+  context 'with names that are not ASCII' do
+    let(:configuration) { ['dépôt'] }
+
+    it 'writes, validates, reports and removes, although it has no locale' do
+      FileUtils.mkdir([path('dépôt'), target('süd')])
+      declare('süd/grün', 'böse', file: 'dépôt/grün.json', validate: shell('grep gut "$1" || ! cat "$1"', '%'))
+      round
+      expect(problem('süd/grün')).to eq 'validate_cmd has failed with status 1: böse'
+      render('süd/grün', 'gut')
+      round
+      expect([content('süd/grün'), calls.size]).to eq ['gut', 1]
+      File.delete(path('dépôt/grün.json'))
+      round
+      expect(content('süd/grün')).to be_nil
+    end
+  end
 end

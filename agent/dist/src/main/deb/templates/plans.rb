@@ -39,7 +39,8 @@ module Discovery
     def initialize(directory, configuration)
       @directory = FileUtils.mkdir_p(directory).first
       File.chmod(0o700, directory)
-      @configuration = configuration
+      # A unit has no locale, so its arguments have no encoding.
+      @configuration = configuration.map { |place| place.dup.force_encoding('UTF-8') }
       @format = config_format
       @declares = {}
       @all, @version = load
@@ -140,7 +141,7 @@ module Discovery
     # meant to have none is for the command to say.
     def declarations
       paths = @configuration.flat_map { |place| File.directory?(place) ? files_in(place) : place }
-      versions = paths.map { |path| version_of(path.dup.force_encoding('UTF-8')) }.compact
+      versions = paths.map { |path| version_of(path) }.compact
       @declares = versions.map { |version| [version, @declares.fetch(version) { text_of(version.first).match?(/templates/i) }] }.to_h
       sources = @all.map(&:source)
       versions.select { |version| @declares[version] || sources.include?(version.first) }
