@@ -1,10 +1,10 @@
 # frozen_string_literal: true
 
 require 'json'
-require 'net/http'
 require 'puppet'
 require 'shellwords'
 require 'timeout'
+require_relative '../../puppet_x/discovery/http'
 
 Puppet::Reports.register_report(:discovery) do
   desc <<-TEXT
@@ -22,12 +22,12 @@ Puppet::Reports.register_report(:discovery) do
   # Puppet calls this when a node is cleaned.
   def self.destroy(host)
     agent = agent_address
-    answer = request(agent, Net::HTTP::Put.new("/v1/agent/force-leave/#{escaped(host)}?prune=1"))
-    return if answer.code == '200'
-    return warn_of_similar_names(host, agent) if answer.body.to_s.include?('No node found')
-    return warn_of_denial(host, agent, answer) if answer.code == '403'
+    answer = request(agent, 'PUT', "/v1/agent/force-leave/#{PuppetX::Discovery::Http.escape(host)}?prune=1", '')
+    return if answer.status == 200
+    return warn_of_similar_names(host, agent) if answer.body.include?('No node found')
+    return warn_of_denial(host, agent, answer) if answer.status == 403
 
-    warn_of_failure(host, "the agent at #{agent} answered with status #{answer.code} (#{answer.body.to_s.scrub[0, 200].strip})")
+    warn_of_failure(host, "the agent at #{agent} #{answer.problem(200)}")
   rescue StandardError => e
     warn_of_failure(host, "the agent at #{agent} did not answer (#{e.message})")
   end
@@ -38,15 +38,15 @@ Puppet::Reports.register_report(:discovery) do
   end
 
   def self.warn_of_denial(host, agent, answer)
-    warn_of_failure(host, "the agent at #{agent} denied access (#{answer.body.to_s.scrub[0, 400].strip}): clean nodes as root, and " \
+    warn_of_failure(host, "the agent at #{agent} denied access (#{answer.excerpt}): clean nodes as root, and " \
                           "give this host a discovery::policy with operator => 'write' and write_nodes => '', or set DISCOVERY_HTTP_TOKEN")
   end
 
   # An unknown node needs no removal, unless it is registered with or without its domain. The operator has
   # to decide whether that is the same machine.
   def self.warn_of_similar_names(host, agent)
-    answer = request(agent, Net::HTTP::Get.new('/v1/agent/members'))
-    if answer.code == '403' || answer['X-Consul-Results-Filtered-By-ACLs'] == 'true'
+    answer = request(agent, 'GET', '/v1/agent/members')
+    if answer.status == 403 || answer.filtered?
       return Puppet.warning("#{host} is not in service discovery, and similar names are unknown, because the agent at #{agent} " \
                             'denied access to members: grant read access to all nodes in a policy')
     end
@@ -56,15 +56,14 @@ Puppet::Reports.register_report(:discovery) do
     end
   end
 
-  def self.request(agent, request)
-    address, port = server(agent)
-    request['X-Consul-Token'] = ENV.fetch('DISCOVERY_HTTP_TOKEN', '')[/\S+/] || 'local'
-    # Limits the whole request, because the timeouts of Net::HTTP apply to single reads.
-    Timeout.timeout(5) do
-      http = Net::HTTP.new(address, port, nil)
-      http.max_retries = 0
-      http.start { http.request(request) }
-    end
+  # Returns the answer to a single attempt, or raises why there is none.
+  def self.request(agent, method, path, body = nil)
+    client = PuppetX::Discovery::Http.new(*server(agent), token: ENV.fetch('DISCOVERY_HTTP_TOKEN', '')[/\S+/] || 'local')
+    result = client.request(method, path, 5, body: body)
+    raise Timeout::Error, 'execution expired' unless result
+    raise result.error if result.is_a?(PuppetX::Discovery::Http::Failure)
+
+    result
   end
 
   # Returns host and port of a URL, which may lack its scheme, as in the agent's command.
@@ -76,10 +75,6 @@ Puppet::Reports.register_report(:discovery) do
     raise ArgumentError, 'the address is invalid: set DISCOVERY_HTTP_ADDR to HOST:PORT' unless ip || name
 
     [ip || name, port.to_s.empty? ? 80 : port.to_i]
-  end
-
-  def self.escaped(text)
-    text.b.gsub(/[^A-Za-z0-9._~-]/n) { |byte| format('%%%02X', byte.ord) }
   end
 
   def self.warn_of_failure(host, why)

@@ -1,7 +1,7 @@
 # frozen_string_literal: true
 
-require 'net/http'
 require 'puppet'
+require_relative '../../puppet_x/discovery/http'
 
 Puppet::Reports.register_report(:discovery_expected) do
   desc <<-TEXT
@@ -50,11 +50,9 @@ Puppet::Reports.register_report(:discovery_expected) do
 
   def self.store(host, ids)
     client = Puppet::Reports.report(:discovery)
-    path = "/v1/kv/discovery/expected/#{client.escaped(host)}"
-    request = ids.empty? ? Net::HTTP::Delete.new(path) : Net::HTTP::Put.new(path, 'Content-Type' => 'text/plain')
-    request.body = ids unless ids.empty?
-    answer = client.request(client.agent_address, request)
-    raise "the agent answered with status #{answer.code} (#{answer.body.to_s.scrub[0, 400].strip})" unless answer.code == '200'
+    path = "/v1/kv/discovery/expected/#{PuppetX::Discovery::Http.escape(host)}"
+    answer = client.request(client.agent_address, *(ids.empty? ? ['DELETE', path] : ['PUT', path, ids]))
+    raise "the agent #{answer.problem}" unless answer.status == 200
   rescue StandardError => e
     Puppet.warning("discovery: the declared services of #{host} were not stored: #{e.message}")
   end

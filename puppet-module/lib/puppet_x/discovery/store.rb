@@ -58,7 +58,7 @@ module PuppetX
       # Returns the entries of a folder that the block selects, without locked keys and the folders of Git sources.
       def purgeable(folder)
         answer = @agent.request('GET', "#{path(folder)}?recurse", [200, 404], limit: PURGE_LIMIT)
-        raise @agent.denial("to some keys of #{folder}, so nothing is purged") if answer.filtered
+        raise @agent.denial("to some keys of #{folder}, so nothing is purged") if answer.filtered?
 
         if anonymous?
           raise @agent.error("does not tell a client without a token whether it hides keys of #{folder}, so nothing is purged: " \
@@ -89,14 +89,14 @@ module PuppetX
       # Returns the entries and whether they are filtered; nil if the keys must be read one by one.
       def try_folder(folder)
         answer = @agent.request('GET', "#{path(folder)}?recurse", [200, 403, 404])
-        [entries_of(answer), answer.filtered] unless answer.status == 403
-      rescue Agent::TooLong
+        [entries_of(answer), answer.filtered?] unless answer.status == 403
+      rescue Http::TooLong
         nil
       end
 
       def entries_of(answer)
         list = answer.status == 404 ? [] : @agent.json(answer)
-        raise @agent.unexpected unless answer.of_keys && list.is_a?(Array)
+        raise @agent.unexpected unless answer.indexed? && list.is_a?(Array)
 
         list.to_h do |json|
           key, value, flags, index, session = json.values_at('Key', 'Value', 'Flags', 'ModifyIndex', 'Session')
@@ -145,7 +145,7 @@ module PuppetX
         source = @sources.find { |each| key.start_with?(each['Prefix']) }
         return source['Name'] if source
 
-        git_history(key)&.fetch('Source') if @git.status == 403 || @git.filtered || anonymous?
+        git_history(key)&.fetch('Source') if @git.status == 403 || @git.filtered? || anonymous?
       end
 
       def git_history(key)

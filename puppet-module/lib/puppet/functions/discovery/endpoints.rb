@@ -2,9 +2,8 @@
 
 require 'ipaddr'
 require 'json'
-require 'net/http'
 require 'shellwords'
-require 'timeout'
+require_relative '../../../puppet_x/discovery/http'
 
 # @summary Returns the endpoints of a service, as reported by the agent on this host.
 #
@@ -118,39 +117,24 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
                            "use #{form}"
     end
     # The timeout covers a restart of the agent on a saturated host, and an election.
-    { 'passing' => true, 'on_error' => given.key?('default') ? 'default' : 'fail',
-      'timeout' => 30, 'address' => '127.0.0.1', 'port' => given['tls'] ? 8501 : 8500, 'headers' => token_header(given),
-      'certificates' => certificates(given) }.merge(given)
+    settings = { 'passing' => true, 'on_error' => given.key?('default') ? 'default' : 'fail',
+                 'timeout' => 30, 'address' => '127.0.0.1', 'port' => given['tls'] ? 8501 : 8500 }.merge(given)
+    settings.merge('client' => client(settings))
   end
 
-  # Returns nil for plain HTTP.
-  def certificates(options)
-    unless options['tls']
-      unused = (options.keys & %w[tls_server_name ca_file crl_file cert_file key_file]).first
-      raise ArgumentError, "the option '#{unused}' has no effect without HTTPS: set tls => true" if unused
-
-      return
-    end
-    require_relative '../../../puppet_x/discovery/tls'
-    PuppetX::Discovery::Tls.new(options)
+  def client(settings)
+    token = PuppetX::Discovery::Http.token(settings, "the option 'token'")
+    PuppetX::Discovery::Http.new(settings['address'], settings['port'], token: token, tls: certificates(settings))
   rescue ArgumentError => e
     raise ArgumentError, "discovery::endpoints: #{e.message}"
   end
 
-  # Returns the header with the token of the options, if there is one. No message contains the token.
-  def token_header(options)
-    file = options['token_file']
-    # 4 KiB; a token has 36 characters.
-    token = file ? File.binread(file, 4096).to_s : options['token']
-    return {} if token.nil?
+  # Returns nil for plain HTTP.
+  def certificates(options)
+    return PuppetX::Discovery::Tls.new(options) if options['tls']
 
-    token = token.unwrap if token.respond_to?(:unwrap)
-    return { 'X-Consul-Token' => token.strip } if token.is_a?(String) && token.match?(/\A\s*[!-~]+\s*\z/)
-
-    raise ArgumentError, "discovery::endpoints: #{file || "the option 'token'"} has no valid token: use the secret of one token"
-  rescue SystemCallError => e
-    raise ArgumentError, "discovery::endpoints: the token_file #{file} cannot be read (#{e.class.new.message}): " \
-                         'give read access to the user that runs Puppet'
+    unused = (options.keys & %w[tls_server_name ca_file crl_file cert_file key_file]).first
+    raise ArgumentError, "the option '#{unused}' has no effect without HTTPS: set tls => true" if unused
   end
 
   def forms
@@ -168,7 +152,7 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
                     ->(value) { value.is_a?(Numeric) && value.positive? && value <= 30 }],
       'address' => ['an IP address, because host names are not resolved', ->(value) { literal?(value) }],
       'port' => ['a number from 1 to 65535', ->(value) { value.is_a?(Integer) && value.between?(1, 65_535) }],
-      'token' => ['a string', ->(_value) { true }], # token_header checks it without showing it.
+      'token' => ['a string', ->(_value) { true }], # The client checks it without showing it.
       'token_file' => path,
       'tls' => ["true, false or 'puppet'", ->(value) { [true, false, 'puppet'].include?(value) }],
       'tls_server_name' => string, 'ca_file' => path, 'crl_file' => path, 'cert_file' => path, 'key_file' => path
@@ -202,7 +186,7 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
     id = [settings['address'], settings['port'], settings['datacenter'] || settings['dc'], settings['timeout']]
     outage = outages.fetch(id, {})
     seconds = outage[:slow] ? [settings['timeout'], slow_seconds].min : settings['timeout']
-    result, attempts = repeat(settings, path, now + seconds, outage[:failure])
+    result, attempts = repeat(settings['client'], path, seconds, outage[:failure])
     if result && !result[:transient]
       remember(id, nil)
     elsif attempts.positive? && !outage[:slow]
@@ -214,19 +198,11 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
   end
 
   # Returns the last result, nil if there was none in time, and the number of attempts.
-  def repeat(settings, path, deadline, known_failure)
-    # Short, because a restart takes about a second and a refused connection costs almost nothing.
-    pause = 0.1
-    result = nil
-    attempts = 0
-    while (seconds = deadline - now).positive?
-      attempts += 1
-      result = attempt(settings, path, seconds) || result
-      break unless result && result[:transient] && result[:failure] != known_failure && deadline - now > pause
-
-      sleep(pause)
-    end
-    [result, attempts]
+  def repeat(client, path, seconds, known_failure)
+    # The pause is short, because a restart takes about a second and a refused connection costs almost nothing.
+    # 4 MiB are enough for some thousand instances.
+    last, attempts = client.repeat('GET', path, seconds, pause: 0.1, limit: 4 << 20) { |each| outcome(each)[:failure] != known_failure }
+    [last && outcome(last), attempts]
   end
 
   # The time for a request to an agent that is known to stall.
@@ -246,34 +222,6 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
     Puppet.instance_variable_set(:@discovery_endpoints_outages, outage ? others.merge(id => outage.merge(until: now + 60)) : others)
   end
 
-  # Returns nil after a timeout. The timeouts of Net::HTTP apply to single reads, so a server that sends
-  # byte by byte would block the caller. On JRuby, Timeout.timeout may raise after its block has ended,
-  # which fails the catalog. So the request has its own thread.
-  def attempt(settings, path, seconds)
-    thread = Thread.new do
-      Thread.current.report_on_exception = false
-      outcome(settings, path, seconds)
-    end
-    thread.value if thread.join(seconds)
-  ensure
-    thread&.kill
-  end
-
-  def outcome(settings, path, seconds)
-    result(*exchange(settings, path, seconds))
-  rescue Timeout::Error
-    nil
-  rescue SystemCallError => e
-    # The message of the class alone; Net::HTTP adds the address to that of the exception.
-    { failure: "did not answer (#{e.class.new.message})", transient: true }
-  rescue IOError, SocketError => e
-    { failure: "did not answer (#{e.message})", transient: true }
-  rescue Net::ProtocolError, Net::HTTPBadResponse, Net::HTTPHeaderSyntaxError => e
-    { failure: "did not answer (#{e.message})" }
-  rescue OpenSSL::SSL::SSLError => e
-    { failure: PuppetX::Discovery::Tls.failure(e), transient: PuppetX::Discovery::Tls.transient?(e) }
-  end
-
   def path(name, settings)
     datacenter = settings['datacenter'] || settings['dc']
     query = { 'dc' => datacenter, 'tag' => settings['tag'] }.compact.map { |key, value| "#{key}=#{escape(value)}" }
@@ -283,42 +231,15 @@ Puppet::Functions.create_function(:'discovery::endpoints', Puppet::Functions::In
   end
 
   def escape(text)
-    text.encode(Encoding::UTF_8).b.gsub(/[^A-Za-z0-9._~-]/n) { |byte| format('%%%02X', byte.ord) }
+    PuppetX::Discovery::Http.escape(text.encode(Encoding::UTF_8))
   end
 
-  # There is no proxy and no compression, which could expand without limit.
-  def exchange(settings, path, seconds)
-    address = settings['address'].delete('[]')
-    http = settings['certificates']&.connection(address, settings['port']) || Net::HTTP.new(address, settings['port'], nil)
-    http.open_timeout = http.read_timeout = seconds + 1
-    http.max_retries = 0
-    get = Net::HTTP::Get.new(path, settings['headers'].merge('Accept-Encoding' => 'identity'))
-    body = nil
-    [http.start { http.request(get) { |answer| body = text(answer) } }, body]
-  end
+  def outcome(result)
+    return { failure: result.problem, transient: result.transient? } if result.is_a?(PuppetX::Discovery::Http::Failure)
+    return { failure: "denied access (#{result.excerpt})" } if result.status == 403
+    return { failure: 'denied access to a part of the answer' } if result.filtered?
 
-  def text(answer)
-    # 4 MiB, enough for some thousand instances.
-    longest = 4 * 1024 * 1024
-    body = String.new
-    answer.read_body do |part|
-      body << part
-      raise Puppet::Error, "sent more than #{longest} bytes" if body.bytesize > longest
-    end
-    # Net::HTTP accepts a body that is shorter than its Content-Length.
-    raise EOFError, 'the response is incomplete' if answer.content_length && body.bytesize < answer.content_length
-
-    body.force_encoding(Encoding::UTF_8)
-  end
-
-  def result(answer, body)
-    return { failure: "denied access (#{body.scrub[0, 400].strip})" } if answer.code == '403'
-    return { failure: 'denied access to a part of the answer' } if answer['X-Consul-Results-Filtered-By-ACLs'] == 'true'
-    return { answer: body } if answer.code == '200'
-
-    # An agent knows other datacenters only after it has reached its servers.
-    transient = %w[429 500 503].include?(answer.code) || body.start_with?('No path to datacenter')
-    { failure: "answered with status #{answer.code} (#{body.scrub[0, 200].strip})", transient: transient }
+    result.status == 200 ? { answer: result.body } : { failure: result.problem(200), transient: result.transient? }
   end
 
   def instances(entries)
