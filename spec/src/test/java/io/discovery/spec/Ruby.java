@@ -105,6 +105,7 @@ final class Ruby {
     // "set" by default.
     List<String> line = new ArrayList<>(List.of("ruby", "-rset"));
     line.add("-r" + SpecPaths.FACTER_CONFIGURATION);
+    line.add("-r" + SpecPaths.LOADED_FEATURES);
     for (String library : libraries(version)) {
       line.addAll(List.of("-I", library));
     }

@@ -25,6 +25,9 @@ final class SpecPaths {
   /** The library that keeps Facter from asking the metadata address of a cloud. */
   static final Path FACTER_CONFIGURATION = SPEC.resolve("facter/test_configuration.rb");
 
+  /** The library that makes Puppet load its plugins faster. */
+  static final Path LOADED_FEATURES = resourcePath("loaded_features.rb");
+
   /** Failed downloads by suite. They are not repeated, because every test would wait for them. */
   private static final Map<String, IllegalStateException> FAILED = new HashMap<>();
 

@@ -27,8 +27,7 @@ def start(script)
 end
 
 ARGV.each { |library| require library }
-# Every run needs these types. Puppet would load them itself, which is slow in Ruby 3.1 because it looks
-# up all loaded files again.
+# Every run needs these types. Puppet would load them again in each fork.
 %i[exec file group user].each { |name| Puppet::Type.type(name) } if defined?(Puppet::Type)
 
 $stdin.each_line do |line|
