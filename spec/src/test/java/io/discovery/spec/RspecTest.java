@@ -12,13 +12,20 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the rspec-puppet suite in {@code puppet-module/spec}. */
+/**
+ * Runs the rspec-puppet suite in {@code puppet-module/spec}, and the suites in {@code
+ * src/test/ruby}.
+ */
 class RspecTest {
   /** Many times what the suite needs on JRuby, because other tests share the cores. */
   private static final long LIMIT_MINUTES = 20;
 
   /** The summary of a run that had examples, and left none pending. */
   private static final Pattern PASSED = Pattern.compile("(?m)^[1-9]\\d* examples, 0 failures$");
+
+  private static final List<String> RUBY = List.of("ruby", "-r" + SpecPaths.LOADED_FEATURES);
+
+  private static final Path SUITES = SpecPaths.TARGET.resolveSibling("src/test/ruby");
 
   private static final List<String> ALL = List.of("spec");
 
@@ -32,7 +39,19 @@ class RspecTest {
 
   @OnEachPuppet
   void theSuitePasses(PuppetVersion version) throws IOException, InterruptedException {
-    rspec(version.suite, version, List.of("ruby"), Ruby.libraries(version), ALL);
+    moduleSuite(version.suite, version, RUBY, Ruby.libraries(version), ALL);
+  }
+
+  @Test
+  void theSuiteOfTheHelperForTemplatesPasses() throws IOException, InterruptedException {
+    rspec("templates", RUBY, Ruby.libraries("rspec-trixie"), SUITES, List.of("apply_templates"));
+  }
+
+  /** One version is enough: {@link GuardTest} tries the guard's hooks on each. */
+  @Test
+  void theSuiteOfTheGuardPasses() throws IOException, InterruptedException {
+    PuppetVersion version = PuppetVersion.PUPPET_8;
+    rspec("guard", RUBY, withRspec(version, Ruby.libraries(version)), SUITES, List.of("guard"));
   }
 
   /** Puppet Server compiles on JRuby, which has its own regular expressions and JSON library. */
@@ -56,21 +75,34 @@ class RspecTest {
             org.jruby.main.Main.class.getName());
     PuppetVersion version = PuppetVersion.PUPPET_8;
     List<String> paths = Boolean.getBoolean("rspec.long") ? ALL : RUBY_DEPENDENT;
-    rspec("jruby", version, jruby, Compilers.librariesOnJRuby(version), paths);
+    moduleSuite("jruby", version, jruby, Compilers.librariesOnJRuby(version), paths);
   }
 
-  private static void rspec(
+  private static void moduleSuite(
       String name,
       PuppetVersion version,
       List<String> ruby,
       List<String> puppet,
       List<String> paths)
       throws IOException, InterruptedException {
+    String output = rspec(name, ruby, withRspec(version, puppet), SpecPaths.MODULE, paths);
+    assertTrue(output.contains("Puppet " + version.versionPrefix), output);
+  }
+
+  /** Each Puppet gets the rspec-puppet that Debian 12 or 13 has beside it. */
+  private static List<String> withRspec(PuppetVersion version, List<String> puppet) {
+    List<String> libraries = new ArrayList<>(puppet);
+    libraries.addAll(
+        Ruby.libraries(version == PuppetVersion.PUPPET_7 ? "rspec-bookworm" : "rspec-trixie"));
+    return libraries;
+  }
+
+  /** Returns the output of a run, which must pass. */
+  private static String rspec(
+      String name, List<String> ruby, List<String> libraries, Path directory, List<String> paths)
+      throws IOException, InterruptedException {
     List<String> line = new ArrayList<>(ruby);
-    puppet.forEach(library -> line.add("-I" + library));
-    // Each Puppet gets the rspec-puppet that Debian 12 or 13 has beside it.
-    Ruby.libraries(version == PuppetVersion.PUPPET_7 ? "rspec-bookworm" : "rspec-trixie")
-        .forEach(library -> line.add("-I" + library));
+    libraries.forEach(library -> line.add("-I" + library));
     line.addAll(List.of("-rrspec/core", "-e", "RSpec::Core::Runner.invoke", "--"));
     line.addAll(paths);
 
@@ -78,7 +110,7 @@ class RspecTest {
     Path log = home.resolve("output");
     ProcessBuilder builder =
         new ProcessBuilder(line)
-            .directory(SpecPaths.MODULE.toFile())
+            .directory(directory.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
     // Options of a user could select only some of the examples.
@@ -94,6 +126,6 @@ class RspecTest {
     String output = SpecPaths.read(log);
     assertEquals(0, rspec.exitValue(), output);
     assertTrue(PASSED.matcher(output).find(), output);
-    assertTrue(output.contains("Puppet " + version.versionPrefix), output);
+    return output;
   }
 }

@@ -1,0 +1,163 @@
+# frozen_string_literal: true
+
+# Situations that the generated cases of GuardTest do not reach, on the same machine with real Puppet runs.
+
+require 'set'
+require 'tmpdir'
+require_relative '../../../../facter/test_configuration'
+require_relative '../../resources/io/discovery/spec/guard/machine'
+
+RSpec.describe 'the guard of rolling changes' do
+  before(:context) do
+    @home = Dir.mktmpdir('guard')
+    Dir.mkdir("#{@home}/modules")
+    File.symlink(File.expand_path('../../../../../puppet-module', __dir__), "#{@home}/modules/discovery")
+    Machine.prepare(@home, "#{@home}/modules")
+  end
+
+  after(:context) { FileUtils.remove_entry(@home) }
+
+  let(:machine) { Machine.new(Dir.mktmpdir('machine', @home)) }
+  let(:turn) { %w[change drain] }
+  let(:no_turn) { [] }
+
+  # While the file `down` exists, the command fails unless it may go on without the agent.
+  before do
+    File.write(machine.path('command'), <<~'SH', perm: 0o755)
+      #!/bin/sh
+      home=${0%/*}
+      echo "$@" >"$home/arguments"
+      case $* in
+        *-without-leader*) ;;
+        *) [ ! -e "$home/down" ] || { echo 'the agent does not answer' >&2; exit 1; } ;;
+      esac
+      exec "$home/discovery" "$@"
+    SH
+  end
+
+  # Applies the program `app` with this configuration, and returns the journal of the run.
+  def run(version, grants, *classes, service: '', **options)
+    machine.apply(Machine.compile(<<~PUPPET), grants, **options)
+      class app {
+        file { '#{machine.path('etc/app')}': content => '#{version}', notify => Service['app'], tag => 'configuration' }
+        service { 'app': ensure => running, provider => recorded, #{service} }
+      }
+      class discovery::config { file { '#{machine.path('puppet.d')}': ensure => directory, recurse => true, purge => true } }
+      include app, discovery::config
+      #{classes.join("\n")}
+    PUPPET
+  end
+
+  # What discovery::service declares.
+  def instance(id = 'web', manages: "Service['app']", declared_in: 'profile::web', whole_run: false)
+    definition = machine.path("puppet.d/service_#{id}.json")
+    <<~PUPPET
+      define discovery::instance() {
+        file { '#{definition}': content => '#{id}' }
+        discovery_rolling_restart { '#{id}':
+          service_id => '#{id}', definition => '#{definition}', manages => [#{manages}], whole_run => #{whole_run},
+          command => '#{machine.path('command')}', options => [],
+        }
+      }
+      class #{declared_in} { discovery::instance { '#{id}': } }
+      include #{declared_in}
+    PUPPET
+  end
+
+  # The configuration on the disk, and the one that the program has read.
+  def versions
+    [machine.read('etc/app'), machine.read('run/app')&.then { |text| JSON.parse(text).dig('etc/app', 0) }]
+  end
+
+  context 'while the agent is down' do
+    def agent(version)
+      <<~PUPPET
+        class discovery::daemon {
+          file { '#{machine.path('done/agent.json')}': content => '#{version}', require => Class['app'] }
+          ~> service { 'discovery': ensure => running, provider => recorded }
+        }
+        include discovery::daemon
+      PUPPET
+    end
+
+    before do
+      run(1, no_turn, instance, agent(1))
+      machine.write('down', '')
+    end
+
+    it 'holds the change of a running program, and fails the run' do
+      expect(run(2, turn, instance).grep(/\Aerror/)).to match [/Discovery_rolling_restart\[web\]: the agent does not answer/]
+      expect(versions).to eq %w[1 1]
+    end
+
+    it 'repairs the agent, although that depends on a held change and the whole run is guarded' do
+      File.delete(machine.path('run/discovery'))
+      run(2, turn, instance(whole_run: true), agent(2))
+      expect([machine.read('done/agent.json'), File.exist?(machine.path('run/discovery'))]).to eq ['2', true]
+      expect(versions).to eq %w[1 1]
+    end
+
+    it 'repairs a program that does not run' do
+      File.delete(machine.path('run/app'))
+      expect(run(2, turn, instance).grep(/\Aerror/)).to be_empty
+      expect(versions).to eq %w[2 2]
+    end
+
+    it 'repairs a program whose turn has failed' do
+      File.delete(machine.path('down'))
+      expect(run(2, turn, instance, tags: 'configuration')).to include(/"Outcome":"failed"/)
+      machine.write('down', '')
+      expect(run(3, turn, instance).grep(/\Aerror/)).to be_empty
+      expect(versions).to eq %w[3 3]
+    end
+  end
+
+  context 'with a schedule' do
+    let(:never) { "schedule { 'window': period => never }" }
+
+    before { run(1, no_turn, instance) }
+
+    it 'holds a change without asking for a turn while the service cannot be refreshed, and makes up for it' do
+      expect(run(2, turn, instance, never, service: "schedule => 'window'")).to be_empty
+      expect(versions).to eq %w[1 1]
+      run(2, turn, instance, "schedule { 'window': }", service: "schedule => 'window'")
+      expect(versions).to eq %w[2 2]
+    end
+
+    it 'does not wait for the schedule of a subscriber that is not guarded' do
+      subscriber = "exec { '/bin/true': refreshonly => true, schedule => 'window', subscribe => File['#{machine.path('etc/app')}'] }"
+      run(2, turn, instance, never, "class other { #{subscriber} } include other")
+      expect(versions).to eq %w[2 2]
+    end
+  end
+
+  context 'when an instance replaces another' do
+    def definitions
+      Dir.children(machine.path('puppet.d'))
+    end
+
+    before { run(1, no_turn, instance) }
+
+    { 'manages the same resource' => { declared_in: 'profile::www' },
+      'is new in the same class' => { manages: "Class['app']" } }.each do |relation, parameters|
+      it "needs the turn of its predecessor if it #{relation}" do
+        run(2, no_turn, instance('www', **parameters))
+        expect([versions, definitions]).to eq [%w[1 1], ['service_web.json']]
+        expect(machine.read('arguments').split).to include('-service=web', '-service=www')
+        expect(run(2, turn, instance('www', **parameters))).to include(/"Outcome":"succeeded".*"Services":\["www"\]/)
+        expect([versions, definitions]).to eq [%w[2 2], ['service_www.json']]
+      end
+    end
+
+    it 'needs no turn if it has nothing in common with the other' do
+      expect(run(2, no_turn, instance('www', declared_in: 'profile::www', manages: "Class['app']"))).not_to include 'started'
+      expect([versions, definitions]).to eq [%w[2 2], ['service_www.json']]
+    end
+
+    it 'needs no turn if the other has no definition any more' do
+      File.delete(machine.path('puppet.d/service_web.json'))
+      expect(run(2, no_turn, instance('www'))).not_to include 'started'
+      expect(versions).to eq %w[2 2]
+    end
+  end
+end
