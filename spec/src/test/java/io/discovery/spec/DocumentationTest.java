@@ -102,9 +102,16 @@ class DocumentationTest {
                     + line.substring(result + RESULT.length()));
       }
     }
-    List<Object> answers = Puppet.any().evaluate(expressions);
-    for (int i = 0; i < expressions.size(); i++) {
-      assertEquals(true, answers.get(i), expressions.get(i));
+    // Without an agent, the example of discovery::endpoints would wait for its whole timeout.
+    String path = "/v1/health/service/db?tag=primary&passing";
+    try (FakeAgent agent = FakeAgent.answering().with(path, "[]")) {
+      expressions.replaceAll(
+          each -> each.replace("'default' => []", "'default' => [], 'port' => " + agent.port()));
+      List<Object> answers = Puppet.any().evaluate(expressions);
+      for (int i = 0; i < expressions.size(); i++) {
+        assertEquals(true, answers.get(i), expressions.get(i));
+      }
+      assertEquals(List.of(path), agent.requests());
     }
   }
 
