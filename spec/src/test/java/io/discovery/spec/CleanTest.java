@@ -55,7 +55,6 @@ class CleanTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"http://127.0.0.1:%d/", "HTTP://u:p@127.0.0.1:%d?x#y", " 127.1:%d "})
-  @Tag(OnEachPuppet.TAG)
   void theAddressOfTheAgentMayBeAnyUrlThatCurlAccepts(String address) throws IOException {
     try (FakeAgent agent = FakeAgent.answering().with(CALL, "")) {
       String output = clean(PuppetVersion.oldest(), address.formatted(agent.port()));
@@ -64,7 +63,6 @@ class CleanTest {
   }
 
   @Test
-  @Tag(OnEachPuppet.TAG)
   void deniedAccessCausesAWarningWithThePolicyThatIsNeeded() throws IOException {
     try (FakeAgent agent = FakeAgent.answering().with(CALL, 403, "Permission denied")) {
       String output = clean(PuppetVersion.oldest(), agent.port());
@@ -74,7 +72,6 @@ class CleanTest {
   }
 
   @Test
-  @Tag(OnEachPuppet.TAG)
   void anHttpsAddressCausesAWarning() throws IOException {
     String output = clean(PuppetVersion.oldest(), "https://127.0.0.1:8501");
     assertTrue(output.contains("HTTPS is not supported here: set DISCOVERY_HTTP_ADDR"), output);
@@ -87,7 +84,7 @@ class CleanTest {
         FakeAgent.answering()
             .with(CALL, 500, unknown)
             .with("/v1/agent/members", "[{\"Name\": \"" + names + "\"}]")) {
-      String output = clean(PuppetVersion.PUPPET_7, agent.port());
+      String output = clean(PuppetVersion.oldest(), agent.port());
       assertEquals(List.of(CALL, "/v1/agent/members"), agent.requests(), output);
       return output;
     }

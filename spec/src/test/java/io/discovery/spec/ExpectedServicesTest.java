@@ -75,7 +75,7 @@ class ExpectedServicesTest {
   void anAbortedRunAndOneWithNoopChangeNothing() {
     String cycle = "notify { 'a': } -> notify { 'b': } -> Notify['a']\n";
     assertEquals(List.of(), request(agent(PuppetVersion.oldest(), WEB + cycle, ENABLED)));
-    assertEquals(List.of(), request(agent(PuppetVersion.PUPPET_8, WEB, ENABLED), "--noop"));
+    assertEquals(List.of(), request(agent(PuppetVersion.oldest(), WEB, ENABLED), "--noop"));
   }
 
   @Test

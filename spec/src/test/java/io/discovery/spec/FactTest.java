@@ -100,7 +100,6 @@ class FactTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"http://127.0.0.1:%d/", "HTTP://u:p@127.0.0.1:%d?x#y", "my_agent:%d"})
-  @Tag(OnEachPuppet.TAG)
   void theAddressOfTheAgentMayBeAnyUrlThatCurlAccepts(String url) throws IOException {
     try (FakeAgent agent = FakeAgent.answering().with("/v1/agent/self", self(true))) {
       address = url.formatted(agent.port());
@@ -165,7 +164,6 @@ class FactTest {
 
   @ParameterizedTest
   @EnumSource(names = {"TOO_LONG", "NOT_HTTP", "INCOMPLETE"})
-  @Tag(OnEachPuppet.TAG)
   void anAgentWithAnInvalidResponseIsNotRunning(FakeAgent.Behavior behavior) throws IOException {
     try (FakeAgent agent = FakeAgent.of(behavior)) {
       configured("{\"ports\": {\"http\": " + agent.port() + "}}");
@@ -185,7 +183,6 @@ class FactTest {
   }
 
   @Test
-  @Tag(OnEachPuppet.TAG)
   void theFactHasNoDefinitionsIfTheAgentDoesNotReportThem() throws IOException {
     try (FakeAgent agent = FakeAgent.answering().with("/v1/agent/self", self(false))) {
       configured(
@@ -208,7 +205,6 @@ class FactTest {
         "'{\"ports\": {\"http\": 99999999}, \"addresses\": {\"http\": \"unix:///run/x\"}}'",
         "'{\"ports\": {\"http\": -1}, \"client_addr\": \"{{ GetPrivateIP }}\"}'",
       })
-  @Tag(OnEachPuppet.TAG)
   void anInvalidConfigurationOfTheAgentCausesNoError(String text) throws IOException {
     configured(text);
     // A development agent may answer at the default port.

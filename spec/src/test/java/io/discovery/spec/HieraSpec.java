@@ -26,7 +26,12 @@ abstract class HieraSpec {
       """;
 
   @TempDir private Path home;
-  Puppet puppet = Puppet.server();
+
+  /** JRuby takes long to start, and a run on the other versions does not need it. */
+  Puppet puppet =
+      PuppetVersion.selected().contains(PuppetVersion.PUPPET_8)
+          ? Puppet.server()
+          : Puppet.of(PuppetVersion.oldest());
 
   @AfterEach
   void resetHiera() {

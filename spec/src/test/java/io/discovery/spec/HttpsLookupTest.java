@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HttpsLookupTest extends HieraSpec {
   private static final String LOOKUP = "lookup('discovery::endpoints::app')";
 
-  private final String certname = Puppet.server().setting("certname");
+  private final String certname = puppet.setting("certname");
   private final Authority authority = Authority.create(SpecPaths.home("authority"), certname);
 
   HttpsLookupTest() throws IOException, InterruptedException {}
