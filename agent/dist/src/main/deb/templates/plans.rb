@@ -3,10 +3,18 @@
 require 'fileutils'
 require 'json'
 require 'tmpdir'
+require_relative 'command'
 
 module Discovery
   # How to write one file. The source is the file with its declaration.
   Plan = Struct.new(:id, :source, :path, :owner, :group, :mode, :validate, :reload) do
+    # Raises TypeError unless the values are those of a plan.
+    def self.of(values)
+      raise TypeError unless values.is_a?(Array) && values.map(&:class) == ([String] * 6) + ([Array] * 2)
+
+      new(*values)
+    end
+
     # The Puppet type discovery_template_successors creates this file beside the directory puppet.d.
     def successor_marker
       "#{File.dirname(source).sub(%r{/puppet\.d\z}, '')}/.#{File.basename(source)}.succeeded"
@@ -31,12 +39,11 @@ module Discovery
     def initialize(directory, configuration)
       @directory = FileUtils.mkdir_p(directory).first
       File.chmod(0o700, directory)
-      @configuration = configuration
+      # A unit has no locale, so its arguments have no encoding.
+      @configuration = configuration.map { |place| place.dup.force_encoding('UTF-8') }
       @format = config_format
       @declares = {}
-      stored = load
-      @all = stored.fetch('plans', []).map { |values| Plan.new(*values) }
-      @version = stored['version']
+      @all, @version = load
     end
 
     # Reads changed declarations, and yields each template that is no longer declared.
@@ -134,7 +141,7 @@ module Discovery
     # meant to have none is for the command to say.
     def declarations
       paths = @configuration.flat_map { |place| File.directory?(place) ? files_in(place) : place }
-      versions = paths.map { |path| version_of(path.dup.force_encoding('UTF-8')) }.compact
+      versions = paths.map { |path| version_of(path) }.compact
       @declares = versions.map { |version| [version, @declares.fetch(version) { text_of(version.first).match?(/templates/i) }] }.to_h
       sources = @all.map(&:source)
       versions.select { |version| @declares[version] || sources.include?(version.first) }
@@ -150,21 +157,35 @@ module Discovery
       return [[], []] if files.empty?
 
       # In memory, so that a full disk is met where it can be reported.
-      Dir.mktmpdir('discovery-templates', '/run') do |work|
+      Dir.mktmpdir('discovery-templates', SCRATCH) do |work|
         next unless system(COMMAND, 'template', 'plan', "-config-format=#{@format}", "#{work}/plans", *files, in: File::NULL)
 
-        result = JSON.parse(File.read("#{work}/plans", encoding: 'UTF-8'))
-        [result.fetch('Plans').map { |plan| Plan.new(*plan.values_at(*KEYS)) }, result.fetch('Refused')]
+        parse(File.read("#{work}/plans", encoding: 'UTF-8'))
       end
     end
 
+    def parse(text)
+      plans, refused = expect(Hash, JSON.parse(text)).values_at('Plans', 'Refused').map { |list| expect(Array, list) }
+      [plans.map { |plan| Plan.of(expect(Hash, plan).values_at(*KEYS)) }, refused]
+    rescue JSON::ParserError, TypeError
+      # The parser's message may quote a command, and so a secret.
+      warn "#{COMMAND} template plan has written no valid plans; the last ones stay in effect"
+      nil
+    end
+
+    def expect(type, value)
+      value.is_a?(type) ? value : raise(TypeError)
+    end
+
+    # Returns the stored plans and the version of their declarations.
     def load
-      JSON.parse(File.read("#{@directory}/plans.json", encoding: 'UTF-8'))
+      stored = expect(Hash, JSON.parse(File.read("#{@directory}/plans.json", encoding: 'UTF-8')))
+      [expect(Array, stored['plans']).map { |values| Plan.of(values) }, stored['version']]
     rescue Errno::ENOENT
-      {}
-    rescue JSON::ParserError
+      [[], nil]
+    rescue JSON::ParserError, TypeError
       warn "#{@directory}/plans.json is damaged; the declarations are read again"
-      {}
+      [[], nil]
     end
 
     def store
