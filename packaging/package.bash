@@ -56,18 +56,14 @@ check_package_options() {
     [[ $architecture =~ ^(amd64|arm64|)$ ]] || fail "--arch is '$architecture'; use amd64 or arm64."
     [[ -z $jmods || -n $architecture ]] || fail "--jmods needs --arch, the architecture of that JDK."
     [[ -z ${DISCOVERY_KEY:-} || -n $formats ]] || fail "--key signs only with --apt or --rpm; add one of them."
-    [ "$architecture" != "$(dpkg --print-architecture)" ] || architecture=
 }
 
-need_package_tools() {
-    local tool tools=git:git missing=()
-    [ -z "$formats" ] || tools+=' gpg:gpg gpg-agent:gpg-agent'
-    [[ $formats != *apt* ]] || tools+=' apt-ftparchive:apt-utils'
-    [[ $formats != *rpm* ]] || tools+=' rpmbuild:rpm createrepo_c:createrepo-c'
-    for tool in $tools; do
-        command -v "${tool%%:*}" >/dev/null || missing+=("${tool#*:}")
-    done
-    install_packages "the packages" "${missing[@]}"
+# Prints the commands that the packages need, each with the package that contains it.
+package_tools() {
+    echo git:git dpkg-deb:dpkg readelf:binutils
+    [ -z "$formats" ] || echo gpg:gpg gpg-agent:gpg-agent
+    [[ $formats != *apt* ]] || echo apt-ftparchive:apt-utils
+    [[ $formats != *rpm* ]] || echo rpmbuild:rpm createrepo_c:createrepo-c
 }
 
 is_portable() { # JDK or runtime
@@ -100,7 +96,7 @@ cross_build() {
 package() {
     local distributions=("$DISTRIBUTION") each package
     [ -n "$version" ] || version=$(sed -n 's:^ *<version>\(.*\)</version>.*:\1:p' pom.xml | head -n 1)
-    if [ -n "$architecture" ]; then
+    if [[ -n $architecture && $architecture != "$(dpkg --print-architecture)" ]]; then
         cross_build
         distributions+=("$DISTRIBUTION-$architecture")
     fi

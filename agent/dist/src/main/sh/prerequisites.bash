@@ -1,11 +1,24 @@
-# Functions of ./run and ./test: they find or install Maven and a JDK 25, and run the build.
+# Functions of ./run and ./test: they find or install Maven, a JDK 25 and other tools, and run the build.
 # Must be sourced in the root directory of the project, with `set -euo pipefail`.
 # shellcheck shell=bash
 
-readonly JDK=25
+# shellcheck source=agent/dist/src/main/sh/packages.bash
+. agent/dist/src/main/sh/packages.bash
+# shellcheck source=agent/dist/src/main/sh/jdk.bash
+. agent/dist/src/main/sh/jdk.bash
+# shellcheck source=agent/dist/src/main/sh/maven.bash
+. agent/dist/src/main/sh/maven.bash
+
 readonly DISTRIBUTION=agent/dist/target/discovery
 # The time of this file shows when the distribution was last found to be up to date.
 readonly BUILT=agent/dist/target/discovery.fingerprint
+# Commands, each with the package that contains it. objcopy strips the runtime image.
+readonly BUILD_TOOLS='mvn:maven objcopy:binutils awk:gawk find:findutils flock:util-linux'
+readonly DOWNLOAD_TOOLS='curl:curl ca-certificates tar:tar gzip:gzip'
+readonly JDK_PACKAGE=openjdk-$JDK-jdk-headless
+
+# Agents run no program from a file that other users may write, and tests write such files.
+umask go-w
 
 say() { printf '%s\n' "$*" >&2; }
 
@@ -14,138 +27,90 @@ fail() {
     exit 1
 }
 
-# Prints the directory of a JDK of the required version, or nothing. A given function must accept it.
-# shellcheck disable=SC2120 # package.bash passes one
-jdk_home() { # [function]
-    local home accepts=${1:-true}
-    for home in "${JAVA25_HOME:-}" "${JAVA_HOME:-}" /usr/lib/jvm/* "$HOME"/.sdkman/candidates/java/* \
-        "$HOME"/.jdks/* /opt/*; do
-        if [ -x "$home/bin/javac" ] && grep -qs "^JAVA_VERSION=\"${JDK}[.\"]" "$home/release" &&
-            "$accepts" "$home"; then
-            printf '%s\n' "$home"
-            return
-        fi
+assume_yes=${CI:-}
+
+# Takes the option --yes from any position, and leaves the other arguments in the array `arguments`.
+read_yes() { # argument...
+    local each
+    arguments=()
+    for each in "$@"; do
+        if [ "$each" = --yes ]; then assume_yes=yes; else arguments+=("$each"); fi
     done
-    home=$(command -v javac) && home=$(readlink -f "$home") && home=${home%/bin/javac} &&
-        grep -qs "^JAVA_VERSION=\"${JDK}[.\"]" "$home/release" && "$accepts" "$home" && printf '%s\n' "$home"
-    return 0
 }
 
-# Returns whether the package sources of this host have a package.
-packaged() { command -v apt-cache >/dev/null && [ -n "$(apt-cache madison "$1" 2>/dev/null)" ]; }
-
-installed() { dpkg-query -W -f '${Status}\n' "$1" 2>/dev/null | grep -qx 'install ok installed'; }
-
-# Asks the user. With CI set the answer is yes, without a terminal it is no.
+# Asks the user. With --yes or with CI set the answer is yes, without a terminal it is no.
 agreed() {
-    [ -z "${CI:-}" ] || return 0
-    [ -t 0 ] || return 1
     local answer
-    read -r -p "$1 [Y/n] " answer
-    case $answer in '' | [Yy]*) return 0 ;; *) return 1 ;; esac
+    [ -z "$assume_yes" ] || return 0
+    [ -t 0 ] && read -r -p "$1 [Y/n] " answer && [[ -z $answer || $answer = [Yy]* ]]
 }
 
-as_root() {
-    if [ "$(id -u)" = 0 ]; then
-        "$@"
+# Prints where a JDK would come from: package, download, or either. The last is for new containers, in
+# which apt has no package lists yet.
+jdk_source() {
+    if ! uses_apt; then
+        echo download
+    elif packaged "$JDK_PACKAGE"; then
+        echo package
+    elif packaged maven; then
+        echo download
     else
-        sudo "$@"
+        echo either
     fi
+}
+
+require_temurin() {
+    temurin_build >/dev/null ||
+        fail "No JDK $JDK can be installed for $(uname -sm). Install one, and set JAVA_HOME to its directory."
+}
+
+print_plan() { # why source-of-the-jdk name...
+    say "Missing for $1:"
+    [ $# = 2 ] || say "  packages: run $(install_command "${@:3}")"
+    [ "$2" != either ] || say "  JDK $JDK:   install the package $JDK_PACKAGE if apt has it, as on Debian 13; or else"
+    if [[ $2 = download || $2 = either ]] && temurin_build >/dev/null; then
+        say "  JDK $JDK:   download Eclipse Temurin and verify its SHA-256"
+        say "            from $(shown_temurin_url)"
+        say "            into $TEMURIN_HOME"
+    fi
+}
+
+# Lists all that is missing, asks once, and installs it.
+provide() { # why source-of-the-jdk|none package...
+    local why=$1 jdk=$2 names needs_root=
+    shift 2
+    [ "$jdk" != package ] || set -- "$@" "$JDK_PACKAGE"
+    [ "$jdk" != download ] || require_temurin
+    mapfile -t names < <(host_packages "$@")
+    [[ ${#names[@]} = 0 && $jdk != either ]] || needs_root=yes
+    [[ -n $needs_root || $jdk = download ]] || return 0
+    print_plan "$why" "$jdk" "${names[@]}"
+    [ -z "$needs_root" ] || require_installer
+    agreed "Do this now?" || fail "Nothing was installed. Do it yourself, or run this again with --yes."
+    [ -z "$needs_root" ] || update_package_lists
+    if [ "$jdk" = either ]; then
+        if packaged "$JDK_PACKAGE"; then names+=("$JDK_PACKAGE"); else require_temurin && jdk=download; fi
+    fi
+    [ ${#names[@]} = 0 ] || run_installer "${names[@]}"
+    [ "$jdk" != download ] || download_temurin
 }
 
 # Installs packages after asking.
 install_packages() { # why package...
-    local why=$1
-    shift
-    [ $# -gt 0 ] || return 0
-    command -v apt-get >/dev/null ||
-        fail "Missing for $why: $*. This host has no apt-get; install them with its package manager."
-    say "Missing for $why: $*"
-    say "This would run: apt-get install --no-install-recommends $*"
-    if [ "$(id -u)" != 0 ] && ! command -v sudo >/dev/null; then
-        fail "This needs root, and sudo is not installed. Run the command above as root, then run this again."
-    fi
-    if ! agreed "Install them now?"; then
-        fail "Not installed. Run this, then try again: sudo apt-get install --no-install-recommends $*"
-    fi
-    as_root apt-get update -qq || say "apt-get update failed; using the existing package lists"
-    as_root env DEBIAN_FRONTEND=noninteractive \
-        apt-get install -y -qq --no-install-recommends "$@" >/dev/null ||
-        fail "apt-get could not install: $*"
+    provide "$1" none "${@:2}"
 }
 
-# Package lists are missing in new containers. Without them apt knows no packages at all.
-need_package_lists() {
-    command -v apt-get >/dev/null && ! packaged maven || return 0
-    say "This host has no package lists yet. This would run: apt-get update"
-    agreed "Download them now?" || fail "Run this, then try again: apt-get update"
-    as_root apt-get update -qq || fail "apt-get update failed; check the network and /etc/apt."
-}
-
-# Debian 12 has no package of the JDK: prints the commands that install Eclipse Temurin where
-# jdk_home finds it. Source of the URL: https://adoptium.net/installation/ci-scripts
-fail_without_jdk() {
-    local sudo='sudo ' arch
-    [ "$(id -u)" != 0 ] || sudo=
-    arch=$(uname -m)
-    cat >&2 <<T
-The build needs a JDK $JDK, and the package sources of this host have none.
-(Debian 13 has one, Debian 12 does not.)
-
-These commands install Eclipse Temurin $JDK in ~/.jdks:
-
-  ${sudo}apt-get install -y curl ca-certificates
-  mkdir -p ~/.jdks
-  curl -fL https://api.adoptium.net/v3/binary/latest/$JDK/ga/linux/${arch/x86_64/x64}/jdk/hotspot/normal/eclipse | tar -xzC ~/.jdks
-
-T
-    fail "Then run this again. If you already have a JDK $JDK, set JAVA_HOME to its directory instead."
-}
-
-# The build and the tests start agents, which run no check from a directory that others may write.
-need_private_directories() {
-    local directory=$PWD/agent/dist open=
-    umask go-w
-    while [ -n "$directory" ]; do
-        [ -z "$(find "$directory" -maxdepth 0 -type d -perm /go+w ! -perm -1000)" ] || open+=" $(printf %q "$directory")"
-        directory=${directory%/*}
-    done
-    [ -n "$open" ] || return 0
-    say "The agents of the build run no check from directories that other users may write."
-    fail "Run this, then try again: chmod -R go-w $(printf %q "$PWD") && chmod go-w$open"
-}
-
-# Finds Maven, a JDK and objcopy, or installs them after asking.
-need_build_tools() {
-    local missing=() home package=openjdk-$JDK-jdk-headless
-    need_private_directories
-    command -v mvn >/dev/null || missing+=(maven)
-    # objcopy strips the runtime image.
-    command -v objcopy >/dev/null || missing+=(binutils)
-    if [ -z "$(jdk_home)" ]; then
-        need_package_lists
-        packaged "$package" || fail_without_jdk
-        missing+=("$package")
-    fi
-    install_packages "the build" "${missing[@]}"
+# Finds a JDK, Maven and further tools, or installs them after one question.
+# shellcheck disable=SC2120 # the arguments are optional
+need_build_tools() { # [why [command:]package...]
+    local tools="$BUILD_TOOLS ${*:2}" jdk=none missing home
+    [ -n "$(jdk_home)" ] || jdk=$(jdk_source)
+    [[ $jdk = none || $jdk = package ]] || tools+=" $DOWNLOAD_TOOLS"
+    mapfile -t missing < <(missing_packages "$tools")
+    provide "${1:-the build}" "$jdk" "${missing[@]}"
     home=$(jdk_home)
     [ -n "$home" ] || fail "No JDK $JDK was found after the installation; set JAVA_HOME to its directory."
     export JAVA25_HOME=$home
-}
-
-# Runs Maven with warnings, errors and test results as the only output. Independent modules are
-# built in parallel, with 1.5 threads for each core, because tests often wait.
-maven() {
-    local quiet=-Dorg.slf4j.simpleLogger.defaultLogLevel=warn
-    local results=-Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire=info
-    # The build takes seconds: too short to benefit from the optimising compiler of the JVM.
-    local short='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
-    # Allow what Maven's libraries do, to avoid warnings of this JDK.
-    local libraries='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow'
-    # If Maven runs on the same JDK as the code, it compiles within its own process, and its plugins
-    # use the right java command.
-    JAVA_HOME=$JAVA25_HOME PATH=$JAVA25_HOME/bin:$PATH \
-        MAVEN_OPTS="$short $libraries ${MAVEN_OPTS:-} $quiet $results" mvn -B -ntp -T 1.5C "$@"
 }
 
 # Returns whether the distribution is newer than all of its sources. Source directories are compared
