@@ -48,6 +48,7 @@ final class TrainedAgent implements AutoCloseable {
 
   private final Path launcher;
   private final Path directory;
+  private final PrivateDefinitions definitions = new PrivateDefinitions();
   private final int httpPort = Ports.free();
   private final int dnsPort = Ports.free();
   private final int serverPort = Ports.free();
@@ -61,14 +62,14 @@ final class TrainedAgent implements AutoCloseable {
    * Starts the agent.
    *
    * @param home of the distribution
-   * @param directory for all files of the agent; is created
+   * @param directory for the data and the logs of the agent; is created
    * @param recorded directory for the caches that are recorded from this agent and its client
    *     agent; null to start this agent alone and record nothing
    */
   TrainedAgent(Path home, Path directory, @Nullable Path recorded) throws IOException {
     this.launcher = home.toAbsolutePath().resolve("bin").resolve("discovery");
     this.directory = directory.toAbsolutePath();
-    Files.createDirectories(definitions());
+    Files.createDirectories(directory);
     List<String> arguments =
         List.of(
             "agent",
@@ -77,7 +78,7 @@ final class TrainedAgent implements AutoCloseable {
             "-node=training",
             "-bind=127.0.0.1",
             "-data-dir=" + directory.toAbsolutePath().resolve("data"),
-            "-config-dir=" + definitions(),
+            "-config-dir=" + definitions.directory(),
             "-http-port=" + httpPort,
             "-dns-port=" + dnsPort,
             "-server-port=" + serverPort,
@@ -103,9 +104,12 @@ final class TrainedAgent implements AutoCloseable {
     return " -m discovery/io.discovery.cli.TrainingCluster " + second.configuration();
   }
 
-  /** The directory with the definitions of this agent. */
-  Path definitions() {
-    return directory.resolve("conf.d");
+  Path directory() {
+    return directory;
+  }
+
+  PrivateDefinitions definitions() {
+    return definitions;
   }
 
   int httpPort() {
@@ -213,11 +217,13 @@ final class TrainedAgent implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    clientAgent.close();
-    process.destroy();
-    if (!ended(process)) {
-      process.destroyForcibly();
-      throw new IOException("the training agent did not stop on SIGTERM\n" + log());
+    try (definitions) {
+      clientAgent.close();
+      process.destroy();
+      if (!ended(process)) {
+        process.destroyForcibly();
+        throw new IOException("the training agent did not stop on SIGTERM\n" + log());
+      }
     }
   }
 

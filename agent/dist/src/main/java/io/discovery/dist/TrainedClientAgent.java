@@ -29,7 +29,7 @@ final class TrainedClientAgent implements AutoCloseable {
           "/v1/status/leader");
 
   private final Path configuration;
-  private final Path definitions;
+  private final PrivateDefinitions definitions = new PrivateDefinitions();
   private final int httpPort = Ports.free();
   private final int dnsPort = Ports.free();
   private @Nullable Process process;
@@ -37,14 +37,14 @@ final class TrainedClientAgent implements AutoCloseable {
   /**
    * Writes the configuration of the agent.
    *
-   * @param directory for all files of the agent; is created
+   * @param directory for the configuration and the data of the agent; is created
    * @param serverPort port of the server on 127.0.0.1
    * @param gossipPort of both agents, which have different addresses
    */
   TrainedClientAgent(Path directory, int serverPort, int gossipPort) throws IOException {
-    definitions = Files.createDirectories(directory.resolve("conf.d"));
-    Files.writeString(
-        definitions.resolve("near.json"),
+    Files.createDirectories(directory);
+    definitions.write(
+        "near.json",
         """
         {"service": {"name": "near", "port": %1$d, "checks": [
           {"args": ["/bin/true"], "interval": "1s"},
@@ -66,7 +66,8 @@ final class TrainedClientAgent implements AutoCloseable {
   }
 
   List<String> arguments() {
-    return List.of("agent", "-config-file=" + configuration, "-config-dir=" + definitions);
+    return List.of(
+        "agent", "-config-file=" + configuration, "-config-dir=" + definitions.directory());
   }
 
   /** Sets the process of the agent. */
@@ -86,9 +87,11 @@ final class TrainedClientAgent implements AutoCloseable {
   public void close() throws IOException {
     terminate();
     Process started = process;
-    if (started != null && !TrainedAgent.ended(started)) {
-      started.destroyForcibly();
-      throw new IOException("the client agent of the training did not stop on SIGTERM");
+    try (definitions) {
+      if (started != null && !TrainedAgent.ended(started)) {
+        started.destroyForcibly();
+        throw new IOException("the client agent of the training did not stop on SIGTERM");
+      }
     }
   }
 

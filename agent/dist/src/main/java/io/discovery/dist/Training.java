@@ -20,7 +20,7 @@ final class Training {
   /**
    * Trains the distribution in {@code home}.
    *
-   * @param work directory for data, definitions and logs; is emptied first
+   * @param work directory for data and logs; is emptied first
    */
   static void train(Path home, Path work) throws IOException {
     Folders.delete(work);

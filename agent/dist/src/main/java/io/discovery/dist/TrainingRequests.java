@@ -8,9 +8,6 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -113,12 +110,13 @@ final class TrainingRequests {
     agent.second().train(agent);
     blockingQuery();
     snapshot();
-    writeDefinition(
-        "watch.json", "{\"watches\": [{\"type\": \"nodes\", \"args\": [\"/bin/true\"]}]}");
+    agent
+        .definitions()
+        .write("watch.json", "{\"watches\": [{\"type\": \"nodes\", \"args\": [\"/bin/true\"]}]}");
     agent.command(List.of("reload"), Map.of());
     agent.http("PUT", "/v1/agent/service/deregister/api", "");
     agent.http("DELETE", "/v1/kv/training?recurse", "");
-    Files.delete(agent.definitions().resolve("web.json"));
+    agent.definitions().delete("web.json");
     // The only election with two voters.
     agent.http("POST", "/v1/operator/raft/transfer-leader", "");
     agent.awaitBody("/v1/status/leader", ":");
@@ -180,18 +178,12 @@ final class TrainingRequests {
           {"tcp": "127.0.0.1:%1$d", "interval": "1s"}]}}
         """
             .formatted(agent.httpPort());
-    writeDefinition("web.json", definition);
-    writeDefinition("broken.json", "{\"service\": {\"name\": \"web\", \"port\": }}");
+    agent.definitions().write("web.json", definition);
+    agent.definitions().write("broken.json", "{\"service\": {\"name\": \"web\", \"port\": }}");
     agent.awaitBody("/v1/health/service/web?passing", "\"web\"");
-    writeDefinition("web.json", definition.replace("puppet", "master"));
+    agent.definitions().write("web.json", definition.replace("puppet", "master"));
     agent.awaitBody("/v1/health/service/web?passing", "\"master\"");
-    Files.delete(agent.definitions().resolve("broken.json"));
-  }
-
-  /** Writes a definition file as tools do: into a temporary file that is then renamed. */
-  private void writeDefinition(String name, String text) throws IOException {
-    Path temporary = Files.writeString(agent.definitions().resolve("." + name + ".new"), text);
-    Files.move(temporary, agent.definitions().resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    agent.definitions().delete("broken.json");
   }
 
   private void dns(int port, int rounds) throws IOException {
@@ -238,7 +230,7 @@ final class TrainingRequests {
 
   /** Saves and restores a snapshot with the commands. */
   private void snapshot() throws IOException {
-    String file = agent.definitions().resolveSibling("training.snap").toString();
+    String file = agent.directory().resolve("training.snap").toString();
     agent.command(List.of("snapshot", "save"), file);
     agent.command(List.of("snapshot", "restore"), file);
   }
