@@ -26,6 +26,10 @@
       <artifactId>discovery-history</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-os</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>

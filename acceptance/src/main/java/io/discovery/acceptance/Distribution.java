@@ -16,7 +16,8 @@ public record Distribution(Path home) {
   public static final Distribution BUILT =
       new Distribution(Path.of(System.getProperty("acceptance.distribution")).normalize());
 
-  private static final Path WORK = Path.of(System.getProperty("acceptance.work"));
+  private static final Path WORK =
+      WorkDirectory.trusted(Path.of(System.getProperty("acceptance.work")));
 
   /** For a whole build on a busy machine. */
   private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(30);
@@ -40,7 +41,6 @@ public record Distribution(Path home) {
   /** Creates an empty directory that is kept after the test. */
   public static Path directory(String name) {
     try {
-      Files.createDirectories(WORK);
       return Files.createTempDirectory(WORK, name + "-");
     } catch (IOException e) {
       throw new UncheckedIOException(e);

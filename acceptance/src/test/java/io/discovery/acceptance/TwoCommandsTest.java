@@ -1,13 +1,17 @@
 package io.discovery.acceptance;
 
+import static java.nio.file.attribute.PosixFilePermission.GROUP_WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.freeports.Ports;
+import io.discovery.os.FileTrust;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -18,8 +22,44 @@ import org.junit.jupiter.api.Test;
 class TwoCommandsTest {
   private static final Path PROJECT = Distribution.BUILT.home().resolve("../../../..").normalize();
 
+  /** What ./run needs of the project, with the built distribution, as umask 002 leaves it. */
+  private static final String OPEN_CLONE =
+      """
+      mkdir -p "$0/clone/agent/dist/target"
+      cp -r --parents run pom.xml LICENSE examples packaging agent/dist/src/main "$0/clone"
+      chmod -R g+rwX "$0"
+      ln -s "$PWD/agent/dist/target/discovery" "$0/clone/agent/dist/target"
+      touch "$0/clone/agent/dist/target/discovery.fingerprint"
+      """;
+
   @Test
   void runStartsAnAgentPrintsExamplesAndStopsOnOneSignal() throws Exception {
+    tryExamples(PROJECT);
+  }
+
+  @Test
+  void theExamplesWorkInACloneThatTheGroupMayWriteAndItsPermissionsStay() throws Exception {
+    Path parent = Distribution.directory("umask");
+    Command.of("sh", "-ec", OPEN_CLONE, parent.toString()).in(PROJECT).run().requireSuccess();
+    tryExamples(parent.resolve("clone"));
+    for (String each : List.of("", "clone", "clone/examples/conf.d")) {
+      assertTrue(Files.getPosixFilePermissions(parent.resolve(each)).contains(GROUP_WRITE), each);
+    }
+  }
+
+  @Test
+  void testsKeepTheirFilesOutsideOfACloneThatTheGroupMayWrite() throws IOException {
+    Path clone = Distribution.directory("work");
+    Path preferred = clone.resolve("target");
+    assertEquals(preferred, WorkDirectory.trusted(preferred));
+    Files.setPosixFilePermissions(clone, PosixFilePermissions.fromString("rwxrwxr-x"));
+    Path other = WorkDirectory.trusted(preferred);
+    assertNull(FileTrust.of(other));
+    assertEquals(other, Files.readSymbolicLink(preferred.resolve(other.getFileName())));
+    Files.delete(other);
+  }
+
+  private static void tryExamples(Path clone) throws Exception {
     int http = Ports.free();
     int dns = Ports.free();
     Path log = Distribution.directory("run").resolve("run.log");
@@ -32,7 +72,7 @@ class TwoCommandsTest {
                 "-server-port=" + Ports.free(),
                 "-serf-lan-port=" + Ports.free(),
                 "-data-dir=" + data)
-            .directory(PROJECT.toFile())
+            .directory(clone.toFile())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
@@ -43,7 +83,7 @@ class TwoCommandsTest {
       assertFalse(Files.readString(log).contains("Building"), "it is built already");
       assertTrue(Files.readString(log).contains("-p " + dns), Files.readString(log));
       breakable(dig, List.of("1 1 4242 " + node(dig)));
-      Path broken = Files.writeString(PROJECT.resolve("target").resolve("broken"), "");
+      Path broken = Files.writeString(clone.resolve("target").resolve("broken"), "");
       try {
         breakable(dig, List.of());
       } finally {

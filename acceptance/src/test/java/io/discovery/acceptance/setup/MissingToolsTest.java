@@ -1,0 +1,128 @@
+package io.discovery.acceptance.setup;
+
+import static io.discovery.acceptance.setup.ScriptedHost.QUESTION;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.acceptance.Command.Finished;
+import io.discovery.acceptance.setup.ScriptedHost.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What {@code ./run} and {@code ./test} ask and install on a host that lacks their tools. */
+@Tag("main-job")
+class MissingToolsTest {
+  private static final String UPDATE = "apt-get update -qq";
+  private static final String APT = "apt-get install -y -qq --no-install-recommends ";
+  private static final String DNF = "dnf install -y -q --setopt=install_weak_deps=False ";
+
+  @Test
+  void debian12GetsPackagesAndTheJdkAfterOneQuestionAndIsNotAskedAgain() throws IOException {
+    try (var host = new ScriptedHost(Kind.DEBIAN_12)) {
+      String out = host.answering("y", "./run --build").requireSuccess().out();
+      assertEquals(1, questions(out), out);
+      String plan = out.substring(0, out.indexOf(QUESTION));
+      assertTrue(plan.contains("maven binutils") && plan.contains(host.mirror().url()), plan);
+      assertEquals(List.of(UPDATE, APT + "maven binutils"), host.calls());
+      assertEquals(List.of(host.javaHome()), host.cached());
+
+      host.run("./run --build").requireSuccess();
+      assertEquals(2, host.calls().size());
+      assertEquals(1, host.mirror().requests().size());
+    }
+  }
+
+  @Test
+  void debian13GetsItsOwnPackageOfTheJdk() throws IOException {
+    try (var host = new ScriptedHost(Kind.DEBIAN_13)) {
+      host.run("./run --yes --build").requireSuccess();
+      assertEquals(List.of(UPDATE, APT + "maven binutils openjdk-99-jdk-headless"), host.calls());
+      assertEquals(List.of(), host.mirror().requests());
+      assertEquals(host.path("jdk").toRealPath(), host.javaHome());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FEDORA, maven", "RHEL_9, @maven:3.8"})
+  void aHostWithDnfGetsANewEnoughMavenAndTheJdk(Kind kind, String maven) throws IOException {
+    try (var host = new ScriptedHost(kind)) {
+      host.run("./run --build --yes").requireSuccess();
+      assertEquals(List.of(DNF + maven + " binutils"), host.calls());
+      assertEquals(List.of(host.javaHome()), host.cached());
+    }
+  }
+
+  @Test
+  void theToolsOfTheTestsHaveTheNamesOfDnfAndItsFailureEndsTheCommand() throws IOException {
+    try (var host = new ScriptedHost(Kind.FEDORA)) {
+      Files.createFile(host.path("broken"));
+      Finished test = host.run("./test --yes");
+      assertFailure(test, "dnf could not install");
+      assertTrue(test.err().contains("No package of dnf is known for serf"), test.err());
+      List<String> words = List.of(host.calls().getFirst().split(" ", -1));
+      assertTrue(words.containsAll(List.of("maven", "bind-utils", "puppet")), words.toString());
+      assertFalse(words.contains("bind9-dnsutils") || words.contains("serf"), words.toString());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"./test, bind9-dnsutils", "./run --package --rpm, rpm", "./run --demo, python3"})
+  void oneQuestionNamesAllToolsAndNoInstallsNothing(String line, String tool) throws IOException {
+    try (var host = new ScriptedHost(Kind.DEBIAN_12)) {
+      Finished refused = host.answering("n", line);
+      assertFailure(refused, "Nothing was installed");
+      assertEquals(1, questions(refused.out()), refused.out());
+      for (String each : List.of(" maven", " " + tool, "JDK 99")) {
+        assertTrue(refused.out().contains(each), refused.out());
+      }
+      assertEquals(List.of(), host.calls());
+      assertEquals(List.of(), host.mirror().requests());
+    }
+  }
+
+  @Test
+  void withoutATerminalNothingIsInstalledAndTheOptionIsNamed() throws IOException {
+    try (var host = new ScriptedHost(Kind.DEBIAN_12)) {
+      assertFailure(host.run("./run"), "with --yes");
+      assertEquals(List.of(), host.calls());
+      assertEquals(List.of(), host.mirror().requests());
+    }
+  }
+
+  @Test
+  void withoutSudoThePackagesAreNamedAndTheJdkAloneNeedsNone() throws IOException {
+    try (var host = new ScriptedHost(Kind.FEDORA)) {
+      Files.delete(host.path("bin/sudo"));
+      Finished run = host.run("./run --build --yes");
+      assertFailure(run, "sudo is not installed");
+      assertTrue(run.err().contains("dnf install maven binutils"), run.err());
+      host.installBuildTools();
+      host.run("./run --build --yes").requireSuccess();
+    }
+  }
+
+  @Test
+  void aHostWithAnotherPackageManagerIsToldWhatIsMissing() throws IOException {
+    try (var host = new ScriptedHost(Kind.OTHER)) {
+      Finished run = host.run("./run --build --yes");
+      assertFailure(run, "neither apt nor dnf");
+      assertTrue(run.err().contains("maven binutils"), run.err());
+      assertFalse(run.err().contains("apt-get"), run.err());
+    }
+  }
+
+  private static int questions(String out) {
+    return (out.length() - out.replace(QUESTION, "").length()) / QUESTION.length();
+  }
+
+  private static void assertFailure(Finished finished, String reason) {
+    assertEquals(1, finished.status(), finished.output());
+    assertTrue(finished.output().contains(reason), finished.output());
+  }
+}
