@@ -5,8 +5,8 @@
 . agent/dist/src/main/sh/temurin.bash
 
 readonly TEMURIN_RELEASES=${DISCOVERY_JDK_MIRROR:-https://github.com/adoptium/temurin$JDK-binaries/releases/download}
-# Hosts of several architectures may share a home directory.
-readonly TEMURIN_HOME=${XDG_CACHE_HOME:-$HOME/.cache}/discovery/temurin-${TEMURIN_VERSION/+/_}-$HOSTTYPE
+# Hosts of several architectures may share a home directory. Unlike $HOME, ~ also works in a unit of systemd.
+readonly TEMURIN_HOME=${XDG_CACHE_HOME:-~/.cache}/discovery/temurin-${TEMURIN_VERSION/+/_}-$HOSTTYPE
 # A download that makes no progress for this time is given up.
 readonly STALLED_SECONDS=60
 
@@ -17,8 +17,8 @@ is_jdk() { [ -x "$1/bin/javac" ] && grep -qs "^JAVA_VERSION=\"${JDK}[.\"]" "$1/r
 jdk_home() { # [function]
     local home accepts=${1:-true} on_path
     on_path=$(readlink -f "$(command -v javac)") || on_path=
-    for home in "${JAVA25_HOME:-}" "${JAVA_HOME:-}" /usr/lib/jvm/* "$HOME"/.sdkman/candidates/java/* \
-        "$HOME"/.jdks/* /opt/* "${on_path%/bin/javac}" "$TEMURIN_HOME"; do
+    for home in "${JAVA25_HOME:-}" "${JAVA_HOME:-}" /usr/lib/jvm/* ~/.sdkman/candidates/java/* \
+        ~/.jdks/* /opt/* "${on_path%/bin/javac}" "$TEMURIN_HOME"; do
         if is_jdk "$home" && "$accepts" "$home"; then
             printf '%s\n' "$home"
             return

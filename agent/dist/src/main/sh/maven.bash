@@ -37,11 +37,12 @@ show_progress() { # min-seconds max-seconds
             case $line in
                 '[INFO] Running '* | '[INFO] Tests run: '*) printf '%s\n' "$line" ;;
                 '[INFO] Downloading from '*)
-                    [ -n "$downloading" ] || progress "Maven is downloading plugins and dependencies; it keeps them for later builds."
+                    [ -n "$downloading" ] ||
+                        progress "Maven is downloading plugins and dependencies; it keeps them for later builds."
                     downloading=yes
                     ;;
                 '[INFO] Downloaded from '*) files=$((files + 1)) ;;
-                '[INFO]'*)
+                '[INFO]'* | *'[INFO] Scanning for projects...')
                     [[ ! $line =~ $module ]] || state="module ${BASH_REMATCH[3]} of ${BASH_REMATCH[4]} (${BASH_REMATCH[2]})"
                     ;;
                 *) printf '%s\n' "$line" ;;

@@ -105,6 +105,14 @@ class TwoCommandsTest {
     }
   }
 
+  @Test
+  void runNeedsNoVariableHome() {
+    Command.of("env", "-u", "HOME", "-u", "XDG_CACHE_HOME", "./run", "--help")
+        .in(PROJECT)
+        .run()
+        .requireSuccess();
+  }
+
   private static void breakable(Dig dig, List<String> answer) {
     Eventually.await(
         "breakable answers " + answer,
