@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** Servers with Puppet's certificates, queried by curl, OpenSSL and the command itself. */
-class CertificatesTest {
+class CertificatesTest extends Scenario {
   private static final int SERVERS = 3;
   private static final int RENEWALS = 5;
 
@@ -23,6 +25,7 @@ class CertificatesTest {
 
   private final int https = Ports.free();
   private final PuppetAuthority authority;
+  private Servers servers;
 
   CertificatesTest() throws Exception {
     authority = new PuppetAuthority(Distribution.directory("authority"));
@@ -44,49 +47,26 @@ class CertificatesTest {
             .strip();
   }
 
-  @Test
-  void serversFormAClusterOverTls_renewACertificateUnderLoad_andDisconnectARevokedServer()
-      throws Exception {
+  @BeforeAll
+  void start() {
     for (int slot = 1; slot <= SERVERS; slot++) {
       authority.issue(certname(slot));
     }
     authority.issue("web.example.test");
     authority.issue("admin.example.test");
-    try (Servers servers =
-        new Servers("tls", SERVERS, SERVERS, this::configuration, "-https-port=" + https)
-            .withRaftMultiplier(RAFT_MULTIPLIER)) {
-      for (int i = 0; i < SERVERS; i++) {
-        servers.start();
-      }
-      servers.all().forEach(Agent::ready);
-      standardToolsConnect(servers);
-      anotherIntermediateIsRefused(servers);
-      renewUnderLoad(servers);
-      revokeServer(servers);
+    servers =
+        closeAtEnd(
+            new Servers("tls", SERVERS, SERVERS, this::configuration, "-https-port=" + https)
+                .withRaftMultiplier(RAFT_MULTIPLIER));
+    for (int i = 0; i < SERVERS; i++) {
+      servers.start();
     }
+    servers.all().forEach(Agent::ready);
   }
 
-  private Command curl(int slot, String path, String... more) {
-    List<String> line = new ArrayList<>(List.of("curl", "-sS", "--max-time", "20", "--fail"));
-    line.addAll(List.of("--cacert", authority.file("ca.pem")));
-    line.addAll(List.of("--resolve", certname(slot) + ":" + https + ":127.0.0." + slot));
-    line.addAll(List.of(more));
-    line.add("https://" + certname(slot) + ":" + https + path);
-    return Command.of(line.toArray(String[]::new));
-  }
-
-  private String[] asWeb() {
-    return as("web.example.test");
-  }
-
-  private String[] as(String certname, String... more) {
-    List<String> all = new ArrayList<>(List.of(more));
-    all.addAll(List.of("--cert", authority.file(certname + ".pem")));
-    all.addAll(List.of("--key", authority.file(certname + ".key")));
-    return all.toArray(String[]::new);
-  }
-
-  private void standardToolsConnect(Servers servers) {
+  @Test
+  @Order(1)
+  void standardToolsConnect() {
     assertTrue(curl(1, "/v1/status/leader", asWeb()).run().requireSuccess().out().contains(":"));
     assertNotEquals(0, curl(1, "/v1/status/leader").run().status(), "without a certificate");
     String shown =
@@ -113,7 +93,9 @@ class CertificatesTest {
   }
 
   /** Its certificate has the name of a server, which may write everything. */
-  private void anotherIntermediateIsRefused(Servers servers) {
+  @Test
+  @Order(2)
+  void anotherIntermediateIsRefused() {
     authority.issueByAnotherIntermediate("stranger", "admin.example.test");
     Command.Finished put = curl(1, "/v1/kv/x", as("stranger", "-X", "PUT", "-d", "x")).run();
     assertNotEquals(0, put.status(), put::output);
@@ -141,7 +123,9 @@ class CertificatesTest {
   }
 
   /** Every HTTPS request makes a new TLS handshake; every write is forwarded to the leader. */
-  private void renewUnderLoad(Servers servers) throws InterruptedException {
+  @Test
+  @Order(3)
+  void noRequestFailsWhileACertificateIsRenewed() throws InterruptedException {
     AtomicBoolean over = new AtomicBoolean();
     AtomicInteger done = new AtomicInteger();
     ConcurrentLinkedQueue<String> failed = new ConcurrentLinkedQueue<>();
@@ -166,26 +150,27 @@ class CertificatesTest {
                     }
                   }));
     }
-    for (int i = 0; i < RENEWALS; i++) {
-      int then = done.get();
-      int before = renewals(servers.all().getFirst());
-      authority.issue(certname(1));
-      Eventually.awaitTrue(
-          "the new certificate is in effect", () -> renewals(servers.all().getFirst()) > before);
-      Eventually.awaitTrue("requests succeed", () -> done.get() > then + SERVERS);
+    try {
+      for (int i = 0; i < RENEWALS; i++) {
+        int then = done.get();
+        int before = renewals(servers.all().getFirst());
+        authority.issue(certname(1));
+        Eventually.awaitTrue(
+            "the new certificate is in effect", () -> renewals(servers.all().getFirst()) > before);
+        Eventually.awaitTrue("requests succeed", () -> done.get() > then + SERVERS);
+      }
+    } finally {
+      over.set(true);
     }
-    over.set(true);
     for (Thread each : callers) {
       each.join();
     }
     assertEquals(List.of(), List.copyOf(failed), "of " + done + " calls");
   }
 
-  private static int renewals(Agent agent) {
-    return agent.logged().split("certificates in effect", -1).length;
-  }
-
-  private void revokeServer(Servers servers) throws IOException {
+  @Test
+  @Order(4)
+  void aRevokedServerAndARevokedClientAreDisconnected() throws IOException {
     Agent last = servers.all().getLast();
     authority.revoke(certname(SERVERS));
     authority.revoke("web.example.test");
@@ -205,5 +190,29 @@ class CertificatesTest {
         "the other servers accept writes",
         () -> servers.all().getFirst().http().put("/v1/kv/without", "it").status() == 200);
     assertEquals(404, last.http().get("/v1/kv/without?stale").status());
+  }
+
+  private Command curl(int slot, String path, String... more) {
+    List<String> line = new ArrayList<>(List.of("curl", "-sS", "--max-time", "20", "--fail"));
+    line.addAll(List.of("--cacert", authority.file("ca.pem")));
+    line.addAll(List.of("--resolve", certname(slot) + ":" + https + ":127.0.0." + slot));
+    line.addAll(List.of(more));
+    line.add("https://" + certname(slot) + ":" + https + path);
+    return Command.of(line.toArray(String[]::new));
+  }
+
+  private String[] asWeb() {
+    return as("web.example.test");
+  }
+
+  private String[] as(String certname, String... more) {
+    List<String> all = new ArrayList<>(List.of(more));
+    all.addAll(List.of("--cert", authority.file(certname + ".pem")));
+    all.addAll(List.of("--key", authority.file(certname + ".key")));
+    return all.toArray(String[]::new);
+  }
+
+  private static int renewals(Agent agent) {
+    return agent.logged().split("certificates in effect", -1).length;
   }
 }

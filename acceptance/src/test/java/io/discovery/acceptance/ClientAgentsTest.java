@@ -9,34 +9,106 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** Client agents while the servers are killed, one after the other and all at once. */
-class ClientAgentsTest {
+class ClientAgentsTest extends Scenario {
   private static final int SERVERS = 3;
   private static final String WEB = "web.service.consul";
 
-  @Test
-  void clientAgentsAnswerWhileServersFail() throws Exception {
-    try (Servers servers = new Servers("clients", SERVERS, SERVERS)) {
-      for (int i = 0; i < SERVERS; i++) {
-        servers.start();
-      }
-      servers.all().forEach(Agent::ready);
-      Agent one = servers.client("one");
-      Agent other = servers.client("other").ready();
-      one.ready();
-      one.drop("web.json", "{\"service\": {\"name\": \"web\", \"port\": 80}}");
-      Eventually.awaitTrue("it is in DNS at the other agent", () -> !ports(other, WEB).isEmpty());
-      assertEquals(List.of("80"), ports(other, WEB));
-      for (Agent victim : servers.all()) {
-        killUnderLoad(victim, one, other);
-      }
-      restarts(one);
-      allDown(servers, one, other);
-      allReplaced(servers, other);
-      leaves(one, other);
+  private final Servers servers = closeAtEnd(new Servers("clients", SERVERS, SERVERS));
+  private Agent one;
+  private Agent other;
+
+  @BeforeAll
+  void start() {
+    for (int i = 0; i < SERVERS; i++) {
+      servers.start();
     }
+    servers.all().forEach(Agent::ready);
+    one = servers.client("one");
+    other = servers.client("other").ready();
+    one.ready();
+    one.drop("web.json", "{\"service\": {\"name\": \"web\", \"port\": 80}}");
+    Eventually.awaitTrue("it is in DNS at the other agent", () -> !ports(other, WEB).isEmpty());
+    assertEquals(List.of("80"), ports(other, WEB));
+  }
+
+  @Test
+  @Order(1)
+  @Prerequisite
+  void noRequestFailsWhileEachServerIsKilled() throws Exception {
+    for (Agent victim : servers.all()) {
+      killUnderLoad(victim, one, other);
+    }
+  }
+
+  /** The servers do not depend on a client agent, so it restarts without waiting for its turn. */
+  @Test
+  @Order(2)
+  @Prerequisite
+  void aClientAgentRestartsAtOnce() {
+    assertEquals("Restarted.\n", one.command("restart", "-safe").run().requireSuccess().out());
+  }
+
+  /** Changes made during the outage take effect afterwards; everything else is unchanged. */
+  @Test
+  @Order(3)
+  @Prerequisite
+  void clientAgentsAnswerWhileAllServersAreDown() throws Exception {
+    one.drop("old.json", "{\"service\": {\"name\": \"old\", \"port\": 81}}");
+    String old = "old.service.consul";
+    Eventually.awaitTrue("the service is in DNS", () -> ports(other, old).equals(List.of("81")));
+    servers.all().forEach(Agent::kill);
+    Eventually.awaitTrue("the answer has an age", () -> age(other) > 1);
+    assertEquals(List.of("80"), ports(other, WEB));
+    Http.Reply refused = other.http().get("/v1/catalog/nodes");
+    assertEquals("500 No known Consul servers", refused.status() + " " + refused.body());
+    one.remove("old.json");
+    other.drop("new.json", "{\"service\": {\"name\": \"new\", \"port\": 82}}");
+    Eventually.awaitTrue("the age grows", () -> age(other) > 5);
+    assertEquals(List.of("81"), ports(other, old), "no server could report the change");
+    servers.all().forEach(server -> server.start());
+    Eventually.await(
+        "the new service is in DNS",
+        () -> ports(one, "new.service.consul"),
+        found -> found.equals(List.of("82")));
+    Eventually.awaitTrue("the removed service is not in DNS", () -> ports(other, old).isEmpty());
+    assertEquals(List.of("80"), ports(other, WEB));
+    Eventually.awaitTrue("the answer is current", () -> age(other) == 0);
+    assertTrue(other.http().get("/v1/catalog/nodes").requireSuccess().body().contains("\"one\""));
+  }
+
+  /** Agents that were members of another cluster for long register with the new one. */
+  @Test
+  @Order(4)
+  @Prerequisite
+  void clientAgentsRegisterWithANewCluster() throws Exception {
+    servers.all().forEach(Agent::kill);
+    for (int i = 0; i < SERVERS; i++) {
+      servers.wipe(i);
+    }
+    servers.all().forEach(server -> server.start());
+    Eventually.await(
+        "each agent has registered its services anew",
+        () -> other.http().get("/v1/catalog/services").body(),
+        all -> all.contains("\"web\"") && all.contains("\"new\""));
+    Eventually.await("the service is in DNS", () -> ports(other, WEB), List.of("80")::equals);
+  }
+
+  @Test
+  @Order(5)
+  void aClientAgentThatLeavesIsRemoved() throws Exception {
+    one.command("leave").run().requireSuccess();
+    one.awaitEnd();
+    assertEquals(0, one.process().exitValue());
+    Eventually.awaitTrue("its services are gone", () -> ports(other, WEB).isEmpty());
+    Eventually.await(
+        "its node is gone",
+        () -> other.http().get("/v1/catalog/nodes").requireSuccess().body(),
+        nodes -> !nodes.contains("\"one\""));
   }
 
   /** Returns the ports of a service's SRV records from the real dig. */
@@ -79,61 +151,6 @@ class ClientAgentsTest {
       }
       asked.incrementAndGet();
     }
-  }
-
-  /** The servers do not depend on a client agent, so it restarts without waiting for its turn. */
-  private static void restarts(Agent one) {
-    assertEquals("Restarted.\n", one.command("restart", "-safe").run().requireSuccess().out());
-  }
-
-  /** Changes made during the outage take effect afterwards; everything else is unchanged. */
-  private static void allDown(Servers servers, Agent one, Agent other) throws Exception {
-    one.drop("old.json", "{\"service\": {\"name\": \"old\", \"port\": 81}}");
-    String old = "old.service.consul";
-    Eventually.awaitTrue("the service is in DNS", () -> ports(other, old).equals(List.of("81")));
-    servers.all().forEach(Agent::kill);
-    Eventually.awaitTrue("the answer has an age", () -> age(other) > 1);
-    assertEquals(List.of("80"), ports(other, WEB));
-    Http.Reply refused = other.http().get("/v1/catalog/nodes");
-    assertEquals("500 No known Consul servers", refused.status() + " " + refused.body());
-    one.remove("old.json");
-    other.drop("new.json", "{\"service\": {\"name\": \"new\", \"port\": 82}}");
-    Eventually.awaitTrue("the age grows", () -> age(other) > 5);
-    assertEquals(List.of("81"), ports(other, old), "no server could report the change");
-    servers.all().forEach(server -> server.start());
-    Eventually.await(
-        "the new service is in DNS",
-        () -> ports(one, "new.service.consul"),
-        found -> found.equals(List.of("82")));
-    Eventually.awaitTrue("the removed service is not in DNS", () -> ports(other, old).isEmpty());
-    assertEquals(List.of("80"), ports(other, WEB));
-    Eventually.awaitTrue("the answer is current", () -> age(other) == 0);
-    assertTrue(other.http().get("/v1/catalog/nodes").requireSuccess().body().contains("\"one\""));
-  }
-
-  /** Agents that were members of another cluster for long register with the new one. */
-  private static void allReplaced(Servers servers, Agent other) throws Exception {
-    servers.all().forEach(Agent::kill);
-    for (int i = 0; i < SERVERS; i++) {
-      servers.wipe(i);
-    }
-    servers.all().forEach(server -> server.start());
-    Eventually.await(
-        "each agent has registered its services anew",
-        () -> other.http().get("/v1/catalog/services").body(),
-        all -> all.contains("\"web\"") && all.contains("\"new\""));
-    Eventually.await("the service is in DNS", () -> ports(other, WEB), List.of("80")::equals);
-  }
-
-  private static void leaves(Agent one, Agent other) throws Exception {
-    one.command("leave").run().requireSuccess();
-    one.awaitEnd();
-    assertEquals(0, one.process().exitValue());
-    Eventually.awaitTrue("its services are gone", () -> ports(other, WEB).isEmpty());
-    Eventually.await(
-        "its node is gone",
-        () -> other.http().get("/v1/catalog/nodes").requireSuccess().body(),
-        nodes -> !nodes.contains("\"one\""));
   }
 
   /** Returns the age of the answer as reported by the agent, s. */

@@ -11,21 +11,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** Services on machines without an agent, on two servers and a client agent with certificates. */
-class ExternalServicesTest {
+class ExternalServicesTest extends Scenario {
   private static final String TARGET = "127.0.0.9";
 
   private final Path files = Distribution.directory("external-declarations");
   private final PuppetAuthority authority =
       new PuppetAuthority(Distribution.directory("external-ca"));
-  private final Servers servers =
-      new Servers("external", 2, 2, slot -> keys("server" + slot), "-config-dir=" + files)
-          .withRaftMultiplier(3);
-  private final Agent server = List.of(servers.start(), servers.start()).getFirst();
-  private final Agent client = servers.client("dmz", keys("dmz")).ready();
+  private Agent server;
+  private Agent client;
+  private Listener target;
+  private int port;
 
   private String keys(String node) {
     authority.issue(node);
@@ -36,59 +36,33 @@ class ExternalServicesTest {
         """;
   }
 
-  @AfterEach
-  void stop() {
-    servers.close();
+  @BeforeAll
+  void start() throws IOException {
+    Servers servers =
+        closeAtEnd(
+            new Servers("external", 2, 2, slot -> keys("server" + slot), "-config-dir=" + files)
+                .withRaftMultiplier(3));
+    server = List.of(servers.start(), servers.start()).getFirst();
+    client = servers.client("dmz", keys("dmz")).ready();
+    target = closeAtEnd(new Listener(InetAddress.getByName(TARGET), 0));
+    port = target.port();
   }
 
   @Test
-  void theyAreCheckedAndAnsweredLikeOthers() throws IOException {
-    int port;
-    try (Listener target = new Listener(InetAddress.getByName(TARGET), 0)) {
-      port = target.port();
-      declare(
-          "db",
-          "'address': '%s', 'port': %d, 'confirm': true, 'check': {'tcp': '%1$s:%2$d', 'interval': '1s'}"
-              .formatted(TARGET, port));
-      awaitAnswer("db", TARGET);
-      operatorsTakeItOutOfService();
-      clientsCannotChangeIt();
-      registeredChecksRunOnlyTowardsTheListedAddresses(port);
-    }
-    awaitAnswer("db");
-    String why = client.command("why", "db").run().output();
-    assertTrue(why.contains("connection refused") && why.contains("discovery external"), why);
-    assertFalse(why.contains("did not answer"), why);
-
-    aNamedAgentRunsNetworkChecksButOnlyItsOwnPrograms();
-    Files.delete(files.resolve("db.json"));
-    Eventually.await(
-        "the node is gone",
-        () -> client.http().get("/v1/catalog/node/db.example.lan").body().strip(),
-        "null"::equals);
+  @Order(1)
+  @Prerequisite
+  void aDeclaredServiceIsCheckedAndAnswered() throws IOException {
+    declare(
+        "db",
+        "'address': '%s', 'port': %d, 'confirm': true, 'check': {'tcp': '%1$s:%2$d', 'interval': '1s'}"
+            .formatted(TARGET, port));
+    awaitAnswer("db", TARGET);
   }
 
-  private static String declaration(String name, String keys) {
-    return "{'external_services': [{'name': '%s', 'node': '%1$s.example.lan', %s}]}"
-        .formatted(name, keys)
-        .replace('\'', '"');
-  }
-
-  private void declare(String name, String keys) throws IOException {
-    Files.move(
-        Files.writeString(files.resolve("new"), declaration(name, keys)),
-        files.resolve(name + ".json"),
-        StandardCopyOption.ATOMIC_MOVE);
-  }
-
-  private void awaitAnswer(String service, String... addresses) {
-    Eventually.await(
-        "the answer for " + service,
-        () -> client.dig().brief(service + ".service.consul", "A"),
-        List.of(addresses)::equals);
-  }
-
-  private void operatorsTakeItOutOfService() {
+  @Test
+  @Order(2)
+  @Prerequisite
+  void operatorsTakeItOutOfService() {
     String node = "-node=db.example.lan";
     assertEquals(1, client.command("maint", "-enable", node).run().status());
     server.command("maint", "-enable", node, "-reason=upgrade").run().requireSuccess();
@@ -105,7 +79,9 @@ class ExternalServicesTest {
     awaitAnswer("db", TARGET);
   }
 
-  private void clientsCannotChangeIt() throws IOException {
+  @Test
+  @Order(3)
+  void clientsCannotChangeIt() throws IOException {
     Http.Reply refusal =
         server.http().put("/v1/catalog/deregister", "{\"Node\": \"DB.example.lan\"}");
     assertTrue(refusal.status() >= 400 && refusal.body().contains("db.json"), refusal::toString);
@@ -113,7 +89,9 @@ class ExternalServicesTest {
     assertEquals(403, client.http().get("/v1/external/runner/dmz").status());
   }
 
-  private void registeredChecksRunOnlyTowardsTheListedAddresses(int port) throws IOException {
+  @Test
+  @Order(4)
+  void registeredChecksRunOnlyTowardsTheListedAddresses() throws IOException {
     try (Listener other = new Listener(0)) {
       String body =
           """
@@ -155,11 +133,19 @@ class ExternalServicesTest {
     }
   }
 
-  private Json listed() throws IOException {
-    return client.http().get("/v1/external/services").requireSuccess().json();
+  @Test
+  @Order(5)
+  void aFailedServiceLeavesDnsAndWhyExplainsIt() throws IOException {
+    target.close();
+    awaitAnswer("db");
+    String why = client.command("why", "db").run().output();
+    assertTrue(why.contains("connection refused") && why.contains("discovery external"), why);
+    assertFalse(why.contains("did not answer"), why);
   }
 
-  private void aNamedAgentRunsNetworkChecksButOnlyItsOwnPrograms() throws IOException {
+  @Test
+  @Order(6)
+  void aNamedAgentRunsNetworkChecksButOnlyItsOwnPrograms() throws IOException {
     String program =
         "'address': '192.0.2.2', 'run_on': ['DMZ'], 'check': {'args': ['/bin/true'], 'interval':"
             + " '1s'}";
@@ -178,5 +164,39 @@ class ExternalServicesTest {
     client.drop("plugin.json", declaration("plugin", program));
     awaitAnswer("plugin", "192.0.2.2");
     client.command("external").run().requireSuccess();
+  }
+
+  @Test
+  @Order(7)
+  void theNodeGoesWithItsFile() throws IOException {
+    Files.delete(files.resolve("db.json"));
+    Eventually.await(
+        "the node is gone",
+        () -> client.http().get("/v1/catalog/node/db.example.lan").body().strip(),
+        "null"::equals);
+  }
+
+  private static String declaration(String name, String keys) {
+    return "{'external_services': [{'name': '%s', 'node': '%1$s.example.lan', %s}]}"
+        .formatted(name, keys)
+        .replace('\'', '"');
+  }
+
+  private void declare(String name, String keys) throws IOException {
+    Files.move(
+        Files.writeString(files.resolve("new"), declaration(name, keys)),
+        files.resolve(name + ".json"),
+        StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private void awaitAnswer(String service, String... addresses) {
+    Eventually.await(
+        "the answer for " + service,
+        () -> client.dig().brief(service + ".service.consul", "A"),
+        List.of(addresses)::equals);
+  }
+
+  private Json listed() throws IOException {
+    return client.http().get("/v1/external/services").requireSuccess().json();
   }
 }

@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * Failed, restarted and removed agents change the health of their nodes in the catalog and in DNS.
  */
-class MembersTest {
+class MembersTest extends Scenario {
   private static final int SERVERS = 3;
   private static final String NAME = "web.service.home.consul.";
 
@@ -27,47 +29,38 @@ class MembersTest {
   /** On a busy machine, an agent that has just started may stall for the default of 4 seconds. */
   private static final String SUSPICION = "\"gossip_lan\": {\"suspicion_mult\": 8}";
 
-  @Test
-  void killedAgentsLeaveDns_restartedAgentsReturn_agentsThatLeaveAreRemoved() throws Exception {
-    try (Servers servers = new Servers("members", SERVERS, SERVERS, _ -> SUSPICION)) {
-      for (int i = 0; i < SERVERS; i++) {
-        servers.start();
-      }
-      servers.all().forEach(Agent::ready);
-      Agent web = servers.client("web1", SUSPICION).ready();
-      Agent other = servers.client("other", SUSPICION).ready();
-      web.drop("web.json", "{\"service\": {\"name\": \"web\", \"port\": 80}}");
-      answered(other, List.of("1 1 80 web1.node.home.consul."));
-      healthy(other, "web1", "passing");
-      assertEquals(List.of("server", "client"), types(other));
-      aRestartingAgentStaysInDns(web, other);
+  private final Servers servers =
+      closeAtEnd(new Servers("members", SERVERS, SERVERS, _ -> SUSPICION));
+  private Agent web;
+  private Agent other;
 
-      web.kill();
-      answered(other, List.of());
-      healthy(other, "web1", "critical");
-      web.start();
-      answered(other, List.of("1 1 80 web1.node.home.consul."));
-
-      web.kill();
-      answered(other, List.of());
-      // Sent at once: this agent may not have received the failure yet.
-      other.http().put("/v1/agent/force-leave/web1?prune", "").requireSuccess();
-      assertFalse(nodes(other).contains("web1"));
-      other.command("leave").run().requireSuccess();
-      Agent first = servers.all().getFirst();
-      Eventually.await(
-          "only the servers are in the catalog",
-          () -> nodes(first),
-          List.of("server1", "server2", "server3")::equals);
-      aRemovedServerIsNoVoter(servers);
+  @BeforeAll
+  void start() {
+    for (int i = 0; i < SERVERS; i++) {
+      servers.start();
     }
+    servers.all().forEach(Agent::ready);
+    web = servers.client("web1", SUSPICION).ready();
+    other = servers.client("other", SUSPICION).ready();
+    web.drop("web.json", "{\"service\": {\"name\": \"web\", \"port\": 80}}");
+    answered(other, List.of("1 1 80 web1.node.home.consul."));
+    healthy(other, "web1", "passing");
+  }
+
+  @Test
+  @Order(1)
+  void membersListsServersAndClientAgents() {
+    assertEquals(List.of("server", "client"), types(other));
   }
 
   /**
    * An announced restart keeps the services in DNS even if it takes longer than the failure
    * timeout.
    */
-  private static void aRestartingAgentStaysInDns(Agent web, Agent other) throws Exception {
+  @Test
+  @Order(2)
+  @Prerequisite
+  void aRestartingAgentStaysInDns() throws Exception {
     List<String> there = other.dig().brief(NAME, "SRV");
     Set<List<String>> answers = ConcurrentHashMap.newKeySet();
     AtomicBoolean over = new AtomicBoolean();
@@ -79,17 +72,67 @@ class MembersTest {
                     answers.add(other.dig().brief(NAME, "SRV"));
                   }
                 });
-    web.signal("USR1");
-    web.awaitEnd();
-    assertEquals(0, web.process().exitValue());
-    member(other, "web1", FAILED);
-    web.start().ready();
-    member(other, "web1", ALIVE);
-    web.command("restart").run().requireSuccess();
-    over.set(true);
+    try {
+      web.signal("USR1");
+      web.awaitEnd();
+      assertEquals(0, web.process().exitValue());
+      member(other, "web1", FAILED);
+      web.start().ready();
+      member(other, "web1", ALIVE);
+      web.command("restart").run().requireSuccess();
+    } finally {
+      over.set(true);
+    }
     asking.join();
     assertEquals(Set.of(there), answers);
     healthy(other, "web1", "passing");
+  }
+
+  @Test
+  @Order(3)
+  @Prerequisite
+  void aKilledAgentLeavesDnsAndReturnsWithItsStart() {
+    web.kill();
+    answered(other, List.of());
+    healthy(other, "web1", "critical");
+    web.start();
+    answered(other, List.of("1 1 80 web1.node.home.consul."));
+  }
+
+  @Test
+  @Order(4)
+  void agentsThatLeaveOrAreForcedToLeaveAreRemoved() throws IOException {
+    web.kill();
+    answered(other, List.of());
+    // Sent at once: this agent may not have received the failure yet.
+    other.http().put("/v1/agent/force-leave/web1?prune", "").requireSuccess();
+    assertFalse(nodes(other).contains("web1"));
+    other.command("leave").run().requireSuccess();
+    Agent first = servers.all().getFirst();
+    Eventually.await(
+        "only the servers are in the catalog",
+        () -> nodes(first),
+        List.of("server1", "server2", "server3")::equals);
+  }
+
+  @Test
+  @Order(5)
+  void aRemovedServerIsNoVoter() {
+    Agent last = servers.all().getLast();
+    last.kill();
+    Agent first = servers.all().getFirst();
+    Eventually.awaitTrue(
+        "the server has failed",
+        () -> first.command("members", "-status=failed").run().out().contains("server" + SERVERS));
+    first.command("force-leave", "server" + SERVERS).run().requireSuccess();
+    Eventually.awaitTrue(
+        "the server is removed from the voters",
+        () -> {
+          String peers =
+              first.command("operator", "raft", "list-peers").run().requireSuccess().out();
+          assertTrue(peers.contains("server1"), peers);
+          return !peers.contains("server" + SERVERS);
+        });
   }
 
   /**
@@ -132,23 +175,5 @@ class MembersTest {
     return at.http().get("/v1/catalog/nodes").requireSuccess().json().elements().stream()
         .map(node -> node.get("Node").text())
         .toList();
-  }
-
-  private static void aRemovedServerIsNoVoter(Servers servers) {
-    Agent last = servers.all().getLast();
-    last.kill();
-    Agent first = servers.all().getFirst();
-    Eventually.awaitTrue(
-        "the server has failed",
-        () -> first.command("members", "-status=failed").run().out().contains("server" + SERVERS));
-    first.command("force-leave", "server" + SERVERS).run().requireSuccess();
-    Eventually.awaitTrue(
-        "the server is removed from the voters",
-        () -> {
-          String peers =
-              first.command("operator", "raft", "list-peers").run().requireSuccess().out();
-          assertTrue(peers.contains("server1"), peers);
-          return !peers.contains("server" + SERVERS);
-        });
   }
 }

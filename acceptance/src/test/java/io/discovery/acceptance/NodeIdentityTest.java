@@ -10,19 +10,24 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * With Puppet's certificates, neither a node's certificate nor its root changes anything of another
  * node over HTTP. Neither agent is given a gossip key.
  */
-class NodeIdentityTest {
+class NodeIdentityTest extends Scenario {
   private static final String SERVER = "server1.example.test";
   private static final String WEB = "web.example.test";
 
   private final int https = Ports.free();
   private final PuppetAuthority authority =
       new PuppetAuthority(Distribution.directory("node-identity-ca"));
+  private Agent server;
+  private Agent web;
+  private String session;
 
   private String tls(String certname) {
     authority.issue(certname);
@@ -32,61 +37,86 @@ class NodeIdentityTest {
         + "\"]";
   }
 
+  @BeforeAll
+  void start() throws IOException {
+    Servers servers =
+        closeAtEnd(new Servers("node-identity", 1, 1, _ -> tls(SERVER), "-https-port=" + https));
+    server = servers.start().ready();
+    server
+        .http()
+        .put("/v1/agent/service/register", json("{'Name': 'db', 'Check': {'TTL': '1h'}}"))
+        .requireSuccess();
+    Eventually.awaitTrue(
+        "db is registered",
+        () -> server.http().get("/v1/health/service/db").body().contains("serfHealth"));
+    session = server.http().put("/v1/session/create", "").requireSuccess().json().get("ID").text();
+    web = closeAtEnd(client(servers)).ready();
+  }
+
   @Test
-  void aNodeWritesOnlyItsOwnEntries() throws IOException {
-    try (Servers servers =
-        new Servers("node-identity", 1, 1, _ -> tls(SERVER), "-https-port=" + https)) {
-      Agent server = servers.start().ready();
-      server
-          .http()
-          .put("/v1/agent/service/register", json("{'Name': 'db', 'Check': {'TTL': '1h'}}"))
-          .requireSuccess();
-      Eventually.awaitTrue(
-          "db is registered",
-          () -> server.http().get("/v1/health/service/db").body().contains("serfHealth"));
-      String session =
-          server.http().put("/v1/session/create", "").requireSuccess().json().get("ID").text();
-      try (Agent web = client(servers)) {
-        web.http().put("/v1/agent/service/register", json("{'Name': 'web'}")).requireSuccess();
-        Eventually.awaitTrue(
-            "its own service is in DNS",
-            () -> web.dig().brief("web.service.consul", "A").equals(List.of("127.0.0.2")));
-        assertEquals(
-            "true",
-            withCertificate(
-                "/v1/catalog/register",
-                "{'Node': 'web', 'SkipNodeUpdate': true, 'Service': {'Service': 'more'}}"));
-        Eventually.awaitTrue(
-            "the agent knows its permissions",
-            () -> web.http().get("/v1/operator/keyring").status() == 403);
-        for (List<String> each : forbidden(session)) {
-          assertDenied(each, withCertificate(each.get(0), each.get(1)));
-          assertDenied(each, web.http().put(each.get(0), json(each.get(1))).body());
-        }
-        for (String path :
-            List.of(
-                "check/pass/service:db",
-                "check/deregister/service:db",
-                "service/deregister/db",
-                "service/register",
-                "maintenance?enable=true",
-                "leave")) {
-          assertDenied(path, withCertificate("/v1/agent/" + path, "{'Name': 'db'}"));
-        }
-        assertEquals(403, web.http().get("/v1/kv/?recurse").status());
-        theClusterCreatesAndRotatesTheGossipKey(server, web);
-      }
-      assertEquals(
-          "critical", server.http().get("/v1/health/checks/db").json().get(0).get("Status").text());
+  @Order(1)
+  @Prerequisite
+  void aNodeWritesItsOwnEntries() throws IOException {
+    web.http().put("/v1/agent/service/register", json("{'Name': 'web'}")).requireSuccess();
+    Eventually.awaitTrue(
+        "its own service is in DNS",
+        () -> web.dig().brief("web.service.consul", "A").equals(List.of("127.0.0.2")));
+    assertEquals(
+        "true",
+        withCertificate(
+            "/v1/catalog/register",
+            "{'Node': 'web', 'SkipNodeUpdate': true, 'Service': {'Service': 'more'}}"));
+    Eventually.awaitTrue(
+        "the agent knows its permissions",
+        () -> web.http().get("/v1/operator/keyring").status() == 403);
+  }
+
+  @Test
+  @Order(2)
+  void neitherItsCertificateNorItsRootWritesForAnotherNode() throws IOException {
+    for (List<String> each : forbidden(session)) {
+      assertDenied(each, withCertificate(each.get(0), each.get(1)));
+      assertDenied(each, web.http().put(each.get(0), json(each.get(1))).body());
     }
   }
 
-  private static void theClusterCreatesAndRotatesTheGossipKey(Agent server, Agent web) {
+  @Test
+  @Order(3)
+  void itsCertificateDoesNotControlAnotherAgent() {
+    for (String path :
+        List.of(
+            "check/pass/service:db",
+            "check/deregister/service:db",
+            "service/deregister/db",
+            "service/register",
+            "maintenance?enable=true",
+            "leave")) {
+      assertDenied(path, withCertificate("/v1/agent/" + path, "{'Name': 'db'}"));
+    }
+  }
+
+  @Test
+  @Order(4)
+  void itsRootReadsNoKeys() throws IOException {
+    assertEquals(403, web.http().get("/v1/kv/?recurse").status());
+  }
+
+  @Test
+  @Order(5)
+  void theClusterCreatesAndRotatesTheGossipKey() {
     String first = gossipKey(server);
     assertDenied("rotation", web.command("keyring", "-rotate").run().output());
     server.command("keyring", "-rotate").run().requireSuccess();
     assertNotEquals(first, gossipKey(server));
     assertFalse((server.logged() + web.logged()).contains(first));
+  }
+
+  @Test
+  @Order(6)
+  void theCheckOfTheOtherNodeIsUnchanged() throws IOException {
+    web.close();
+    assertEquals(
+        "critical", server.http().get("/v1/health/checks/db").json().get(0).get("Status").text());
   }
 
   /** Waits until both agents use the same key, and accept no other. */
@@ -140,7 +170,7 @@ class NodeIdentityTest {
             + " -retry-join=127.0.0.1 -http-port=%d -dns-port=%d".formatted(http, dns)
             + " -server-port=%d".formatted(servers.serverPort())
             + " -serf-lan-port=%d".formatted(servers.gossipPort());
-    return Agent.of(directory, http, dns, options.split(" ")).ready();
+    return Agent.of(directory, http, dns, options.split(" "));
   }
 
   private String withCertificate(String path, String body) {

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * {@code curl}, and a stopped and restarted master.
  */
 @Tag("main-job")
-class PuppetRoleTest {
+class PuppetRoleTest extends Scenario {
   private static final int MASTER_PORT = 8140;
   private static final String NAME = "puppetmaster.service.home.consul.";
   private static final String ANSWER = "1 1 8140 puppetmaster.example.lan.node.home.consul.";
@@ -36,24 +38,79 @@ class PuppetRoleTest {
       """;
 
   private final PuppetManagedAgent master = new PuppetManagedAgent("role");
+  private boolean secondRunChanged;
+  private Agent agent;
+
+  @BeforeAll
+  void start() throws Exception {
+    assertTrue(master.apply(role(SERVICE_AND_CHECK)));
+    secondRunChanged = master.apply(role(SERVICE_AND_CHECK));
+    agent = closeAtEnd(master.start()).ready();
+  }
 
   @Test
+  @Order(1)
+  void aSecondRunChangesNothing() {
+    assertFalse(secondRunChanged);
+  }
+
+  @Test
+  @Order(2)
+  @Prerequisite
   void aPuppetRoleIsInDnsWhileItIsHealthy() throws Exception {
-    assertTrue(master.apply(role(SERVICE_AND_CHECK)));
-    assertFalse(master.apply(role(SERVICE_AND_CHECK)), "a second run changes nothing");
-    try (Agent agent = master.start().ready()) {
-      try (Listener listener = new Listener(MASTER_PORT)) {
-        answers(agent);
-        healthShows(agent, "passing", "TCP connect localhost:" + listener.port() + ": Success");
-        theServersThemselvesAreAService(agent);
-      }
-      Eventually.await("no answer", () -> agent.dig().brief(NAME, "SRV"), List::isEmpty);
-      healthShows(agent, "critical", "connection refused");
-      try (Listener listener = new Listener(MASTER_PORT)) {
-        answers(agent);
-        healthShows(agent, "passing", "TCP connect localhost:" + listener.port() + ": Success");
-        removedFromTheRole(agent);
-      }
+    try (Listener listener = new Listener(MASTER_PORT)) {
+      answers(agent);
+      healthShows(agent, "passing", "TCP connect localhost:" + listener.port() + ": Success");
+    }
+  }
+
+  @Test
+  @Order(3)
+  void theServersThemselvesAreAService() throws IOException {
+    assertEquals(
+        List.of("puppetmaster"),
+        agent.http().get("/v1/agent/services").requireSuccess().json().names(),
+        "the agent does not list its own service");
+    assertEquals(List.of("127.0.0.1"), agent.dig().brief("consul.service.home.consul.", "A"));
+    assertTrue(agent.dig().brief("consul.service.home.consul.", "ANY").contains("127.0.0.1"));
+    List<String> srv = agent.dig().brief("consul.service.home.consul.", "SRV");
+    assertEquals(1, srv.size());
+    assertTrue(
+        srv.getFirst()
+            .matches("1 1 [0-9]+ puppetmaster\\.example\\.lan\\.node\\.home\\.consul\\."));
+    List<String> members = agent.command("members").run().requireSuccess().out().lines().toList();
+    List<String> columns = List.of("Node", "Address", "Status", "Type", "Build", "Protocol", "DC");
+    assertEquals(columns, words(members.getFirst()).subList(0, columns.size()));
+    List<String> row = words(members.get(1));
+    assertEquals("puppetmaster.example.lan", row.get(0));
+    assertEquals("alive", row.get(2));
+    assertEquals("server", row.get(3));
+    assertEquals("home", row.get(6));
+    String jq =
+        Command.of(
+                "sh",
+                "-c",
+                "curl -s http://127.0.0.1:" + agent.httpPort() + HEALTH + " | jq -r .[].Service.ID")
+            .run()
+            .requireSuccess()
+            .out();
+    assertEquals("puppetmaster", jq.strip());
+  }
+
+  @Test
+  @Order(4)
+  void aStoppedMasterLeavesDns() {
+    Eventually.await("no answer", () -> agent.dig().brief(NAME, "SRV"), List::isEmpty);
+    healthShows(agent, "critical", "connection refused");
+  }
+
+  @Test
+  @Order(5)
+  void aRestartedMasterReturnsUntilItIsRemovedFromTheRole() throws Exception {
+    try (Listener listener = new Listener(MASTER_PORT)) {
+      answers(agent);
+      healthShows(agent, "passing", "TCP connect localhost:" + listener.port() + ": Success");
+      removedFromTheRole(agent);
     }
   }
 
@@ -96,37 +153,6 @@ class PuppetRoleTest {
 
   private static Json check(Json instance, String id) {
     return instance.get("Checks").where("CheckID", id);
-  }
-
-  private static void theServersThemselvesAreAService(Agent agent) throws IOException {
-    assertEquals(
-        List.of("puppetmaster"),
-        agent.http().get("/v1/agent/services").requireSuccess().json().names(),
-        "the agent does not list its own service");
-    assertEquals(List.of("127.0.0.1"), agent.dig().brief("consul.service.home.consul.", "A"));
-    assertTrue(agent.dig().brief("consul.service.home.consul.", "ANY").contains("127.0.0.1"));
-    List<String> srv = agent.dig().brief("consul.service.home.consul.", "SRV");
-    assertEquals(1, srv.size());
-    assertTrue(
-        srv.getFirst()
-            .matches("1 1 [0-9]+ puppetmaster\\.example\\.lan\\.node\\.home\\.consul\\."));
-    List<String> members = agent.command("members").run().requireSuccess().out().lines().toList();
-    List<String> columns = List.of("Node", "Address", "Status", "Type", "Build", "Protocol", "DC");
-    assertEquals(columns, words(members.getFirst()).subList(0, columns.size()));
-    List<String> row = words(members.get(1));
-    assertEquals("puppetmaster.example.lan", row.get(0));
-    assertEquals("alive", row.get(2));
-    assertEquals("server", row.get(3));
-    assertEquals("home", row.get(6));
-    String jq =
-        Command.of(
-                "sh",
-                "-c",
-                "curl -s http://127.0.0.1:" + agent.httpPort() + HEALTH + " | jq -r .[].Service.ID")
-            .run()
-            .requireSuccess()
-            .out();
-    assertEquals("puppetmaster", jq.strip());
   }
 
   private static List<String> words(String line) {

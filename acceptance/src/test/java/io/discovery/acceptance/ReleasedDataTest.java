@@ -10,19 +10,24 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** This version opens the data of the released version without a manual migration. */
-class ReleasedDataTest {
+class ReleasedDataTest extends Scenario {
   /** The last index that the released server had assigned. */
   private static final long LAST_INDEX = 5603;
 
   private static final String SESSION = "677df181-763a-4580-addb-77e56ff6f398";
 
-  @Test
-  void releasedDataDirectoriesAreReadCompletelyAndASnapshotIsRestored() throws IOException {
-    Path server = unpack("server");
-    Path client = unpack("client");
+  private final Path server = unpack("server");
+  private final Path client = unpack("client");
+  private Agent a;
+  private Agent b;
+
+  @BeforeAll
+  void start() throws IOException {
     int gossip = Ports.free();
     int rpc = Ports.free();
     Files.createDirectories(server.resolve("conf.d"));
@@ -35,31 +40,72 @@ class ReleasedDataTest {
       "-server", "-bootstrap-expect=1", "-bind=127.0.0.1", "-node=nodea", "-config-dir=conf.d"
     };
     String[] ofClient = {"-bind=127.0.0.2", "-node=nodeb", "-retry-join=127.0.0.1:" + gossip};
-    try (Agent a = start(server, gossip, rpc, ofServer).ready();
-        Agent b = start(client, gossip, rpc, ofClient).ready()) {
-      keysAndLocks(a);
-      services(a);
-      String id = Files.readString(client.resolve("data/node-id"));
-      Eventually.awaitTrue(
-          "the client agent's service is registered on the same node",
-          () -> statuses(b, "db").equals(List.of("serfHealth passing", "db-ttl passing")));
-      assertEquals(
-          id,
-          a.http()
-              .get("/v1/catalog/node/nodeb")
-              .requireSuccess()
-              .json()
-              .get("Node")
-              .get("ID")
-              .text());
-      a.command("snapshot", "restore", resource("released.snap").toString()).run().requireSuccess();
-      keys(a);
-      staysOpenUntilItIsClosed(a, b, server);
-    }
+    a = closeAtEnd(start(server, gossip, rpc, ofServer)).ready();
+    b = closeAtEnd(start(client, gossip, rpc, ofClient)).ready();
+  }
+
+  @Test
+  @Order(1)
+  void keysSessionsAndLocksAreRead() throws IOException {
+    keys(a);
+    Json lock = a.http().get("/v1/kv/lock/leader").requireSuccess().json().get(0);
+    assertEquals(SESSION, lock.get("Session").text());
+    Http.Reply sessions = a.http().get("/v1/session/list").requireSuccess();
+    assertEquals("held", sessions.json().get(0).get("Name").text());
+    assertTrue(a.http().get("/v1/kv/?keys").index() > 0);
+    assertTrue(
+        a.http().put("/v1/kv/new", "after the upgrade").requireSuccess().body().contains("true"));
+    assertTrue(a.http().get("/v1/kv/new").index() > LAST_INDEX);
+  }
+
+  @Test
+  @Order(2)
+  void checksKeepTheirStatusAndAutopilotItsSettings() throws IOException {
+    Eventually.awaitTrue(
+        "checks keep their status",
+        () ->
+            statuses(a, "web").equals(List.of("serfHealth passing", "web-ttl passing"))
+                && statuses(a, "api")
+                    .equals(
+                        List.of(
+                            "serfHealth passing",
+                            "api-ttl passing",
+                            "serfHealth passing",
+                            "_service_maintenance:api-2 critical")));
+    assertEquals(List.of("service:print passing"), statuses(a, "print"));
+    Json autopilot = a.http().get("/v1/operator/autopilot/configuration").requireSuccess().json();
+    assertEquals("11s", autopilot.get("ServerStabilizationTime").text());
+  }
+
+  @Test
+  @Order(3)
+  void theClientAgentKeepsItsNodeAndItsService() throws IOException {
+    String id = Files.readString(client.resolve("data/node-id"));
+    Eventually.awaitTrue(
+        "the client agent's service is registered on the same node",
+        () -> statuses(b, "db").equals(List.of("serfHealth passing", "db-ttl passing")));
+    assertEquals(
+        id,
+        a.http()
+            .get("/v1/catalog/node/nodeb")
+            .requireSuccess()
+            .json()
+            .get("Node")
+            .get("ID")
+            .text());
+  }
+
+  @Test
+  @Order(4)
+  void aReleasedSnapshotIsRestored() throws IOException {
+    a.command("snapshot", "restore", resource("released.snap").toString()).run().requireSuccess();
+    keys(a);
   }
 
   /** The request of another site's page stands for all that an enforcing agent refuses. */
-  private static void staysOpenUntilItIsClosed(Agent a, Agent b, Path server) throws IOException {
+  @Test
+  @Order(5)
+  void accessStaysPermissiveUntilItIsEnforced() throws IOException {
     Command write =
         Command.of(
             "curl",
@@ -84,18 +130,6 @@ class ReleasedDataTest {
         () -> write.run().out().startsWith("Permission denied"));
   }
 
-  private static void keysAndLocks(Agent a) throws IOException {
-    keys(a);
-    Json lock = a.http().get("/v1/kv/lock/leader").requireSuccess().json().get(0);
-    assertEquals(SESSION, lock.get("Session").text());
-    Http.Reply sessions = a.http().get("/v1/session/list").requireSuccess();
-    assertEquals("held", sessions.json().get(0).get("Name").text());
-    assertTrue(a.http().get("/v1/kv/?keys").index() > 0);
-    assertTrue(
-        a.http().put("/v1/kv/new", "after the upgrade").requireSuccess().body().contains("true"));
-    assertTrue(a.http().get("/v1/kv/new").index() > LAST_INDEX);
-  }
-
   private static void keys(Agent a) throws IOException {
     assertEquals(299, a.http().get("/v1/kv/app/?keys").requireSuccess().json().elements().size());
     assertEquals("value 77", a.http().get("/v1/kv/app/key77?raw").requireSuccess().body());
@@ -108,23 +142,6 @@ class ReleasedDataTest {
 
   private static String value(Agent a, String path) throws IOException {
     return a.http().get(path).requireSuccess().json().get(0).get("Value").text();
-  }
-
-  private static void services(Agent a) throws IOException {
-    Eventually.awaitTrue(
-        "checks keep their status",
-        () ->
-            statuses(a, "web").equals(List.of("serfHealth passing", "web-ttl passing"))
-                && statuses(a, "api")
-                    .equals(
-                        List.of(
-                            "serfHealth passing",
-                            "api-ttl passing",
-                            "serfHealth passing",
-                            "_service_maintenance:api-2 critical")));
-    assertEquals(List.of("service:print passing"), statuses(a, "print"));
-    Json autopilot = a.http().get("/v1/operator/autopilot/configuration").requireSuccess().json();
-    assertEquals("11s", autopilot.get("ServerStabilizationTime").text());
   }
 
   private static List<String> statuses(Agent agent, String service) throws IOException {

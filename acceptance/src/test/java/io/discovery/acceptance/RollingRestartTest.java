@@ -13,13 +13,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * Puppet changes the configuration or the version of all servers at about the same time: all
  * receive a restart request at once, and no client request fails.
  */
-class RollingRestartTest {
+class RollingRestartTest extends Scenario {
   private static final int SERVERS = 3;
 
   /** Longer timeouts avoid elections on a busy machine; this test is not about elections. */
@@ -37,40 +39,56 @@ class RollingRestartTest {
     void run() throws Exception;
   }
 
-  @Test
-  void simultaneousRestartRequestsRestartServersOneByOne_alsoToAnotherFeatureLevel()
-      throws Exception {
-    Path home = Distribution.directory("older");
+  private final Path home = Distribution.directory("older");
+  private Servers servers;
+  private Agent client;
+  private Agent any;
+
+  @BeforeAll
+  void start() throws IOException {
     Files.createDirectories(home.resolve("bin"));
     for (String each : List.of("lib", "runtime")) {
       Files.createSymbolicLink(home.resolve(each), Distribution.BUILT.home().resolve(each));
     }
     install(home, "-Ddiscovery.test.feature-level=0 ");
-    try (Servers servers =
-        new Servers("restart", SERVERS, SERVERS)
-            .on(HostNetwork.loopback(new Distribution(home)))
-            .withRaftMultiplier(RAFT_MULTIPLIER)) {
-      for (int i = 0; i < SERVERS; i++) {
-        servers.start();
-      }
-      servers.all().forEach(Agent::ready);
-      Agent client = servers.client("client").ready();
-      Agent any = servers.all().getFirst();
-      Http.Reply early = any.http().put(AUTOPILOT, "{}");
-      assertEquals(503, early.status(), early.body());
-
-      dnsAnswersDuring(servers.all(), client, () -> restartAllAtOnce(servers.all()));
-      assertEquals(503, any.http().put(AUTOPILOT, "{}").status(), "the older version still runs");
-
-      install(home, "");
-      restartAllAtOnce(servers.all());
-      Eventually.awaitTrue(
-          "the cluster has agreed on the higher level",
-          () -> any.http().put(AUTOPILOT, "{\"MinQuorum\": 3}").status() == 200);
-      String shown =
-          any.command("operator", "autopilot", "get-config").run().requireSuccess().out();
-      assertTrue(shown.contains("MinQuorum = 3"), shown);
+    servers =
+        closeAtEnd(
+            new Servers("restart", SERVERS, SERVERS)
+                .on(HostNetwork.loopback(new Distribution(home)))
+                .withRaftMultiplier(RAFT_MULTIPLIER));
+    for (int i = 0; i < SERVERS; i++) {
+      servers.start();
     }
+    servers.all().forEach(Agent::ready);
+    client = servers.client("client").ready();
+    any = servers.all().getFirst();
+  }
+
+  @Test
+  @Order(1)
+  void aCommandOfAHigherFeatureLevelIsRefused() throws IOException {
+    Http.Reply early = any.http().put(AUTOPILOT, "{}");
+    assertEquals(503, early.status(), early.body());
+  }
+
+  @Test
+  @Order(2)
+  @Prerequisite
+  void simultaneousRequestsRestartServersOneByOne() throws Exception {
+    dnsAnswersDuring(servers.all(), client, () -> restartAllAtOnce(servers.all()));
+    assertEquals(503, any.http().put(AUTOPILOT, "{}").status(), "the older version still runs");
+  }
+
+  @Test
+  @Order(3)
+  void aRestartToANewerVersionRaisesTheFeatureLevel() throws Exception {
+    install(home, "");
+    restartAllAtOnce(servers.all());
+    Eventually.awaitTrue(
+        "the cluster has agreed on the higher level",
+        () -> any.http().put(AUTOPILOT, "{\"MinQuorum\": 3}").status() == 200);
+    String shown = any.command("operator", "autopilot", "get-config").run().requireSuccess().out();
+    assertTrue(shown.contains("MinQuorum = 3"), shown);
   }
 
   /** Installs a launcher, as a package does, that passes this option to the runtime. */

@@ -10,13 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,9 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * explanation must name the cause and agree with dig. All agents have their API on the loopback
  * alone, so they reach each other only through the servers. The last tests break the cluster.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class WhyTest {
+class WhyTest extends Scenario {
   /** Nothing listens at this port; only the search for free ports opens it for a moment. */
   private static final int CLOSED = Ports.free();
 
@@ -89,9 +83,9 @@ class WhyTest {
   @BeforeAll
   void start() throws IOException {
     Path directory = Distribution.directory("why");
-    first = agent(directory, "server1", 1, true);
-    second = agent(directory, "server2", 2, true);
-    client = agent(directory, "client", 3, false);
+    first = closeAtEnd(agent(directory, "server1", 1, true));
+    second = closeAtEnd(agent(directory, "server2", 2, true));
+    client = closeAtEnd(agent(directory, "client", 3, false));
     Eventually.await(
         "a leader",
         () -> first.http().get("/v1/status/leader").body(),
@@ -101,13 +95,6 @@ class WhyTest {
     client.drop("near.json", service("\"name\": \"near\", \"port\": 80"));
     client.drop("sick.json", service(script("sick", "echo fever; exit 2")));
     Eventually.await("the client's service", () -> dig("near"), found -> !found.isEmpty());
-  }
-
-  @AfterAll
-  void end() {
-    client.close();
-    second.close();
-    first.close();
   }
 
   /** Starts an agent with its own address for other agents, as on separate machines. */

@@ -11,6 +11,8 @@ import io.discovery.acceptance.Command.Finished;
 import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Json;
+import io.discovery.acceptance.Prerequisite;
+import io.discovery.acceptance.Scenario;
 import io.discovery.acceptance.Servers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +23,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,7 +32,7 @@ import org.junit.jupiter.api.Test;
  * servers and a client agent, and then manages policies, roles and tokens. Programs in Go, Python
  * and Ruby use the tokens.
  */
-class AclTutorialTest {
+class AclTutorialTest extends Scenario {
   private static final String ACL =
       """
       "acl": {"enabled": true, "default_policy": "deny", "enable_token_persistence": true},
@@ -44,36 +48,27 @@ class AclTutorialTest {
 
   private final Path consul = Consul.command();
   private final Path directory = Distribution.directory("acl-tutorial-files");
-  private final Servers servers = new Servers("acl-tutorial", 3, 3, _ -> ACL).withRaftMultiplier(5);
+  private final Servers servers =
+      closeAtEnd(new Servers("acl-tutorial", 3, 3, _ -> ACL).withRaftMultiplier(5));
   private final List<String> secrets = new ArrayList<>();
   private String management = "";
+  private List<Agent> all;
+  private Agent web;
 
   private record Token(String accessor, String secret) {}
 
-  @Test
-  void consulsCommandSecuresACluster_andClientsUseItsTokens() throws IOException {
-    Path go = Consul.compile(CLIENTS.resolve("client.go"));
-    try (servers) {
-      List<Agent> all = List.of(servers.start(), servers.start(), servers.start());
-      all.forEach(Agent::ready);
-      Agent web = servers.client("web", ACL).ready();
-      bootstrap(all.getFirst(), web);
-      agentTokens(web);
-      serviceToken(web);
-      dnsToken(web);
-      keyTokens(web);
-      operatorToken(all.getLast());
-      rolesAndUpdates(web);
-      client(web, "go", Command.of(go));
-      client(web, "python", Command.of("/usr/bin/python3", CLIENTS + "/client.py"));
-      client(web, "ruby", Command.of("ruby", CLIENTS + "/client.rb"));
-      anonymousToken(all.get(1));
-      noSecretIsStored(all, web);
-      agentTokensSurviveARestart(web);
-    }
+  @BeforeAll
+  void start() {
+    all = List.of(servers.start(), servers.start(), servers.start());
+    all.forEach(Agent::ready);
+    web = servers.client("web", ACL).ready();
   }
 
-  private void bootstrap(Agent server, Agent web) {
+  @Test
+  @Order(1)
+  @Prerequisite
+  void bootstrapGivesOneManagementToken() {
+    Agent server = all.getFirst();
     String out = run(server, "", "acl bootstrap").requireSuccess().out();
     assertTrue(out.contains("00000000-0000-0000-0000-000000000001 - global-management"), out);
     management = token(out).secret();
@@ -84,7 +79,10 @@ class AclTutorialTest {
     assertRefused(DENIED, run(web, "", "acl token list"));
   }
 
-  private void agentTokens(Agent web) throws IOException {
+  @Test
+  @Order(2)
+  @Prerequisite
+  void anAgentRegistersItsServicesOnceItHasAToken() throws IOException {
     web.drop("early.json", "{\"service\": {\"name\": \"early\"}}");
     for (int slot = 1; slot <= 3; slot++) {
       agentToken(servers.all().get(slot - 1), "server" + slot);
@@ -94,14 +92,10 @@ class AclTutorialTest {
     awaitService(web, "early");
   }
 
-  private void agentToken(Agent agent, String node) throws IOException {
-    Token token =
-        tokenWithPolicy(agent, node, "node \"%s\" { policy = \"write\" }".formatted(node));
-    assertRefused(DENIED, run(agent, "", "acl set-agent-token agent " + token.secret()));
-    manage(agent, "acl set-agent-token agent " + token.secret());
-  }
-
-  private void serviceToken(Agent web) throws IOException {
+  @Test
+  @Order(3)
+  @Prerequisite
+  void aServiceTokenWritesOnlyItsService() throws IOException {
     String secret =
         tokenWithPolicy(web, "dashboard-service", "service \"dashboard\" { policy = \"write\" }")
             .secret();
@@ -121,7 +115,10 @@ class AclTutorialTest {
     assertEquals("dashboard\n", run(web, secret, "catalog services").out());
   }
 
-  private void dnsToken(Agent web) throws IOException {
+  @Test
+  @Order(4)
+  @Prerequisite
+  void dnsAnswersWithTheDefaultToken() throws IOException {
     assertEquals(List.of(), web.dig().brief("dashboard.service.consul", "SRV"));
     String rules =
         """
@@ -136,7 +133,10 @@ class AclTutorialTest {
     assertEquals(List.of(), servers.all().getFirst().dig().brief("early.service.consul", "A"));
   }
 
-  private void keyTokens(Agent web) throws IOException {
+  @Test
+  @Order(5)
+  @Prerequisite
+  void aTokenReadsAndWritesOnlyItsKeys() throws IOException {
     for (String key : List.of("redis/port", "redis/host", "counting-app", "apps/secret")) {
       manage(web, "kv put " + key + " 1");
     }
@@ -158,7 +158,11 @@ class AclTutorialTest {
   }
 
   /** The guide's token for the web page, here with rules in JSON. */
-  private void operatorToken(Agent server) throws IOException {
+  @Test
+  @Order(6)
+  @Prerequisite
+  void anOperatorsTokenReadsButSeesNoSecret() throws IOException {
+    Agent server = all.getLast();
     String rules =
         """
         {"service_prefix": {"": {"policy": "read"}}, "key_prefix": {"": {"policy": "read"}},
@@ -173,7 +177,9 @@ class AclTutorialTest {
     assertRefused(DENIED, run(server, secret, "snapshot save denied.snap"));
   }
 
-  private void rolesAndUpdates(Agent web) throws IOException {
+  @Test
+  @Order(7)
+  void changesOfRolesPoliciesAndTokensTakeEffect() throws IOException {
     manage(web, "acl role create -name=cache -policy-name=keys -service-identity=redis");
     Token token = token(manage(web, "acl token create -role-name=cache -expires-ttl=1h"));
     run(web, token.secret(), "services register -name=redis").requireSuccess();
@@ -202,31 +208,36 @@ class AclTutorialTest {
     awaitRefusal(DENIED, web, clone.secret(), "services register -name=redis");
   }
 
-  private void client(Agent web, String name, Command program) throws IOException {
-    policy(web, name, "key_prefix \"apps/%s/\" { policy = \"write\" }".formatted(name));
-    Token token =
-        token(
-            manage(
-                web, "acl token create -policy-name=%1$s -service-identity=%1$s".formatted(name)));
-    assertEquals(
-        """
-        apps/%s/port = 80
-        other key denied: true
-        instance on web
-        other service denied: true
-        unknown token: true
-        """
-            .formatted(name),
-        at(web, token.secret(), program).requireSuccess().out());
+  @Test
+  @Order(8)
+  void aGoProgramUsesItsToken() throws IOException {
+    client(web, "go", Command.of(Consul.compile(CLIENTS.resolve("client.go"))));
   }
 
-  private void anonymousToken(Agent server) {
+  @Test
+  @Order(9)
+  void aPythonProgramUsesItsToken() throws IOException {
+    client(web, "python", Command.of("/usr/bin/python3", CLIENTS + "/client.py"));
+  }
+
+  @Test
+  @Order(10)
+  void aRubyProgramUsesItsToken() throws IOException {
+    client(web, "ruby", Command.of("ruby", CLIENTS + "/client.rb"));
+  }
+
+  @Test
+  @Order(11)
+  void theAnonymousTokenTakesAPolicy() {
+    Agent server = all.get(1);
     manage(server, "acl token update -id=anonymous -policy-name=dns-requests");
     awaitDns(server);
     assertRefused(READ_DENIED, run(server, "", "kv get redis/port"));
   }
 
-  private void noSecretIsStored(List<Agent> all, Agent web) throws IOException {
+  @Test
+  @Order(12)
+  void noSecretIsStored() throws IOException {
     manage(web, "snapshot save all.snap");
     List<String> texts = new ArrayList<>(List.of(web.logged()));
     texts.add(Command.of("zgrep", "-ao", "[[:print:]]*", directory + "/all.snap").run().out());
@@ -248,12 +259,39 @@ class AclTutorialTest {
     }
   }
 
-  private void agentTokensSurviveARestart(Agent web) {
+  @Test
+  @Order(13)
+  void agentTokensSurviveARestart() {
     web.kill();
     web.drop("late.json", "{\"service\": {\"name\": \"late\"}}");
     web.start().ready();
     awaitService(web, "late");
     awaitDns(web);
+  }
+
+  private void agentToken(Agent agent, String node) throws IOException {
+    Token token =
+        tokenWithPolicy(agent, node, "node \"%s\" { policy = \"write\" }".formatted(node));
+    assertRefused(DENIED, run(agent, "", "acl set-agent-token agent " + token.secret()));
+    manage(agent, "acl set-agent-token agent " + token.secret());
+  }
+
+  private void client(Agent web, String name, Command program) throws IOException {
+    policy(web, name, "key_prefix \"apps/%s/\" { policy = \"write\" }".formatted(name));
+    Token token =
+        token(
+            manage(
+                web, "acl token create -policy-name=%1$s -service-identity=%1$s".formatted(name)));
+    assertEquals(
+        """
+        apps/%s/port = 80
+        other key denied: true
+        instance on web
+        other service denied: true
+        unknown token: true
+        """
+            .formatted(name),
+        at(web, token.secret(), program).requireSuccess().out());
   }
 
   private void policy(Agent agent, String name, String rules) throws IOException {

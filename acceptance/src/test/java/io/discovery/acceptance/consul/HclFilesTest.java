@@ -9,6 +9,7 @@ import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Http;
 import io.discovery.acceptance.Json;
 import io.discovery.acceptance.Listener;
+import io.discovery.acceptance.Scenario;
 import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,13 +20,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * Files in HCL mean the same to discovery and to Consul. Consul reads them, and then what {@code
  * discovery convert} makes of them, which also covers keys that discovery does not use.
  */
-class HclFilesTest {
+class HclFilesTest extends Scenario {
   private static final Path FILES = Path.of("src/test/resources/hcl");
 
   /** Every address in the files has this port, which the test replaces by its own. */
@@ -35,6 +38,8 @@ class HclFilesTest {
   private static final Set<String> RESULTS = Set.of("Status", "Output");
 
   private final Path home = Distribution.directory("hcl");
+  private Path hcl;
+  private View consul;
 
   /** What an agent has read, as values by path. */
   private record View(
@@ -52,36 +57,44 @@ class HclFilesTest {
     }
   }
 
-  @Test
-  void bothReadTheSameFromEachFile() throws IOException {
-    try (Listener target = new Listener(Ports.free())) {
-      Path hcl = Files.createDirectory(home.resolve("hcl"));
-      Path json = Files.createDirectory(home.resolve("json"));
-      List<Path> files = files();
-      assertTrue(files.size() >= 40, files::toString);
-      for (Path each : files) {
-        String name = String.valueOf(each.getFileName());
-        String text = Files.readString(each).replace(PORT, String.valueOf(target.port()));
-        Path copy = Files.writeString(hcl.resolve(name), text);
-        Files.writeString(
-            json.resolve(name + ".json"),
-            Distribution.BUILT.command("convert", copy.toString()).run().requireSuccess().out());
-      }
-      View consul = viewOfConsul(hcl);
-      View converted = viewOfConsul(json);
-      assertEquals(List.of(), differences(consul.configuration(), converted.configuration()));
-      assertEquals(consul.configuration().keySet(), converted.configuration().keySet());
-      assertEquals("30s", consul.configuration().get("/DNSServiceTTL/web"));
-      compareWithDiscovery(consul, hcl);
+  /** Consul reads the files in HCL. */
+  @BeforeAll
+  void start() throws IOException {
+    int port = closeAtEnd(new Listener(Ports.free())).port();
+    hcl = Files.createDirectory(home.resolve("hcl"));
+    List<Path> files = files(FILES);
+    assertTrue(files.size() >= 40, files::toString);
+    for (Path each : files) {
+      String text = Files.readString(each).replace(PORT, String.valueOf(port));
+      Files.writeString(hcl.resolve(String.valueOf(each.getFileName())), text);
     }
+    consul = viewOfConsul(hcl);
   }
 
-  private void compareWithDiscovery(View consul, Path files) throws IOException {
+  @Test
+  @Order(1)
+  void consulReadsTheSameFromTheConvertedFiles() throws IOException {
+    Path json = Files.createDirectory(home.resolve("json"));
+    for (Path each : files(hcl)) {
+      Files.writeString(
+          json.resolve(each.getFileName() + ".json"),
+          Distribution.BUILT.command("convert", each.toString()).run().requireSuccess().out());
+    }
+    View converted = viewOfConsul(json);
+    assertEquals(List.of(), differences(consul.configuration(), converted.configuration()));
+    assertEquals(consul.configuration().keySet(), converted.configuration().keySet());
+    assertEquals("30s", consul.configuration().get("/DNSServiceTTL/web"));
+  }
+
+  @Test
+  @Order(2)
+  void discoveryReadsTheSameAsConsul() throws IOException {
+
     // Whatever the format, Consul shows no type for a check that is declared outside of a service.
     consul.checks().entrySet().removeIf(each -> each.toString().endsWith("/Type="));
     int http = Ports.free();
     int dns = Ports.free();
-    try (Agent agent = Agent.of(home, http, dns, options(files, http, dns)).ready()) {
+    try (Agent agent = Agent.of(home, http, dns, options(hcl, http, dns)).ready()) {
       Eventually.await(
           "all services and checks are as in Consul",
           () -> {
@@ -99,8 +112,8 @@ class HclFilesTest {
     }
   }
 
-  private static List<Path> files() throws IOException {
-    try (Stream<Path> all = Files.list(FILES)) {
+  private static List<Path> files(Path directory) throws IOException {
+    try (Stream<Path> all = Files.list(directory)) {
       return all.sorted().toList();
     }
   }

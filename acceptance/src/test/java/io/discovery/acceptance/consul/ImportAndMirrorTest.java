@@ -9,6 +9,8 @@ import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Json;
+import io.discovery.acceptance.Prerequisite;
+import io.discovery.acceptance.Scenario;
 import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,18 +24,12 @@ import java.util.Random;
 import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /** Import, mirror and comparison against a real Consul with ACLs and TLS. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class ImportAndMirrorTest {
+class ImportAndMirrorTest extends Scenario {
   private static final int KEYS = 10_000;
   private static final int BATCH = 50;
   private static final String READ =
@@ -48,8 +44,8 @@ class ImportAndMirrorTest {
 
   @BeforeAll
   void consulHasData() throws IOException {
-    consul = new SecuredConsul();
-    ours = discovery("import-from");
+    consul = closeAtEnd(new SecuredConsul());
+    ours = closeAtEnd(discovery("import-from"));
     keys();
     consul.put("acl/policy", "{'Name': 'discover', 'Rules': '" + READ + "'}");
     consul.put(
@@ -120,14 +116,9 @@ class ImportAndMirrorTest {
     return agent;
   }
 
-  @AfterAll
-  void stop() {
-    consul.close();
-    ours.close();
-  }
-
   @Test
   @Order(1)
+  @Prerequisite
   void theMirrorAnswersConsulsServices() throws IOException {
     List<Path> tls = consul.clientFiles();
     ours.drop(
@@ -159,6 +150,7 @@ class ImportAndMirrorTest {
 
   @Test
   @Order(2)
+  @Prerequisite
   void theLastStateIsKeptWithItsAgeWhileConsulIsDead() throws IOException {
     consul.close();
     Eventually.await(
@@ -201,6 +193,7 @@ class ImportAndMirrorTest {
 
   @Test
   @Order(4)
+  @Prerequisite
   void everythingArrivesFromARunningCluster() throws IOException {
     assertImported(ours, withConsul("import", "consul", "-from"));
     assertUnchangedBy(ours, () -> withConsul("import", "consul", "-from"));

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Page;
+import io.discovery.acceptance.Prerequisite;
+import io.discovery.acceptance.Scenario;
 import io.discovery.acceptance.faults.Namespaces;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,10 +18,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * c}, and two clients, in random order. With {@code -Dmove.long=true} there are five clients, and
  * minutes pass; {@code -Dmove.seed} repeats an order.
  */
-class MoveFromConsulTest {
+class MoveFromConsulTest extends Scenario {
   private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
   private static final boolean LONG = Boolean.getBoolean("move.long");
   private static final int SERVERS = 3;
@@ -47,21 +48,22 @@ class MoveFromConsulTest {
   /** The expected answer for each name, at every moment and on every machine. */
   private final Map<String, Set<String>> names = new TreeMap<>();
 
-  private @Nullable Namespaces network;
+  private Machine a;
+  private Machine last;
+  private String order = "";
 
-  @BeforeEach
+  @BeforeAll
   void aSiteHasConsul() {
     Assumptions.assumeTrue(Namespaces.ALLOWED, "only root can make networks");
     Path command = Consul.command();
-    Namespaces network = new Namespaces(MACHINES);
-    this.network = network;
+    Namespaces network = closeAtEnd(new Namespaces(MACHINES));
     StringBuilder hosts = new StringBuilder("127.0.0.1 localhost\n");
     for (int slot = 1; slot <= MACHINES; slot++) {
       String name = name(slot);
       hosts.append("%s %s.example.lan %s%n".formatted(network.address(slot), name, name));
     }
     for (int slot = 1; slot <= MACHINES; slot++) {
-      Machine each = new Machine(network, slot, name(slot), hosts.toString(), command);
+      Machine each = closeAtEnd(new Machine(network, slot, name(slot), hosts.toString(), command));
       site.add(each);
       String role = slot <= SERVERS ? ", \"server\": true, \"bootstrap_expect\": 3" : "";
       each.write("/etc/consul/agent.json", configuration(each.address(), role));
@@ -80,6 +82,8 @@ class MoveFromConsulTest {
         "{'Node': 'nas', 'Address': '10.0.9.9', 'Service': {'Service': 'nfs'}}");
     names.put("nfs.service.consul", Set.of("10.0.9.9"));
     put("kv/color", "green");
+    a = site.getFirst();
+    last = site.getLast();
   }
 
   private void put(String path, String body) {
@@ -124,55 +128,24 @@ class MoveFromConsulTest {
             .formatted(service));
   }
 
-  @AfterEach
-  void nothingIsLeft() {
-    probers.forEach(Prober::close);
-    site.forEach(Machine::close);
-    if (network != null) {
-      network.close();
-    }
-  }
-
+  /** The probers then ask for all names until the move is over. */
   @Test
-  void everyNameIsAnsweredThroughoutTheMove() {
-    Machine a = site.getFirst();
-    Machine last = site.getLast();
+  @Order(1)
+  @Prerequisite
+  void allNamesResolveInConsul() {
     site.forEach(each -> run(each, "servers-file"));
     for (Machine each : List.of(a, last)) {
       int addresses = names.values().stream().mapToInt(Set::size).sum();
       String all = String.join(" ", names.keySet());
       Eventually.await("all names resolve", () -> ask(each, all), got -> got.size() == addresses);
-      probers.add(new Prober(each.datagrams(), "127.0.0.1", names));
+      probers.add(closeAtEnd(new Prober(each.datagrams(), "127.0.0.1", names)));
     }
-
-    startServers(a);
-    run(a, "import");
-    Eventually.await(
-        "compare finds no difference", () -> a.run(page.commands("compare")), f -> f.status() == 0);
-    site.forEach(each -> run(each, "resolver"));
-    Eventually.await(
-        "another server leads",
-        () -> a.run("discovery operator raft transfer-leader" + BESIDE),
-        f -> f.status() == 0);
-    aCheckOfConsulCounts(last, a);
-
-    String order = replaceAll();
-    site.subList(0, SERVERS).forEach(each -> run(each, "off"));
-    Eventually.await(
-        "nothing is mirrored",
-        () -> last.run("curl -sSf 127.0.0.1:8500/v1/health/state/any").requireSuccess().out(),
-        checks -> !checks.contains("consulMirror"));
-    rounds(ROUNDS_BETWEEN);
-
-    System.out.println(order + ", queries " + probers.stream().mapToInt(Prober::asked).sum());
-    assertEquals(List.of(), probers.stream().flatMap(p -> p.end().stream()).toList(), order);
-    assertEquals("green\n", last.run("discovery kv get color").requireSuccess().out());
-    String catalog = last.run("curl -sSf 127.0.0.1:8500/v1/catalog/nodes").requireSuccess().out();
-    assertFalse(catalog.contains("\"source\""), catalog);
-    assertEquals(Set.of(), page.unused());
   }
 
-  private void startServers(Machine a) {
+  @Test
+  @Order(2)
+  @Prerequisite
+  void serversStartBesideConsulAndMirrorIt() {
     site.forEach(each -> write(each, "/etc/discovery/agent.json"));
     List<Machine> servers = site.subList(0, SERVERS);
     for (String file : List.of("server.json", "beside.json", "mirror.json")) {
@@ -184,6 +157,72 @@ class MoveFromConsulTest {
         "discovery has a leader",
         () -> a.run("curl -sSf 127.0.0.1:9500/v1/catalog/service/only-d").out(),
         instances -> instances.contains("\"source\""));
+  }
+
+  @Test
+  @Order(3)
+  @Prerequisite
+  void compareFindsNoDifferenceAfterTheImport() {
+    run(a, "import");
+    Eventually.await(
+        "compare finds no difference", () -> a.run(page.commands("compare")), f -> f.status() == 0);
+  }
+
+  @Test
+  @Order(4)
+  @Prerequisite
+  void theResolversChangeToDiscovery() {
+    site.forEach(each -> run(each, "resolver"));
+  }
+
+  @Test
+  @Order(5)
+  void aCheckOfConsulCountsAlsoAfterAChangeOfLeader() {
+    Eventually.await(
+        "another server leads",
+        () -> a.run("discovery operator raft transfer-leader" + BESIDE),
+        f -> f.status() == 0);
+    aCheckOfConsulCounts(last, a);
+  }
+
+  @Test
+  @Order(6)
+  @Prerequisite
+  void eachMachineReplacesItsAgent() {
+    order = replaceAll();
+  }
+
+  @Test
+  @Order(7)
+  @Prerequisite
+  void theMirrorIsTurnedOff() {
+    site.subList(0, SERVERS).forEach(each -> run(each, "off"));
+    Eventually.await(
+        "nothing is mirrored",
+        () -> last.run("curl -sSf 127.0.0.1:8500/v1/health/state/any").requireSuccess().out(),
+        checks -> !checks.contains("consulMirror"));
+    rounds(ROUNDS_BETWEEN);
+  }
+
+  @Test
+  @Order(8)
+  void everyNameWasAnsweredThroughoutTheMove() {
+    System.out.println(order + ", queries " + probers.stream().mapToInt(Prober::asked).sum());
+    assertEquals(List.of(), probers.stream().flatMap(p -> p.end().stream()).toList(), order);
+  }
+
+  @Test
+  @Order(9)
+  void theKeysHaveMovedAndNoNodeIsMarkedAsMirrored() {
+    assertEquals("green\n", last.run("discovery kv get color").requireSuccess().out());
+    String catalog = last.run("curl -sSf 127.0.0.1:8500/v1/catalog/nodes").requireSuccess().out();
+    assertFalse(catalog.contains("\"source\""), catalog);
+  }
+
+  @Test
+  @Order(10)
+  void everyBlockOfThePageHasRun() {
+    assertEquals(Set.of(), page.unused());
   }
 
   /** Returns the order. */

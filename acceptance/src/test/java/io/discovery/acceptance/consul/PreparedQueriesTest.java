@@ -8,6 +8,8 @@ import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Http;
 import io.discovery.acceptance.Json;
+import io.discovery.acceptance.Prerequisite;
+import io.discovery.acceptance.Scenario;
 import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,14 +22,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * Consul and discovery answer the requests of {@code queries.txt} alike: the same status, the same
  * JSON field by field, and errors that begin with Consul's text.
  */
-class PreparedQueriesTest {
+class PreparedQueriesTest extends Scenario {
   private static final Path REQUESTS = Path.of("src/test/resources/queries.txt");
 
   /** Positions in the log, of which only the presence is compared. */
@@ -38,19 +41,24 @@ class PreparedQueriesTest {
       "(?s)(Request decode failed|Bad limit|Bad (format|evaluation for) '.*' in [^:]*): .*";
 
   private final Path home = Distribution.directory("prepared-queries");
-  private final List<AutoCloseable> running = new ArrayList<>();
+  private Side consul;
+  private Side ours;
+  private Agent agent;
 
-  @AfterEach
-  void stop() throws Exception {
-    for (AutoCloseable each : running) {
-      each.close();
-    }
+  @BeforeAll
+  void start() throws IOException {
+    consul = new Side(startConsul());
+    int here = Ports.free();
+    int there = Ports.free();
+    agent = discovery("home", here, there);
+    ours = new Side(connected(agent.http(), discovery("paris", there, here).http()));
   }
 
+  /** Its requests create the queries of the next step. */
   @Test
+  @Order(1)
+  @Prerequisite
   void bothAnswerAlike() throws IOException {
-    Side consul = new Side(startConsul());
-    Side ours = new Side(startDiscovery());
     List<String> requests =
         Files.readAllLines(REQUESTS).stream().filter(line -> line.matches("[A-Z].*")).toList();
     assertTrue(requests.stream().filter(line -> line.startsWith("POST")).count() >= 30);
@@ -69,13 +77,11 @@ class PreparedQueriesTest {
       }
     }
     assertEquals("", String.join("\n", differences));
-    answersInDnsFromParis();
   }
 
-  /** The first agent is that of home. */
-  private void answersInDnsFromParis() {
-    Agent agent =
-        (Agent) running.stream().filter(Agent.class::isInstance).findFirst().orElseThrow();
+  @Test
+  @Order(2)
+  void dnsAnswersQueriesWithTheInstancesOfParis() {
     for (String name : List.of("nearest.query.consul", "_remote._tcp.query.paris.consul")) {
       Eventually.await(
           name + " has the instances of paris",
@@ -84,18 +90,11 @@ class PreparedQueriesTest {
     }
   }
 
-  /** Returns the agent of the datacenter home, which is connected to paris. */
-  private Http startDiscovery() throws IOException {
-    int here = Ports.free();
-    int there = Ports.free();
-    return connected(discovery("home", here, there), discovery("paris", there, here));
-  }
-
-  private Http discovery(String datacenter, int port, int other) throws IOException {
+  private Agent discovery(String datacenter, int port, int other) throws IOException {
     Path directory = Files.createDirectory(home.resolve(datacenter));
     int http = Ports.free();
     int dns = Ports.free();
-    Agent agent =
+    Agent started =
         Agent.of(
             directory,
             http,
@@ -108,8 +107,7 @@ class PreparedQueriesTest {
             "-retry-join-wan=127.0.0.1:" + other,
             "-hcl=ports { http = %d, dns = %d, server = %d, serf_lan = %d }"
                 .formatted(http, dns, port, Ports.free()));
-    running.add(agent);
-    return agent.ready().http();
+    return closeAtEnd(started).ready();
   }
 
   private Http startConsul() throws IOException {
@@ -134,7 +132,8 @@ class PreparedQueriesTest {
             .redirectErrorStream(true)
             .redirectOutput(home.resolve("consul-" + datacenter + ".log").toFile())
             .start();
-    running.add(process::destroyForcibly);
+    closeAtEnd(process::destroyForcibly);
+
     return Http.at("127.0.0.1", http);
   }
 

@@ -7,37 +7,28 @@ import io.discovery.acceptance.Agent;
 import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.Eventually;
+import io.discovery.acceptance.Scenario;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /** Import, mirror and comparison of entries that a real Consul hides or does not answer for. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class UnreadableEntriesTest {
+class UnreadableEntriesTest extends Scenario {
   private SecuredConsul consul;
   private Agent ours;
 
   @BeforeAll
   void start() throws IOException {
-    consul = new SecuredConsul();
+    consul = closeAtEnd(new SecuredConsul());
     consul.put("kv/shop/a", "1");
     consul.put("kv/other", "2");
-    ours = Agent.server(Distribution.BUILT, Distribution.directory("unreadable"), List.of());
+    ours =
+        closeAtEnd(
+            Agent.server(Distribution.BUILT, Distribution.directory("unreadable"), List.of()));
     ours.ready();
-  }
-
-  @AfterAll
-  void stop() {
-    consul.close();
-    ours.close();
   }
 
   @Test

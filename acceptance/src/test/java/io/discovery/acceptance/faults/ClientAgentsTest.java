@@ -7,6 +7,8 @@ import io.discovery.acceptance.Agent;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Http;
 import io.discovery.acceptance.Json;
+import io.discovery.acceptance.Prerequisite;
+import io.discovery.acceptance.Scenario;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * kills an agent while no server runs; {@code -Dfaults.deaths=N} repeats the measurement of how
  * soon a failed agent is removed from DNS.
  */
-class ClientAgentsTest {
+class ClientAgentsTest extends Scenario {
   private static final int SERVERS = 3;
 
   private static final long SECONDS = Long.getLong("faults.seconds", 0);
@@ -53,32 +57,116 @@ class ClientAgentsTest {
   private static final String TWO = "1 1 80 web2.node.home.consul.";
   private static final String NEW = "1 1 82 other.node.home.consul.";
 
-  @Test
-  void dnsFollowsFailuresOfClientAgents_andAnswersWithoutAnyServer() throws Exception {
-    Assumptions.assumeTrue(Namespaces.ALLOWED, "gossip needs a network that loses packets");
-    try (Cluster cluster = new Cluster("agents", SERVERS, SERVERS, 3)) {
-      cluster.start();
-      Agent one = cluster.client("web1");
-      Agent two = cluster.client("web2");
-      Agent other = cluster.client("other");
-      // A client agent that is queried before there is a leader waits for one and then retries less
-      // often.
-      int _ = cluster.leader();
-      other.ready();
-      one.drop("web.json", service("web", 80));
-      one.drop("old.json", service("old", 81));
-      two.drop("web.json", service("web", 80));
-      answered(other, "web", ONE, TWO);
-      answered(other, "old", "1 1 81 web1.node.home.consul.");
+  private Cluster cluster;
+  private Agent one;
+  private Agent two;
+  private Agent other;
 
-      allServersDown(cluster, one, other);
-      if (SECONDS > 0) {
-        anAgentThatFailsDuringAnOutageIsRemoved(cluster, two, other);
-      }
-      packetLossIsNoFailure(cluster, other);
-      aKilledAgentIsRemoved(two, other);
-      anIsolatedAgentIsRemovedAndReturns(cluster, one, other);
-      nothingIsLostOrResurrected(cluster);
+  @BeforeAll
+  void start() throws Exception {
+    Assumptions.assumeTrue(Namespaces.ALLOWED, "gossip needs a network that loses packets");
+    cluster = closeAtEnd(new Cluster("agents", SERVERS, SERVERS, 3));
+    cluster.start();
+    one = cluster.client("web1");
+    two = cluster.client("web2");
+    other = cluster.client("other");
+    // A client agent that is queried before there is a leader waits for one and then retries less
+    // often.
+    int _ = cluster.leader();
+    other.ready();
+    one.drop("web.json", service("web", 80));
+    one.drop("old.json", service("old", 81));
+    two.drop("web.json", service("web", 80));
+    answered(other, "web", ONE, TWO);
+    answered(other, "old", "1 1 81 web1.node.home.consul.");
+  }
+
+  @Test
+  @Order(1)
+  @Prerequisite
+  void dnsAnswersWithoutAnyServer() throws IOException {
+    allServersDown(cluster, one, other);
+    if (SECONDS > 0) {
+      anAgentThatFailsDuringAnOutageIsRemoved(cluster, two, other);
+    }
+  }
+
+  @Test
+  @Order(2)
+  @Prerequisite
+  void packetLossIsNoFailure() throws IOException {
+    Map<String, Long> before = healthSince(other);
+    assertEquals(SERVERS + 3, before.size(), before::toString);
+    cluster.dropOutbound(SERVERS + 1, LOST);
+    long end = System.nanoTime() + A_WHILE.toNanos();
+    Eventually.await(
+        "no agent fails during the losses",
+        A_WHILE.plus(Eventually.TIMEOUT),
+        () -> {
+          assertEquals(List.of(ONE, TWO), records(other, "web"));
+          return System.nanoTime();
+        },
+        now -> now >= end);
+    cluster.heal();
+    assertEquals(before, healthSince(other), "no agent was declared failed");
+  }
+
+  @Test
+  @Order(3)
+  @Prerequisite
+  void aKilledAgentIsRemoved() {
+    Agent victim = two;
+    List<Duration> out = new ArrayList<>();
+    for (int i = 0; i < DEATHS; i++) {
+      long begun = System.nanoTime();
+      victim.kill();
+      answered(other, "web", ONE);
+      out.add(since(begun));
+      victim.start();
+      answered(other, "web", ONE, TWO);
+    }
+    report("from the kill of an agent until it is out of DNS", out);
+  }
+
+  /** No leave message is sent: the other members see an unreachable host. */
+  @Test
+  @Order(4)
+  @Prerequisite
+  void anIsolatedAgentIsRemovedAndReturns() {
+    Agent victim = one;
+    List<Duration> out = new ArrayList<>();
+    List<Duration> in = new ArrayList<>();
+    answered(victim, "web", ONE, TWO);
+    for (int i = 0; i < DEATHS; i++) {
+      long begun = System.nanoTime();
+      cluster.isolate(SERVERS + 1);
+      long alone = System.nanoTime();
+      answered(other, "web", TWO);
+      out.add(since(begun));
+      answersAsLastKnown(victim, begun, alone, MAX_LAST_CONTACT);
+      explained(other, "the agent of web1 did not answer (timeout after 1s)");
+      begun = System.nanoTime();
+      cluster.heal();
+      answered(other, "web", ONE, TWO);
+      in.add(since(begun));
+    }
+    explained(other, "nothing on web1 declares a service");
+    report("from the isolation of a host until it is out of DNS", out);
+    report("from the end of the isolation until it is in DNS", in);
+    assertTrue(Collections.max(out).compareTo(MAX_SUSPICION) <= 0, out::toString);
+  }
+
+  @Test
+  @Order(5)
+  void nothingIsLostOrResurrected() throws IOException {
+    for (int slot = 1; slot <= SERVERS + 3; slot++) {
+      Agent each = cluster.at(slot);
+      answered(each, "web", ONE, TWO);
+      answered(each, "new", NEW);
+      answered(each, "old");
+      assertEquals(
+          List.of("consul", "new", "web"),
+          each.http().get("/v1/catalog/services").requireSuccess().json().names());
     }
   }
 
@@ -154,23 +242,6 @@ class ClientAgentsTest {
         age -> age >= old.toMillis());
   }
 
-  private static void packetLossIsNoFailure(Cluster cluster, Agent other) throws IOException {
-    Map<String, Long> before = healthSince(other);
-    assertEquals(SERVERS + 3, before.size(), before::toString);
-    cluster.dropOutbound(SERVERS + 1, LOST);
-    long end = System.nanoTime() + A_WHILE.toNanos();
-    Eventually.await(
-        "no agent fails during the losses",
-        A_WHILE.plus(Eventually.TIMEOUT),
-        () -> {
-          assertEquals(List.of(ONE, TWO), records(other, "web"));
-          return System.nanoTime();
-        },
-        now -> now >= end);
-    cluster.heal();
-    assertEquals(before, healthSince(other), "no agent was declared failed");
-  }
-
   /** Returns the index at which the health of each node's agent last changed. */
   private static Map<String, Long> healthSince(Agent at) throws IOException {
     Map<String, Long> all = new TreeMap<>();
@@ -183,44 +254,6 @@ class ClientAgentsTest {
     return all;
   }
 
-  private static void aKilledAgentIsRemoved(Agent victim, Agent other) {
-    List<Duration> out = new ArrayList<>();
-    for (int i = 0; i < DEATHS; i++) {
-      long begun = System.nanoTime();
-      victim.kill();
-      answered(other, "web", ONE);
-      out.add(since(begun));
-      victim.start();
-      answered(other, "web", ONE, TWO);
-    }
-    report("from the kill of an agent until it is out of DNS", out);
-  }
-
-  /** No leave message is sent: the other members see an unreachable host. */
-  private static void anIsolatedAgentIsRemovedAndReturns(
-      Cluster cluster, Agent victim, Agent other) {
-    List<Duration> out = new ArrayList<>();
-    List<Duration> in = new ArrayList<>();
-    answered(victim, "web", ONE, TWO);
-    for (int i = 0; i < DEATHS; i++) {
-      long begun = System.nanoTime();
-      cluster.isolate(SERVERS + 1);
-      long alone = System.nanoTime();
-      answered(other, "web", TWO);
-      out.add(since(begun));
-      answersAsLastKnown(victim, begun, alone, MAX_LAST_CONTACT);
-      explained(other, "the agent of web1 did not answer (timeout after 1s)");
-      begun = System.nanoTime();
-      cluster.heal();
-      answered(other, "web", ONE, TWO);
-      in.add(since(begun));
-    }
-    explained(other, "nothing on web1 declares a service");
-    report("from the isolation of a host until it is out of DNS", out);
-    report("from the end of the isolation until it is in DNS", in);
-    assertTrue(Collections.max(out).compareTo(MAX_SUSPICION) <= 0, out::toString);
-  }
-
   /**
    * Requests an explanation of a missing service on web1, which only the agent of web1 can give.
    */
@@ -229,18 +262,6 @@ class ClientAgentsTest {
         "the explanation contains " + text,
         () -> at.http().get("/v1/agent/why/none?node=web1").requireSuccess().body(),
         answer -> answer.contains(text));
-  }
-
-  private static void nothingIsLostOrResurrected(Cluster cluster) throws IOException {
-    for (int slot = 1; slot <= SERVERS + 3; slot++) {
-      Agent each = cluster.at(slot);
-      answered(each, "web", ONE, TWO);
-      answered(each, "new", NEW);
-      answered(each, "old");
-      assertEquals(
-          List.of("consul", "new", "web"),
-          each.http().get("/v1/catalog/services").requireSuccess().json().names());
-    }
   }
 
   private static Duration since(long begun) {

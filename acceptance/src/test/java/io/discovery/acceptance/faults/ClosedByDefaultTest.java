@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.acceptance.Agent;
 import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Eventually;
+import io.discovery.acceptance.Prerequisite;
+import io.discovery.acceptance.Scenario;
 import io.discovery.acceptance.Servers;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -26,11 +28,13 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A new server without any setting for access, and clients without any identity. */
-class ClosedByDefaultTest {
+class ClosedByDefaultTest extends Scenario {
   private static final Pattern ROUTE =
       Pattern.compile("^\\| ([A-Z]+) \\| `(.*?)` \\| (.*?) \\|", Pattern.MULTILINE);
   private static final Set<String> PUBLIC =
@@ -41,37 +45,30 @@ class ClosedByDefaultTest {
   /** More numbers than there are methods, so that a new method is tried as well. */
   private static final int RPC_METHODS = 100;
 
-  @Test
-  void anotherMachineAndAnotherUserCannotWrite(@TempDir Path sockets) throws IOException {
+  private Path unixSocket;
+  private Namespaces network;
+  private Servers servers;
+  private Agent server;
+
+  @BeforeAll
+  void start(@TempDir Path sockets) throws IOException {
     Assumptions.assumeTrue(Namespaces.ALLOWED, "a second machine needs a network namespace");
     Files.setPosixFilePermissions(sockets, PosixFilePermissions.fromString("rwxr-xr-x"));
-    Path socket = sockets.resolve("http");
-    String addresses = "\"addresses\": {\"http\": \"0.0.0.0 unix://%s\"}".formatted(socket);
-    try (Namespaces network = new Namespaces(2);
-        Servers servers = new Servers("closed", 1, 1, _ -> addresses).on(network)) {
-      Agent server = servers.start().ready();
-      server.http().put("/v1/kv/x", SECRET).requireSuccess();
-      // The answer is in the cache from now on.
-      server.http().get("/v1/kv/x?raw").requireSuccess();
-      everyRoute(network, server.httpPort());
-      everyRpcMethod(network, servers.serverPort());
-      gossip(network, servers, server);
-      localUsers(network, server.httpPort());
-      assertEquals(SECRET, server.http().get("/v1/kv/x?raw").body());
-      Path audit = servers.data(0).resolve("audit.log");
-      String lines =
-          Eventually.await(
-              "the denials are in the audit log",
-              () -> Files.readString(audit),
-              text -> text.contains("local user nobody"));
-      assertTrue(lines.contains("host " + network.address(2)), lines);
-      assertEquals(1, lines.lines().filter(line -> line.contains("\"done\"")).count(), lines);
-      assertFalse((lines + server.logged()).contains(SECRET));
-      unixSocket(socket);
-    }
+    unixSocket = sockets.resolve("http");
+    String addresses = "\"addresses\": {\"http\": \"0.0.0.0 unix://%s\"}".formatted(unixSocket);
+    network = closeAtEnd(new Namespaces(2));
+    servers = closeAtEnd(new Servers("closed", 1, 1, _ -> addresses).on(network));
+    server = servers.start().ready();
+    server.http().put("/v1/kv/x", SECRET).requireSuccess();
+    // The answer is in the cache from now on.
+    server.http().get("/v1/kv/x?raw").requireSuccess();
   }
 
-  private static void everyRoute(Namespaces network, int port) throws IOException {
+  @Test
+  @Order(1)
+  @Prerequisite
+  void anotherMachineGetsOnlyThePublicRoutes() throws IOException {
+    int port = server.httpPort();
     List<MatchResult> routes =
         ROUTE.matcher(Files.readString(Path.of("../docs/routes.md"))).results().toList();
     assertTrue(routes.size() > 70, "routes: " + routes.size());
@@ -103,7 +100,10 @@ class ClosedByDefaultTest {
     }
   }
 
-  private static void everyRpcMethod(Namespaces network, int port) throws IOException {
+  @Test
+  @Order(2)
+  void anotherMachineCallsNoRpcMethod() throws IOException {
+    int port = servers.serverPort();
     try (Socket socket = network.connect(2, 1, port)) {
       String refusal = exchange(socket, hello(/* role= */ 1));
       assertTrue(refusal.contains("certificate"), refusal);
@@ -122,30 +122,10 @@ class ClosedByDefaultTest {
     }
   }
 
-  /**
-   * A Hello of rpc.proto for calls in the datacenter home, as a server (1) or as a client agent
-   * (2).
-   */
-  private static String hello(int role) {
-    return "0a200801100118032a10" + "07".repeat(16) + "3204686f6d65380" + role;
-  }
-
-  private static String exchange(Socket socket, String hex) throws IOException {
-    byte[] frame = HexFormat.of().parseHex(hex);
-    socket.setSoTimeout(TIMEOUT_MILLIS);
-    socket
-        .getOutputStream()
-        .write(
-            ByteBuffer.allocate(Integer.BYTES + frame.length)
-                .putInt(frame.length)
-                .put(frame)
-                .array());
-    DataInputStream in = new DataInputStream(socket.getInputStream());
-    return new String(in.readNBytes(in.readInt()), StandardCharsets.ISO_8859_1);
-  }
-
   /** Serf's own agent tries to join, and then a datagram announces an event. */
-  private static void gossip(Namespaces network, Servers servers, Agent server) throws IOException {
+  @Test
+  @Order(3)
+  void anotherMachineNeitherJoinsNorSendsEvents() throws IOException {
     String join =
         "ip netns exec %s serf agent -node=stranger -bind=%s -tag=role=node -tag=dc=home -join=%s:%d"
             .formatted(
@@ -171,28 +151,13 @@ class ClosedByDefaultTest {
     assertEquals(1, server.http().get("/v1/agent/members").json().elements().size());
   }
 
-  /** A user message (8) with an event (3) in MessagePack. The name has five letters. */
-  private static DatagramPacket event(String name, InetSocketAddress to) {
-    byte[] bytes =
-        ("\10\3\204\245LTime\11\244Name\245" + name + "\247Payload\240\242CC\302")
-            .getBytes(StandardCharsets.ISO_8859_1);
-    return new DatagramPacket(bytes, bytes.length, to);
-  }
-
-  /** The group of the process opens the socket, but the groups of the user decide on writes. */
-  private static void unixSocket(Path socket) {
-    String curl = "curl -sS --unix-socket %s http://localhost/v1/kv/x".formatted(socket);
-    String nobody = "setpriv --reuid=nobody --regid=0 --clear-groups " + curl;
-    assertEquals("true", Command.of((curl + " -XPUT -dnew").split(" ")).run().output());
-    assertEquals("new", Command.of((nobody + "?raw").split(" ")).run().output());
-    String answer = Command.of((nobody + " -XPUT -dother").split(" ")).run().output();
-    assertTrue(answer.startsWith("Permission denied: local user nobody"), answer);
-  }
-
-  private static void localUsers(Namespaces network, int port) {
+  @Test
+  @Order(4)
+  @Prerequisite
+  void anotherLocalUserOnlyReads() {
     String curl =
         "ip netns exec %s setpriv --reuid=nobody --regid=65534 --clear-groups curl -s http://127.0.0.1:%d/v1/"
-            .formatted(network.name(1), port);
+            .formatted(network.name(1), server.httpPort());
     assertEquals(SECRET, Command.of((curl + "kv/x?raw").split(" ")).run().out());
     for (String request :
         List.of(
@@ -204,5 +169,62 @@ class ClosedByDefaultTest {
       assertTrue(
           answer.startsWith("Permission denied: local user nobody"), request + ": " + answer);
     }
+  }
+
+  @Test
+  @Order(5)
+  void theDenialsChangeNothingAndAreInTheAuditLog() throws IOException {
+    assertEquals(SECRET, server.http().get("/v1/kv/x?raw").body());
+    Path audit = servers.data(0).resolve("audit.log");
+    String lines =
+        Eventually.await(
+            "the denials are in the audit log",
+            () -> Files.readString(audit),
+            text -> text.contains("local user nobody"));
+    assertTrue(lines.contains("host " + network.address(2)), lines);
+    assertEquals(1, lines.lines().filter(line -> line.contains("\"done\"")).count(), lines);
+    assertFalse((lines + server.logged()).contains(SECRET));
+  }
+
+  /** The group of the process opens the socket, but the groups of the user decide on writes. */
+  @Test
+  @Order(6)
+  void anotherUserOnlyReadsOverTheUnixSocket() {
+    String curl = "curl -sS --unix-socket %s http://localhost/v1/kv/x".formatted(unixSocket);
+    String nobody = "setpriv --reuid=nobody --regid=0 --clear-groups " + curl;
+    assertEquals("true", Command.of((curl + " -XPUT -dnew").split(" ")).run().output());
+    assertEquals("new", Command.of((nobody + "?raw").split(" ")).run().output());
+    String answer = Command.of((nobody + " -XPUT -dother").split(" ")).run().output();
+    assertTrue(answer.startsWith("Permission denied: local user nobody"), answer);
+  }
+
+  /**
+   * A Hello of rpc.proto for calls in the datacenter home, as a server (1) or as a client agent
+   * (2).
+   */
+  private static String hello(int role) {
+    return "0a200801100118032a10" + "07".repeat(16) + "3204686f6d65380" + role;
+  }
+
+  private static String exchange(Socket socket, String hex) throws IOException {
+    byte[] frame = HexFormat.of().parseHex(hex);
+    socket.setSoTimeout(TIMEOUT_MILLIS);
+    socket
+        .getOutputStream()
+        .write(
+            ByteBuffer.allocate(Integer.BYTES + frame.length)
+                .putInt(frame.length)
+                .put(frame)
+                .array());
+    DataInputStream in = new DataInputStream(socket.getInputStream());
+    return new String(in.readNBytes(in.readInt()), StandardCharsets.ISO_8859_1);
+  }
+
+  /** A user message (8) with an event (3) in MessagePack. The name has five letters. */
+  private static DatagramPacket event(String name, InetSocketAddress to) {
+    byte[] bytes =
+        ("\10\3\204\245LTime\11\244Name\245" + name + "\247Payload\240\242CC\302")
+            .getBytes(StandardCharsets.ISO_8859_1);
+    return new DatagramPacket(bytes, bytes.length, to);
   }
 }

@@ -8,7 +8,9 @@ import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Json;
+import io.discovery.acceptance.Prerequisite;
 import io.discovery.acceptance.PuppetAuthority;
+import io.discovery.acceptance.Scenario;
 import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,13 +23,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * {@code discovery doctor} on the machines of two servers and a client agent. Each machine is a
  * network namespace, and the command sees the machine's own files in place of this host's.
  */
-class DoctorTest {
+class DoctorTest extends Scenario {
   private static final String KEY = "Y2FuYXJ5Y2FuYXJ5Y2FuYXJ5Y2FuYXJ5Y2FuYXJ5Y2E=";
   private static final int SERVER = 1;
   private static final int CLIENT = 3;
@@ -54,40 +58,29 @@ class DoctorTest {
   private final Path directory = Distribution.directory("doctor");
   private final List<Agent> agents = new ArrayList<>();
   private final PuppetAuthority authority = new PuppetAuthority(directory);
+  private Namespaces network;
 
-  @Test
-  void aHealthyHostHasNoFindingAndEachPlantedFaultIsNamed() throws IOException {
+  @BeforeAll
+  void start() throws IOException {
     Assumptions.assumeTrue(Namespaces.ALLOWED, "the machines are network namespaces");
-    try (Namespaces network = new Namespaces(CLIENT)) {
-      List<Process> resolvers = new ArrayList<>();
-      try {
-        for (int slot = SERVER; slot <= CLIENT; slot++) {
-          agents.add(start(network, slot));
-          resolvers.add(dnsmasq(network, slot));
-        }
-        List<String> readsBuild =
-            withoutCapabilities(List.of("ls", Distribution.BUILT.launcher().toString()));
-        Assumptions.assumeTrue(
-            run(network, CLIENT, readsBuild).status() == 0,
-            "the files of a machine need overlayfs");
-        agents.forEach(Agent::ready);
-        healthy(network);
-        blockedPorts(network);
-        invalidConfiguration(network);
-        leftOverPuppet(network);
-        unforwardedDomain(network);
-        withoutRoot(network);
-        stoppedAgent(network);
-        badCertificates(network);
-        isolatedServer(network);
-      } finally {
-        resolvers.forEach(Process::destroyForcibly);
-        agents.forEach(Agent::kill);
-      }
+    network = closeAtEnd(new Namespaces(CLIENT));
+    for (int slot = SERVER; slot <= CLIENT; slot++) {
+      Agent agent = start(network, slot);
+      closeAtEnd(agent::kill);
+      agents.add(agent);
+      closeAtEnd(dnsmasq(network, slot)::destroyForcibly);
     }
+    List<String> readsBuild =
+        withoutCapabilities(List.of("ls", Distribution.BUILT.launcher().toString()));
+    Assumptions.assumeTrue(
+        run(network, CLIENT, readsBuild).status() == 0, "the files of a machine need overlayfs");
+    agents.forEach(Agent::ready);
   }
 
-  private void healthy(Namespaces network) throws IOException {
+  @Test
+  @Order(1)
+  @Prerequisite
+  void aHealthyHostHasNoFinding() throws IOException {
     for (int slot : List.of(SERVER, CLIENT)) {
       Command.Finished json =
           Eventually.await(
@@ -107,7 +100,10 @@ class DoctorTest {
     assertEquals(403, agents.getLast().http().get("/v1/operator/probe?node=m1").status());
   }
 
-  private void blockedPorts(Namespaces network) {
+  @Test
+  @Order(2)
+  @Prerequisite
+  void blockedPortsAreNamed() {
     block(network, CLIENT, "udp dport 8301 drop");
     Command.Finished udp =
         expect(
@@ -136,7 +132,10 @@ class DoctorTest {
     block(network, SERVER, "");
   }
 
-  private void invalidConfiguration(Namespaces network) throws IOException {
+  @Test
+  @Order(3)
+  @Prerequisite
+  void anInvalidKeyIsNamedWithItsPlace() throws IOException {
     Path file =
         write(CLIENT, "etc/discovery/conf.d/ports.json", "{\"ports\": {\"dns\": \"canary\"}}");
     expect(
@@ -148,7 +147,9 @@ class DoctorTest {
     Files.delete(file);
   }
 
-  private void leftOverPuppet(Namespaces network) throws IOException {
+  @Test
+  @Order(4)
+  void filesOfAnEarlierPuppetAreNamed() throws IOException {
     Path old = write(CLIENT, "var/lib/puppet/ssl/certs/ca.pem", "");
     Files.setLastModifiedTime(old, FileTime.from(Instant.now().minus(Duration.ofDays(100))));
     expect(
@@ -158,7 +159,10 @@ class DoctorTest {
     Files.delete(old);
   }
 
-  private void unforwardedDomain(Namespaces network) throws IOException {
+  @Test
+  @Order(5)
+  @Prerequisite
+  void aDomainThatIsNotForwardedIsNamed() throws IOException {
     block(network, SERVER, "udp dport 53 reject");
     write(CLIENT, "etc/resolv.conf", "nameserver 10.0.0.1\n");
     expect(
@@ -170,7 +174,10 @@ class DoctorTest {
     block(network, SERVER, "");
   }
 
-  private void withoutRoot(Namespaces network) throws IOException {
+  @Test
+  @Order(6)
+  @Prerequisite
+  void probesThatNeedRootAreUnknownWithoutIt() throws IOException {
     Path file = machine(CLIENT).resolve(AGENT_JSON);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("---------"));
     expect(
@@ -186,7 +193,10 @@ class DoctorTest {
   }
 
   /** The resolver of the machine has the port that the options now give to the agent. */
-  private void stoppedAgent(Namespaces network) throws IOException {
+  @Test
+  @Order(7)
+  @Prerequisite
+  void aStoppedAgentAndItsOccupiedPortAreNamed() throws IOException {
     agents.getLast().kill();
     write(
         CLIENT, "etc/default/discovery", "DISCOVERY_OPTS=\"-dns-port=53 -encrypt " + KEY + "\"\n");
@@ -199,7 +209,9 @@ class DoctorTest {
         "unknown ports not examined: no agent answers");
   }
 
-  private void badCertificates(Namespaces network) throws IOException {
+  @Test
+  @Order(8)
+  void expiredMismatchedAndRevokedCertificatesAreNamed() throws IOException {
     Path certificate = Path.of(authority.file("m3.pem"));
     String valid = Files.readString(certificate);
     String expired =
@@ -223,7 +235,9 @@ class DoctorTest {
             + ": the certificate of m3 is revoked");
   }
 
-  private void isolatedServer(Namespaces network) {
+  @Test
+  @Order(9)
+  void anIsolatedServerIsNamed() {
     block(network, SERVER, "tcp dport 8300 drop");
     expect(
         network,

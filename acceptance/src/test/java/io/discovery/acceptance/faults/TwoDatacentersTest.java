@@ -9,6 +9,8 @@ import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Http;
+import io.discovery.acceptance.Prerequisite;
+import io.discovery.acceptance.Scenario;
 import io.discovery.acceptance.consul.Consul;
 import io.discovery.freeports.Ports;
 import java.io.IOException;
@@ -16,39 +18,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Paris and Rome, each with three servers of the same names and private addresses, and a client
- * agent in Rome. Only Paris can open connections. Each test begins where the one before it has
- * ended.
+ * agent in Rome. Only Paris can open connections.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class TwoDatacentersTest {
+class TwoDatacentersTest extends Scenario {
   private static final int PARIS = 0;
   private static final int ROME = 1;
   private static final String WEB = "web.service.paris.discovery";
 
-  private @Nullable TwoSites network;
+  private TwoSites network;
   private final List<Agent> paris = new ArrayList<>();
   private final List<Agent> rome = new ArrayList<>();
 
   @BeforeAll
   void start() throws IOException {
     Assumptions.assumeTrue(Namespaces.ALLOWED, "two networks need network namespaces");
-    network = new TwoSites();
-    sites().set(TwoSites.Line.FIRST_SITE_DIALS);
+    network = closeAtEnd(new TwoSites());
+    network.set(TwoSites.Line.FIRST_SITE_DIALS);
     for (int slot = 1; slot <= TwoSites.SERVERS; slot++) {
       paris.add(agent(PARIS, slot));
       rome.add(agent(ROME, slot));
@@ -68,10 +60,6 @@ class TwoDatacentersTest {
     Path file = Files.writeString(Distribution.directory("template").resolve("t.json"), template);
     Command render = paris.getLast().command("template", "render", file.toString());
     assertEquals("82", render.run().requireSuccess().out());
-  }
-
-  private TwoSites sites() {
-    return Objects.requireNonNull(network);
   }
 
   /**
@@ -99,22 +87,17 @@ class TwoDatacentersTest {
          "access": {"trusted_addresses": ["10.0.0.4"]}, "ports": {"http": %d, "dns": %d}}
         """
             .formatted(site == PARIS ? "paris" : "rome", slot, role, http, dns));
-    sites().site(site).open(slot, 0, http, dns);
-    return Agent.of(
-        sites().site(site).distribution(slot),
-        directory,
-        http,
-        dns,
-        "-config-file=agent.json",
-        "-config-dir=conf.d");
-  }
-
-  @AfterAll
-  void stop() {
-    Stream.concat(paris.stream(), rome.stream()).forEach(Agent::kill);
-    if (network != null) {
-      network.close();
-    }
+    network.site(site).open(slot, 0, http, dns);
+    Agent started =
+        Agent.of(
+            network.site(site).distribution(slot),
+            directory,
+            http,
+            dns,
+            "-config-file=agent.json",
+            "-config-dir=conf.d");
+    closeAtEnd(started::kill);
+    return started;
   }
 
   private Agent client() {
@@ -137,6 +120,7 @@ class TwoDatacentersTest {
 
   @Test
   @Order(1)
+  @Prerequisite
   void everyAgentAnswersTheNamesOfTheOtherDatacenter() {
     for (Agent each : rome) {
       String answer = awaitAnswer(each, WEB, "1 1 81 n1.node.paris.discovery.");
@@ -206,8 +190,9 @@ class TwoDatacentersTest {
 
   @Test
   @Order(4)
+  @Prerequisite
   void withoutTheLineAnswersStayUntilMaxStale() throws IOException {
-    sites().set(TwoSites.Line.CUT);
+    network.set(TwoSites.Line.CUT);
     // No packet reaches Paris now.
     rome.forEach(each -> assertTrue(dig(each, WEB).contains("1 1 83 n3.node.paris.discovery.")));
     Agent server = rome.getFirst();
@@ -229,13 +214,14 @@ class TwoDatacentersTest {
     assertTrue(dig(server, WEB).contains("1 1 83 "));
 
     paris.getLast().remove("web.json");
-    sites().set(TwoSites.Line.FIRST_SITE_DIALS);
+    network.set(TwoSites.Line.FIRST_SITE_DIALS);
     rome.forEach(each -> awaitAnswer(each, WEB, "ANSWER: 1,"));
     assertEquals(404, paris.getFirst().http().get("/v1/kv/lost").status());
   }
 
   @Test
   @Order(5)
+  @Prerequisite
   void namesOfParisSurviveTheLossOfEitherQuorum() {
     rome.subList(1, 3).forEach(Agent::kill);
     Eventually.awaitTrue(

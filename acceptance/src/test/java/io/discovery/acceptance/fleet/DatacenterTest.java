@@ -7,12 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.acceptance.Command.Finished;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Load;
+import io.discovery.acceptance.Prerequisite;
+import io.discovery.acceptance.Scenario;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * Puppet's authority, and a client agent with policies. Hiera contains no secret.
  */
 @Tag("container")
-class DatacenterTest {
+class DatacenterTest extends Scenario {
   private static final String COMMON = "data/common.yaml";
   private static final String ALONE = "discovery::server: true\ndiscovery::bootstrap_expect: 1\n";
   private static final String SHOP = "shop.service.discovery.";
@@ -41,11 +45,15 @@ class DatacenterTest {
   private static final int APART = Integer.getInteger("fleet.apart", 0);
 
   private final Fleet fleet = Fleet.shared();
+  private Environment environment;
+  private Node shop;
+  private Node a;
+  private Node b;
+  private Node c;
 
-  @Test
-  void clusterFormsRunByRun_isReconfiguredAllAtOnce_andDisconnectsRevokedMachines()
-      throws Exception {
-    Environment environment = fleet.server().environment("datacenter");
+  @BeforeAll
+  void start() {
+    environment = fleet.server().environment("datacenter");
     environment.replace(
         COMMON,
         ALONE,
@@ -62,24 +70,18 @@ class DatacenterTest {
       environment.data(name, "role: role::discoveryserver\n");
     }
     environment.data("shop", "discovery::services: { shop: { port: %d } }\n".formatted(GOSSIP));
-    try (Node shop = fleet.node("shop", environment);
-        Node a = fleet.node("servera", environment);
-        Node b = fleet.node("serverb", environment);
-        Node c = fleet.node("serverc", environment)) {
-      shop.write("/etc/puppet/csr_attributes.yaml", "extension_requests: { pp_role: shop }\n");
-      forms(shop, a, b, c);
-      mayChangeOnlyItsNodeAndWhatPoliciesGrant(shop, a);
-      isReconfigured(environment, shop, a, b, c);
-      restartsWithoutLeaving(shop, a);
-      proves(a);
-      aBrokenPolicyFileChangesNothing(shop, b);
-      aPolicyEndsWithItsRemovalFromOneServer(environment, shop, a);
-      disconnects(shop, c, a, b);
-    }
+    shop = closeAtEnd(fleet.node("shop", environment));
+    a = closeAtEnd(fleet.node("servera", environment));
+    b = closeAtEnd(fleet.node("serverb", environment));
+    c = closeAtEnd(fleet.node("serverc", environment));
+    shop.write("/etc/puppet/csr_attributes.yaml", "extension_requests: { pp_role: shop }\n");
   }
 
   /** The first servers wait for the later ones and need no second Puppet run. */
-  private static void forms(Node shop, Node a, Node b, Node c) {
+  @Test
+  @Order(1)
+  @Prerequisite
+  void theClusterFormsRunByRun() {
     together(shop, a).forEach(run -> assertTrue(run.changed()));
     for (Node next : List.of(b, c)) {
       next.run("sleep", Integer.toString(APART)).requireSuccess();
@@ -98,7 +100,11 @@ class DatacenterTest {
     together(shop, c).forEach(run -> assertEquals(0, run.status(), "the second run: " + run));
   }
 
-  private static void mayChangeOnlyItsNodeAndWhatPoliciesGrant(Node shop, Node server) {
+  @Test
+  @Order(2)
+  @Prerequisite
+  void aClientAgentChangesOnlyItsNodeAndWhatPoliciesGrant() {
+    Node server = a;
     shop.awaitWrite("shop/open", 200);
     shop.awaitWrite(inventory(shop), 200);
     assertEquals(403, shop.status("root", "PUT", "/v1/kv/" + inventory(server), "1"));
@@ -112,39 +118,11 @@ class DatacenterTest {
     }
   }
 
-  private static String inventory(Node node) {
-    return "inventory/" + node.fqdn() + "/disks";
-  }
-
-  private static void aBrokenPolicyFileChangesNothing(Node shop, Node server) {
-    String file = "/etc/discovery/puppet.d/policy_shops.json";
-    server.run("sed", "-i", "s/write/wrote/", file).requireSuccess();
-    String line = server.run("sed", "-n", "/wrote/=", file).out().strip();
-    Eventually.await(
-        "the log names the file",
-        () -> server.journal("discovery"),
-        log -> log.contains("policy file refused file=" + file + " line=" + line + " "));
-    String place = file + ":" + line + ":";
-    Eventually.await(
-        "the API names the file",
-        () -> server.http().get("/v1/agent/definitions").body(),
-        body -> body.contains(place));
-    Finished validation = server.run("discovery", "validate", file);
-    assertTrue(validation.err().contains(place), validation::output);
-    shop.awaitWrite("shop/open", 200);
-  }
-
-  private static void aPolicyEndsWithItsRemovalFromOneServer(
-      Environment environment, Node shop, Node server) {
-    environment.replace(COMMON, BY_ROLE, "");
-    assertTrue(server.puppet().changed());
-    shop.awaitWrite("shop/open", 403);
-    shop.awaitWrite(inventory(shop), 200);
-  }
-
   /** No client request fails, neither at the client agent nor at the servers. */
-  private static void isReconfigured(Environment environment, Node shop, Node a, Node b, Node c)
-      throws Exception {
+  @Test
+  @Order(3)
+  @Prerequisite
+  void allServersAreReconfiguredAtOnce() throws Exception {
     environment.write(
         COMMON, environment.read(COMMON) + "discovery::config_hash: { node_meta: { rack: r7 } }\n");
     DnsLoop names = shop.ask("shop", GOSSIP);
@@ -171,7 +149,10 @@ class DatacenterTest {
   }
 
   /** The client agent restarts for the same change, and its services must stay registered. */
-  private static void restartsWithoutLeaving(Node shop, Node observer) {
+  @Test
+  @Order(4)
+  void aClientAgentRestartsWithoutLeaving() {
+    Node observer = a;
     assertTrue(shop.puppet().changed());
     Eventually.awaitTrue("it has the new configuration", () -> reconfigured(observer) == 4);
     String member = "member " + shop.fqdn();
@@ -184,11 +165,10 @@ class DatacenterTest {
             .toList());
   }
 
-  private static int reconfigured(Node asked) {
-    return asked.http("/v1/catalog/nodes?node-meta=rack:r7").elements().size();
-  }
-
-  private static void proves(Node server) {
+  @Test
+  @Order(5)
+  void aServerHasAProtectedKeyAndRequiresCertificates() {
+    Node server = a;
     assertEquals(
         "root:root 600 key.pem\n",
         server
@@ -200,8 +180,43 @@ class DatacenterTest {
     assertNotEquals(0, https(server).status(), "without a certificate");
   }
 
+  @Test
+  @Order(6)
+  void aBrokenPolicyFileChangesNothing() {
+    Node server = b;
+    String file = "/etc/discovery/puppet.d/policy_shops.json";
+    server.run("sed", "-i", "s/write/wrote/", file).requireSuccess();
+    String line = server.run("sed", "-n", "/wrote/=", file).out().strip();
+    Eventually.await(
+        "the log names the file",
+        () -> server.journal("discovery"),
+        log -> log.contains("policy file refused file=" + file + " line=" + line + " "));
+    String place = file + ":" + line + ":";
+    Eventually.await(
+        "the API names the file",
+        () -> server.http().get("/v1/agent/definitions").body(),
+        body -> body.contains(place));
+    Finished validation = server.run("discovery", "validate", file);
+    assertTrue(validation.err().contains(place), validation::output);
+    shop.awaitWrite("shop/open", 200);
+  }
+
+  @Test
+  @Order(7)
+  void aPolicyEndsWithItsRemovalFromOneServer() {
+    Node server = a;
+    environment.replace(COMMON, BY_ROLE, "");
+    assertTrue(server.puppet().changed());
+    shop.awaitWrite("shop/open", 403);
+    shop.awaitWrite(inventory(shop), 200);
+  }
+
   /** No Puppet run follows the revocation, and both machines have open connections. */
-  private void disconnects(Node shop, Node revoked, Node... others) throws IOException {
+  @Test
+  @Order(8)
+  void revokedMachinesAreDisconnected() throws IOException {
+    Node revoked = c;
+    Node[] others = {a, b};
     List<String> known =
         Eventually.await("a gossip key", () -> gossipKeys(others[0]), keys -> !keys.isEmpty());
     fleet
@@ -228,6 +243,14 @@ class DatacenterTest {
         "the servers accept no gossip key that the revoked machines know",
         () -> gossipKeys(others[0]),
         keys -> keys.size() == 1 && Collections.disjoint(keys, known));
+  }
+
+  private static String inventory(Node node) {
+    return "inventory/" + node.fqdn() + "/disks";
+  }
+
+  private static int reconfigured(Node asked) {
+    return asked.http("/v1/catalog/nodes?node-meta=rack:r7").elements().size();
   }
 
   private static List<String> gossipKeys(Node server) {

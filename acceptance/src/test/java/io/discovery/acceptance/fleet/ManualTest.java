@@ -3,10 +3,14 @@ package io.discovery.acceptance.fleet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.acceptance.Page;
+import io.discovery.acceptance.Prerequisite;
+import io.discovery.acceptance.Scenario;
 import io.discovery.acceptance.Transcript;
 import io.discovery.catalog.FeatureLevel;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("container")
 @Tag("own-fleet")
-class ManualTest {
+class ManualTest extends Scenario {
   private static final String SERVERS = "a b c";
   private static final String PUPPET = "# puppet agent -t\n";
   private static final String IN_CHECKOUT = "# cd " + TutorialSite.CHECKOUT + "\n";
@@ -40,19 +44,52 @@ class ManualTest {
       END
       """;
 
-  private final TutorialSite site = new TutorialSite();
+  private final TutorialSite site = closeAtEnd(new TutorialSite());
+
+  @BeforeAll
+  void start() {
+    site.bootPuppetServer();
+  }
 
   @Test
-  void everyBlockWorksAsWritten() {
-    try (site) {
-      site.bootPuppetServer();
-      follow("README.md", this::readme);
-      follow("docs/tutorial.md", this::tutorial);
-      follow("docs/production.md", this::production);
-      follow("docs/troubleshooting.md", this::troubleshooting);
-      follow("docs/upgrade.md", this::upgrade);
-      follow("docs/replace-server.md", this::replaceServer);
-    }
+  @Order(1)
+  @Prerequisite
+  void theReadmeWorksAsWritten() {
+    follow("README.md", this::readme);
+  }
+
+  @Test
+  @Order(2)
+  @Prerequisite
+  void theTutorialWorksAsWritten() {
+    follow("docs/tutorial.md", this::tutorial);
+  }
+
+  @Test
+  @Order(3)
+  @Prerequisite
+  void theProductionPageWorksAsWritten() {
+    follow("docs/production.md", this::production);
+  }
+
+  @Test
+  @Order(4)
+  @Prerequisite
+  void theTroubleshootingPageWorksAsWritten() {
+    follow("docs/troubleshooting.md", this::troubleshooting);
+  }
+
+  @Test
+  @Order(5)
+  @Prerequisite
+  void theUpgradePageWorksAsWritten() {
+    follow("docs/upgrade.md", this::upgrade);
+  }
+
+  @Test
+  @Order(6)
+  void thePageOnReplacingAServerWorksAsWritten() {
+    follow("docs/replace-server.md", this::replaceServer);
   }
 
   private static void follow(String path, Consumer<Page> steps) {

@@ -7,11 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.Eventually;
+import io.discovery.acceptance.Prerequisite;
+import io.discovery.acceptance.Scenario;
 import io.discovery.acceptance.install.Published;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * client has changed from Debian's Puppet to the directories of the all-in-one packages.
  */
 @Tag("container")
-class OtherLayoutsTest {
+class OtherLayoutsTest extends Scenario {
   private static final String SERVER = "bullseye.example.test";
   private static final long MAX_CLIENT_MIB = 150;
 
@@ -51,32 +55,88 @@ class OtherLayoutsTest {
       """;
 
   private final Fleet fleet = Fleet.shared();
+  private Node server;
+  private Node client;
 
-  @Test
-  void oneRunConvergesEachAndTheSecondChangesNothing(@TempDir Path home) throws IOException {
+  @BeforeAll
+  void start(@TempDir Path home) throws IOException {
     Published published = new Published(home, "file:///srv/published");
     published.packages("apt", "1.0", Distribution.BUILT.home()).run().requireSuccess();
     Environment environment = environment(Files.readString(published.file("discovery.asc")));
-    try (Node server = fleet.debian11Node("bullseye", environment);
-        Node client = fleet.node("aio", environment)) {
-      server.copy(published.directory(), "/srv/published");
-      converge(server);
-      assertTrue(server.run("puppet", "--version").out().startsWith("7."));
-      server.check("load", "passing");
-      assertEquals("yes", server.property("discovery", "NoNewPrivileges"));
-      assertTrue(mapped(server).contains("/var/cache/discovery/start/"), "the servers' cache");
+    server = closeAtEnd(fleet.debian11Node("bullseye", environment));
+    client = closeAtEnd(fleet.node("aio", environment));
+    server.copy(published.directory(), "/srv/published");
+  }
 
-      client.shell(ALL_IN_ONE).requireSuccess();
-      converge(client);
-      followsTheNewDirectories(client);
-      isSmall(client);
+  @Test
+  @Order(1)
+  @Prerequisite
+  void oneRunOfPuppet7ConvergesDebian11() {
+    converge(server);
+    assertTrue(server.run("puppet", "--version").out().startsWith("7."));
+  }
 
-      Eventually.await(
-          "unbound on Debian 11 answers with the client's service",
-          () -> server.run("dig", "+short", "@127.0.0.1", "web.service.discovery").out().strip(),
-          client.address()::equals);
-      announcesOnlyARestart(server);
-    }
+  @Test
+  @Order(2)
+  void theHardenedServerRunsChecksAndUsesItsStartCache() {
+    server.check("load", "passing");
+    assertEquals("yes", server.property("discovery", "NoNewPrivileges"));
+    assertTrue(mapped(server).contains("/var/cache/discovery/start/"), "the servers' cache");
+  }
+
+  @Test
+  @Order(3)
+  @Prerequisite
+  void oneRunConvergesTheAllInOneLayout() {
+    client.shell(ALL_IN_ONE).requireSuccess();
+    converge(client);
+  }
+
+  @Test
+  @Order(4)
+  void theClientFollowsTheNewDirectories() {
+    client
+        .shell("cmp /etc/discovery/tls/cert.pem /etc/puppetlabs/puppet/ssl/certs/aio.*.pem")
+        .requireSuccess();
+    String findings = client.run("discovery", "doctor").out();
+    assertTrue(
+        findings.matches("(?sm).*^ok +puppet [^\\n]*not read: /var/lib/puppet/ssl.*"), findings);
+    assertFalse(findings.matches("(?sm).*^problem .*"), findings);
+  }
+
+  @Test
+  @Order(5)
+  void theClientIsSmallAndUsesItsStartCache() {
+    String sizes =
+        client
+            .shell("du -scm /usr/{lib,libexec,share}/discovery $(ls -d /var/cache/discovery)")
+            .out();
+    String total = sizes.lines().toList().getLast().split("\t", -1)[0];
+    assertTrue(Long.parseLong(total) < MAX_CLIENT_MIB, sizes);
+    assertTrue(mapped(client).contains("/client.aot"), "the clients' cache");
+  }
+
+  @Test
+  @Order(6)
+  void unboundOnDebian11AnswersWithTheClientsService() {
+    Eventually.await(
+        "unbound on Debian 11 answers with the client's service",
+        () -> server.run("dig", "+short", "@127.0.0.1", "web.service.discovery").out().strip(),
+        client.address()::equals);
+  }
+
+  @Test
+  @Order(7)
+  void theServerAnnouncesOnlyARestart() {
+    Node node = server;
+    String announced = "the service manager starts it again";
+    node.run("systemctl", "stop", "discovery").requireSuccess();
+    node.run("systemctl", "start", "discovery").requireSuccess();
+    assertFalse(node.journal("discovery").contains(announced));
+    String process = node.property("discovery", "MainPID");
+    node.run("systemctl", "restart", "discovery").requireSuccess();
+    assertNotEquals(process, node.property("discovery", "MainPID"));
+    Eventually.awaitTrue("it is announced", () -> node.journal("discovery").contains(announced));
   }
 
   private Environment environment(String key) {
@@ -124,36 +184,7 @@ class OtherLayoutsTest {
     node.check("puppet", "passing");
   }
 
-  private static void followsTheNewDirectories(Node node) {
-    node.shell("cmp /etc/discovery/tls/cert.pem /etc/puppetlabs/puppet/ssl/certs/aio.*.pem")
-        .requireSuccess();
-    String findings = node.run("discovery", "doctor").out();
-    assertTrue(
-        findings.matches("(?sm).*^ok +puppet [^\\n]*not read: /var/lib/puppet/ssl.*"), findings);
-    assertFalse(findings.matches("(?sm).*^problem .*"), findings);
-  }
-
-  private static void isSmall(Node node) {
-    String sizes =
-        node.shell("du -scm /usr/{lib,libexec,share}/discovery $(ls -d /var/cache/discovery)")
-            .out();
-    String total = sizes.lines().toList().getLast().split("\t", -1)[0];
-    assertTrue(Long.parseLong(total) < MAX_CLIENT_MIB, sizes);
-    assertTrue(mapped(node).contains("/client.aot"), "the clients' cache");
-  }
-
   private static String mapped(Node node) {
     return node.read("/proc/" + node.property("discovery", "MainPID") + "/maps");
-  }
-
-  private static void announcesOnlyARestart(Node node) {
-    String announced = "the service manager starts it again";
-    node.run("systemctl", "stop", "discovery").requireSuccess();
-    node.run("systemctl", "start", "discovery").requireSuccess();
-    assertFalse(node.journal("discovery").contains(announced));
-    String process = node.property("discovery", "MainPID");
-    node.run("systemctl", "restart", "discovery").requireSuccess();
-    assertNotEquals(process, node.property("discovery", "MainPID"));
-    Eventually.awaitTrue("it is announced", () -> node.journal("discovery").contains(announced));
   }
 }

@@ -6,12 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Eventually;
+import io.discovery.acceptance.Prerequisite;
+import io.discovery.acceptance.Scenario;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How the agent of the example control repository gets Puppet's key, certificates and state. */
 @Tag("container")
-class PuppetFilesTest {
+class PuppetFilesTest extends Scenario {
   private static final String NAME = "moved";
   private static final String SSL = "/srv/puppet/ssl";
   private static final String KEY = "/etc/discovery/tls/key.pem";
@@ -33,52 +37,34 @@ class PuppetFilesTest {
           .formatted(KEY);
 
   private final Fleet fleet = Fleet.shared();
+  private Environment environment;
+  private Node node;
 
-  @Test
-  void onlyTheAgentGetsTheKey_andItFollowsPuppetToOtherDirectories() {
-    Environment environment = fleet.server().environment("puppet_files");
+  @BeforeAll
+  void start() {
+    environment = fleet.server().environment("puppet_files");
     environment.data(NAME, DATA);
-    try (Node node = fleet.node(NAME, environment)) {
-      assertTrue(node.puppet().changed());
-      node.write("/usr/local/bin/reader", READER);
-      node.shell("chmod 755 /usr/local/bin/reader").requireSuccess();
-      node.write(
-          "/etc/discovery/conf.d/reader.json",
-          "{\"check\": {\"name\": \"reader\", \"args\": [\"/usr/local/bin/reader\"], \"interval\":"
-              + " \"1s\"}}");
-      awaitCertificate(node, "/var/lib/puppet/ssl");
-      assertEquals("", readByACheck(node));
-      theRuntimeAcceptsNoDebugger(node);
-      unchangedListsAreNotDownloaded(node);
-
-      aNewKeyInAnotherDirectoryNeedsNoRestart(node);
-      theNewDirectoriesAreWatched(node);
-
-      environment.data(NAME, DATA + "discovery::protect_tls_key: false\n");
-      assertTrue(node.puppet().changed());
-      awaitCertificate(node, SSL);
-      assertTrue(readByACheck(node).contains("opened " + KEY), "the check finds what is readable");
-
-      environment.data(NAME, DATA + "discovery::hardened: true\n");
-      assertTrue(node.puppet().changed());
-      awaitCertificate(node, SSL);
-      assertEquals("", readByACheck(node));
-      assertEquals("", node.systemctl("--failed", "--no-legend"));
-    }
+    node = closeAtEnd(fleet.node(NAME, environment));
+    assertTrue(node.puppet().changed());
+    node.write("/usr/local/bin/reader", READER);
+    node.shell("chmod 755 /usr/local/bin/reader").requireSuccess();
+    node.write(
+        "/etc/discovery/conf.d/reader.json",
+        "{\"check\": {\"name\": \"reader\", \"args\": [\"/usr/local/bin/reader\"], \"interval\":"
+            + " \"1s\"}}");
+    awaitCertificate(node, "/var/lib/puppet/ssl");
   }
 
-  /** Returns what a program of the running agent could open or has inherited. */
-  private static String readByACheck(Node node) {
-    String last = "parent " + node.property("discovery", "MainPID");
-    return node.check("reader", check -> check.get("Output").text().contains(last), "has run")
-        .get("Output")
-        .text()
-        .replace(last, "")
-        .strip();
+  @Test
+  @Order(1)
+  void aCheckCannotReadTheKey() {
+    assertEquals("", readByACheck(node));
   }
 
   /** With this file, SIGQUIT would open the socket over which jcmd asks for a dump of the heap. */
-  private static void theRuntimeAcceptsNoDebugger(Node node) {
+  @Test
+  @Order(2)
+  void theRuntimeAcceptsNoDebugger() {
     String pid = node.property("discovery", "MainPID");
     node.shell(
             "runuser -u discovery -- sh -c 'touch /var/lib/discovery/.attach_pid%1$s; kill -QUIT %1$s'"
@@ -93,7 +79,9 @@ class PuppetFilesTest {
         "the capability that protects the process during its start");
   }
 
-  private void unchangedListsAreNotDownloaded(Node node) {
+  @Test
+  @Order(3)
+  void unchangedListsAreNotDownloaded() {
     Eventually.await(
         "the Puppet server answers the agent with Not Modified",
         () -> fleet.server().node().read("/var/log/puppetserver/puppetserver-access.log"),
@@ -107,7 +95,10 @@ class PuppetFilesTest {
   }
 
   /** The old directory keeps a key and a certificate, which is revoked. */
-  private void aNewKeyInAnotherDirectoryNeedsNoRestart(Node node) {
+  @Test
+  @Order(4)
+  @Prerequisite
+  void aNewKeyInAnotherDirectoryNeedsNoRestart() {
     String process = node.property("discovery", "MainPID");
     fleet
         .server()
@@ -127,7 +118,10 @@ class PuppetFilesTest {
     assertEquals("", readByACheck(node));
   }
 
-  private static void theNewDirectoriesAreWatched(Node node) {
+  @Test
+  @Order(5)
+  @Prerequisite
+  void theNewDirectoriesAreWatched() {
     // Only the path units can start them again.
     node.run("systemctl", "stop", "discovery-tls.service", "discovery-puppet.service")
         .requireSuccess();
@@ -137,6 +131,35 @@ class PuppetFilesTest {
             .formatted(SSL);
     Eventually.awaitTrue("both changes are copied", () -> node.shell(copied).status() == 0);
     node.run("puppet", "agent", "--enable").requireSuccess();
+  }
+
+  @Test
+  @Order(6)
+  void aCheckReadsTheKeyWithoutItsProtection() {
+    environment.data(NAME, DATA + "discovery::protect_tls_key: false\n");
+    assertTrue(node.puppet().changed());
+    awaitCertificate(node, SSL);
+    assertTrue(readByACheck(node).contains("opened " + KEY), "the check finds what is readable");
+  }
+
+  @Test
+  @Order(7)
+  void aHardenedAgentProtectsTheKey() {
+    environment.data(NAME, DATA + "discovery::hardened: true\n");
+    assertTrue(node.puppet().changed());
+    awaitCertificate(node, SSL);
+    assertEquals("", readByACheck(node));
+    assertEquals("", node.systemctl("--failed", "--no-legend"));
+  }
+
+  /** Returns what a program of the running agent could open or has inherited. */
+  private static String readByACheck(Node node) {
+    String last = "parent " + node.property("discovery", "MainPID");
+    return node.check("reader", check -> check.get("Output").text().contains(last), "has run")
+        .get("Output")
+        .text()
+        .replace(last, "")
+        .strip();
   }
 
   /** Waits until the agent completes a handshake with the certificate in this directory. */

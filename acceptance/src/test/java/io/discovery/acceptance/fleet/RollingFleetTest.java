@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Http;
+import io.discovery.acceptance.Prerequisite;
+import io.discovery.acceptance.Scenario;
 import io.discovery.acceptance.notify.FaultyMailServer;
 import io.discovery.acceptance.notify.Mail;
 import io.discovery.acceptance.tools.Tool;
@@ -30,13 +32,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Five machines with nginx behind HAProxy get each commit in simultaneous runs of Puppet. */
 @Tag("container")
-class RollingFleetTest {
+class RollingFleetTest extends Scenario {
   private static final int MACHINES = 5;
   private static final String PROFILE = "site-modules/profile/manifests/pool.pp";
   private static final Path HOME = Distribution.directory("rolling-fleet");
@@ -46,40 +49,140 @@ class RollingFleetTest {
   private final List<Node> nodes = new ArrayList<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final int port = Ports.free();
+  private FaultyMailServer smtp;
+  private Tool haproxy;
 
-  @AfterEach
-  void stop() {
-    threads.shutdownNow();
-    nodes.forEach(Node::close);
+  @BeforeAll
+  void start() throws Exception {
+    closeAtEnd(threads::shutdownNow);
+    String gateway = fleet.server().node().gateway();
+    smtp = closeAtEnd(new FaultyMailServer(InetAddress.getByName(gateway)));
+    boot(gateway, smtp.port());
+    haproxy = closeAtEnd(haproxy());
+    awaitPool("first");
   }
 
   @Test
-  void restartsTakeTurns_andABadCommitStopsAtTheFirstMachine() throws Exception {
-    String gateway = fleet.server().node().gateway();
-    try (FaultyMailServer smtp = new FaultyMailServer(InetAddress.getByName(gateway))) {
-      boot(gateway, smtp.port());
-      try (Tool haproxy = haproxy()) {
-        awaitPool("first");
+  @Order(1)
+  @Prerequisite
+  void restartsTakeTurnsAndNoRequestFails() throws IOException {
+    commit("return 200", "second");
+    assertEquals(List.of(), failuresDuring(() -> runAll().forEach(PuppetRun::requireSuccess)));
+    awaitPool("second");
+    assertNoRestartsOverlap();
+    assertEquals(List.of(), smtp.mails);
+  }
 
-        commit("return 200", "second");
-        assertEquals(List.of(), failuresDuring(() -> runAll().forEach(PuppetRun::requireSuccess)));
-        awaitPool("second");
-        assertNoRestartsOverlap();
-        assertEquals(List.of(), smtp.mails);
+  @Test
+  @Order(2)
+  @Prerequisite
+  void aBadCommitStopsAtTheFirstMachine() {
+    role(
+        "manages => Service['nginx'], rolling => { grace => '4s', wait => '25s', min_healthy =>"
+            + " '1s' },");
+    commit("retrun 200", "broken");
+    List<PuppetRun> runs = runAll();
+    List<PuppetRun> failed = runs.stream().filter(run -> !run.errors().isEmpty()).toList();
+    assertEquals(1, failed.size(), runs::toString);
+    Node down = nodes.get(runs.indexOf(failed.getFirst()));
+    for (PuppetRun run : runs) {
+      String holder = "Postponed: web may have 1 of 5 instances unavailable, and " + down.fqdn();
+      assertTrue(failed.contains(run) || run.output().contains(holder), run::output);
+    }
+    awaitPool("second", MACHINES - 1);
+    Eventually.awaitTrue("a mail", () -> !smtp.mails.isEmpty());
+    Mail mail = smtp.mails.getFirst();
+    assertTrue(mail.subject().contains("web: 1 of 5 down (" + down.fqdn()), mail::raw);
+    assertTrue(mail.text().contains("by Puppet (configuration version broken)"), mail::text);
+    assertTrue(mail.text().contains("refused"), mail::text);
+    assertTrue(
+        mail.text().contains("has changed File[/etc/nginx/sites-available/default]"), mail::text);
 
-        aBadCommitStops(smtp);
-        puppetsDaemonsFinishInOneRun();
-        aNodeControlsOnlyItsOwnTurns();
-        theDocumentedTimerAsksOnlyIfARebootIsRequired();
+    Node waiting = nodes.get(down.equals(nodes.getLast()) ? 0 : MACHINES - 1);
+    String fact = waiting.run("puppet", "facts", "show", "discovery.restarts.web").out();
+    assertTrue(fact.contains("pending"), fact);
+    PuppetRun noop = waiting.puppet("--noop", "--debug");
+    assertTrue(noop.output().contains("Guarded by web: Package[nginx]"), noop::output);
+    assertFalse(noop.output().contains("Guarded by web: Package[discovery]"), noop::output);
+    assertTrue(noop.output().contains("Service[nginx]: Would have triggered"), noop::output);
+    assertFalse(noop.output().contains("Turn of web"), noop::output);
+    assertEquals(1, smtp.mails.size(), smtp.mails::toString);
 
-        role("");
-        commit("return 200", "control");
-        assertNotEquals(List.of(), failuresDuring(this::runAll), haproxy.logged()::toString);
-      }
+    assertTrue(waiting.read("/etc/nginx/sites-available/default").contains("second"));
+
+    commit("return 200", "repaired");
+    role("manages => Service['nginx'], rolling => { grace => '1s', min_healthy => '1s' },");
+    down.puppet().requireSuccess();
+    // Its cache still has the bad catalog, and the slot is free.
+    PuppetRun cached = waiting.puppet("--use_cached_catalog");
+    assertTrue(cached.output().contains("compiled before a failed turn has ended"), cached::output);
+    runAll().forEach(PuppetRun::requireSuccess);
+    awaitPool("repaired");
+    assertEquals(0, waiting.puppet().status());
+    assertFalse(down.run("discovery", "rolling", "status").out().contains("pending"));
+  }
+
+  /** With {@code -Drolling.defaults=true}, the turns take their default times. */
+  @Test
+  @Order(3)
+  @Prerequisite
+  void puppetsDaemonsFinishInOneRun() {
+    if (Boolean.getBoolean("rolling.defaults")) {
+      role("manages => Service['nginx'],");
+    }
+    commit("return 200", "daemon");
+    nodes.forEach(node -> node.run("systemctl", "start", "puppet").requireSuccess());
+    for (Node node : nodes) {
+      String journal =
+          Eventually.await(
+              "its run ends",
+              Duration.ofMinutes(10),
+              () -> node.journal("puppet"),
+              it -> it.contains("Applied catalog"));
+      node.run("systemctl", "stop", "puppet").requireSuccess();
+      assertTrue(journal.contains("The turn is complete"), journal);
+    }
+    awaitPool("daemon");
+  }
+
+  @Test
+  @Order(4)
+  void aNodeControlsOnlyItsOwnTurns() {
+    Node client = nodes.getLast();
+    for (String words : List.of("release pool2.example.test", "pause")) {
+      String refusal = client.shell("discovery rolling " + words).err();
+      assertTrue(refusal.contains("403"), refusal);
     }
   }
 
-  private void boot(String gateway, int smtp) {
+  @Test
+  @Order(5)
+  void theDocumentedTimerAsksOnlyIfARebootIsRequired() throws IOException {
+    Node node = nodes.getLast();
+    String page = Files.readString(Products.PROJECT.resolve("docs/rolling.md"));
+    Pattern.compile("(?s)```ini\n# (\\S+)\n(.*?)```")
+        .matcher(page)
+        .results()
+        .forEach(unit -> node.write(unit.group(1), unit.group(2)));
+    // The container would not come back from a reboot.
+    node.write("/usr/local/sbin/systemctl", "#!/bin/sh\necho \"$@\" >/run/asked; exit 1\n");
+    String start = "/usr/bin/systemctl start discovery-reboot.service; cat /run/asked";
+    node.shell("chmod +x /usr/local/sbin/systemctl; systemd-analyze verify discovery-reboot.timer")
+        .requireSuccess();
+    assertEquals("", node.shell("set +e; " + start).out());
+    assertEquals("reboot\n", node.shell("set +e; touch /run/reboot-required; " + start).out());
+    node.shell("rm /usr/local/sbin/systemctl").requireSuccess();
+  }
+
+  @Test
+  @Order(6)
+  void requestsFailWithoutTurns() throws IOException {
+    role("");
+    commit("return 200", "control");
+    assertNotEquals(List.of(), failuresDuring(this::runAll), haproxy.logged()::toString);
+  }
+
+  private void boot(String gateway, int smtpPort) {
     environment.write(
         "environment.conf",
         environment.read("environment.conf")
@@ -98,8 +201,9 @@ class RollingFleetTest {
           discovery::client_addr: 0.0.0.0
           discovery::notifications: { contacts: [ops@example.test], hold: 15, smtp: { host: %s, port: %d, encryption: none } }
           """
-              .formatted(i == 1, i == 1 ? "1" : "~", gateway, smtp));
-      Node node = fleet.node("pool" + i, environment);
+              .formatted(i == 1, i == 1 ? "1" : "~", gateway, smtpPort));
+      Node node = closeAtEnd(fleet.node("pool" + i, environment));
+
       nodes.add(node);
       // A service that needs a moment to start, as most do.
       node.shell("mkdir /etc/systemd/system/nginx.service.d").requireSuccess();
@@ -224,97 +328,6 @@ class RollingFleetTest {
     for (Map.Entry<Long, Long> outage : outages.entrySet()) {
       assertTrue(outage.getKey() > free, outages::toString);
       free = outage.getValue();
-    }
-  }
-
-  private void aBadCommitStops(FaultyMailServer smtp) {
-    role(
-        "manages => Service['nginx'], rolling => { grace => '4s', wait => '25s', min_healthy =>"
-            + " '1s' },");
-    commit("retrun 200", "broken");
-    List<PuppetRun> runs = runAll();
-    List<PuppetRun> failed = runs.stream().filter(run -> !run.errors().isEmpty()).toList();
-    assertEquals(1, failed.size(), runs::toString);
-    Node down = nodes.get(runs.indexOf(failed.getFirst()));
-    for (PuppetRun run : runs) {
-      String holder = "Postponed: web may have 1 of 5 instances unavailable, and " + down.fqdn();
-      assertTrue(failed.contains(run) || run.output().contains(holder), run::output);
-    }
-    awaitPool("second", MACHINES - 1);
-    Eventually.awaitTrue("a mail", () -> !smtp.mails.isEmpty());
-    Mail mail = smtp.mails.getFirst();
-    assertTrue(mail.subject().contains("web: 1 of 5 down (" + down.fqdn()), mail::raw);
-    assertTrue(mail.text().contains("by Puppet (configuration version broken)"), mail::text);
-    assertTrue(mail.text().contains("refused"), mail::text);
-    assertTrue(
-        mail.text().contains("has changed File[/etc/nginx/sites-available/default]"), mail::text);
-
-    Node waiting = nodes.get(down.equals(nodes.getLast()) ? 0 : MACHINES - 1);
-    String fact = waiting.run("puppet", "facts", "show", "discovery.restarts.web").out();
-    assertTrue(fact.contains("pending"), fact);
-    PuppetRun noop = waiting.puppet("--noop", "--debug");
-    assertTrue(noop.output().contains("Guarded by web: Package[nginx]"), noop::output);
-    assertFalse(noop.output().contains("Guarded by web: Package[discovery]"), noop::output);
-    assertTrue(noop.output().contains("Service[nginx]: Would have triggered"), noop::output);
-    assertFalse(noop.output().contains("Turn of web"), noop::output);
-    assertEquals(1, smtp.mails.size(), smtp.mails::toString);
-
-    assertTrue(waiting.read("/etc/nginx/sites-available/default").contains("second"));
-
-    commit("return 200", "repaired");
-    role("manages => Service['nginx'], rolling => { grace => '1s', min_healthy => '1s' },");
-    down.puppet().requireSuccess();
-    // Its cache still has the bad catalog, and the slot is free.
-    PuppetRun cached = waiting.puppet("--use_cached_catalog");
-    assertTrue(cached.output().contains("compiled before a failed turn has ended"), cached::output);
-    runAll().forEach(PuppetRun::requireSuccess);
-    awaitPool("repaired");
-    assertEquals(0, waiting.puppet().status());
-    assertFalse(down.run("discovery", "rolling", "status").out().contains("pending"));
-  }
-
-  /** With {@code -Drolling.defaults=true}, the turns take their default times. */
-  private void puppetsDaemonsFinishInOneRun() {
-    if (Boolean.getBoolean("rolling.defaults")) {
-      role("manages => Service['nginx'],");
-    }
-    commit("return 200", "daemon");
-    nodes.forEach(node -> node.run("systemctl", "start", "puppet").requireSuccess());
-    for (Node node : nodes) {
-      String journal =
-          Eventually.await(
-              "its run ends",
-              Duration.ofMinutes(10),
-              () -> node.journal("puppet"),
-              it -> it.contains("Applied catalog"));
-      node.run("systemctl", "stop", "puppet").requireSuccess();
-      assertTrue(journal.contains("The turn is complete"), journal);
-    }
-    awaitPool("daemon");
-  }
-
-  private void theDocumentedTimerAsksOnlyIfARebootIsRequired() throws IOException {
-    Node node = nodes.getLast();
-    String page = Files.readString(Products.PROJECT.resolve("docs/rolling.md"));
-    Pattern.compile("(?s)```ini\n# (\\S+)\n(.*?)```")
-        .matcher(page)
-        .results()
-        .forEach(unit -> node.write(unit.group(1), unit.group(2)));
-    // The container would not come back from a reboot.
-    node.write("/usr/local/sbin/systemctl", "#!/bin/sh\necho \"$@\" >/run/asked; exit 1\n");
-    String start = "/usr/bin/systemctl start discovery-reboot.service; cat /run/asked";
-    node.shell("chmod +x /usr/local/sbin/systemctl; systemd-analyze verify discovery-reboot.timer")
-        .requireSuccess();
-    assertEquals("", node.shell("set +e; " + start).out());
-    assertEquals("reboot\n", node.shell("set +e; touch /run/reboot-required; " + start).out());
-    node.shell("rm /usr/local/sbin/systemctl").requireSuccess();
-  }
-
-  private void aNodeControlsOnlyItsOwnTurns() {
-    Node client = nodes.getLast();
-    for (String words : List.of("release pool2.example.test", "pause")) {
-      String refusal = client.shell("discovery rolling " + words).err();
-      assertTrue(refusal.contains("403"), refusal);
     }
   }
 }

@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Eventually;
+import io.discovery.acceptance.Prerequisite;
+import io.discovery.acceptance.Scenario;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * of its own. BIND signs with a key; NSD is listed by its address.
  */
 @Tag("container")
-class SecondaryTest {
+class SecondaryTest extends Scenario {
   /** Whether the test also waits until the zone expires. */
   private static final boolean LONG = Boolean.getBoolean("dns.long");
 
@@ -27,40 +31,103 @@ class SecondaryTest {
   private static final int CHANGES = LONG ? 6_000 : 1_200;
 
   private final Fleet fleet = Fleet.shared();
+  private Node node;
+
+  @BeforeAll
+  void start() {
+    node = closeAtEnd(fleet.resolverNode("secondary", fleet.server().environment("secondary")));
+    startServers(node);
+    register(node, 1, "passing");
+    register(node, 2, "passing");
+    startSecondaries(node);
+  }
 
   @Test
-  void secondariesFollowTheCatalogAndOutliveTheServers() {
-    try (Node node = fleet.resolverNode("secondary", fleet.server().environment("secondary"))) {
-      startServers(node);
-      register(node, 1, "passing");
-      register(node, 2, "passing");
-      startSecondaries(node);
-      awaitAnswer(node, BIND, WEB, "10.0.0.1", "10.0.0.2");
-      awaitAnswer(node, NSD, "web.service.consul", "10.0.0.1", "10.0.0.2");
-      digNeedsTheKey(node);
+  @Order(1)
+  @Prerequisite
+  void bothSecondariesAnswerFromTheCatalog() {
+    awaitAnswer(node, BIND, WEB, "10.0.0.1", "10.0.0.2");
+    awaitAnswer(node, NSD, "web.service.consul", "10.0.0.1", "10.0.0.2");
+  }
 
-      register(node, 2, "critical");
-      long failed = System.nanoTime();
-      awaitAnswer(node, BIND, WEB, "10.0.0.1");
-      System.out.println("BIND dropped a failed instance after " + since(failed));
-      awaitAnswer(node, NSD, "web.service.consul", "10.0.0.1");
-      manyChangesShareATransfer(node);
-      assertTrue(node.journal("named").contains("notify from 127.0.0."), node.journal("named"));
+  @Test
+  @Order(2)
+  void digNeedsTheKey() {
+    String dig = "dig -p 8600 @127.0.0.3 discovery AXFR";
+    Eventually.await(
+        "dig transfers the zone with the key",
+        () -> node.shell(dig + " -y hmac-sha256:bind:" + SECRET).output(),
+        zone -> zone.contains("10.0.0.2") && zone.contains("XFR size") && !zone.contains("verif"));
+    String refused = node.shell(dig).output();
+    assertTrue(refused.contains("Transfer failed"), refused);
+    assertFalse(refused.contains("10.0.0.2"), refused);
+    Eventually.await(
+        "the server logs the refusal",
+        () -> node.journal("s3"),
+        log -> log.contains("zone transfer refused"));
+  }
 
-      awaitAnswer(node, NSD, "web.service.consul", "10.0.0.1", "10.0.0.3");
-      node.run("systemctl", "kill", "--signal=KILL", "s2", "s3", "s4").requireSuccess();
-      long killed = System.nanoTime();
-      assertEquals(List.of("10.0.0.1", "10.0.0.3"), answer(node, BIND, WEB));
-      assertEquals(List.of("10.0.0.1", "10.0.0.3"), answer(node, NSD, "web.service.consul"));
-      if (LONG) {
-        Eventually.await(
-            "the zone expires",
-            Duration.ofMinutes(10),
-            () -> answer(node, BIND, WEB),
-            List::isEmpty);
-        System.out.println("BIND answered without servers for " + since(killed));
-        assertTrue(node.journal("named").contains("zone discovery/IN: expired"));
-      }
+  @Test
+  @Order(3)
+  @Prerequisite
+  void aFailedInstanceLeavesBothSecondaries() {
+    register(node, 2, "critical");
+    long failed = System.nanoTime();
+    awaitAnswer(node, BIND, WEB, "10.0.0.1");
+    System.out.println("BIND dropped a failed instance after " + since(failed));
+    awaitAnswer(node, NSD, "web.service.consul", "10.0.0.1");
+  }
+
+  @Test
+  @Order(4)
+  @Prerequisite
+  void manyChangesShareATransfer() {
+    long begun = System.nanoTime();
+    long before = transfers(node);
+    node.shell(
+            """
+            for client in 1 2 3 4; do
+              for i in $(seq $client 4 %d); do
+                [ $i = $client ] || echo next
+                echo "url = %scatalog/register"
+                echo 'request = PUT'
+                echo "data = {\\"Node\\":\\"moving\\",\\"Address\\":\\"10.1.$((i / 256)).$((i %% 256))\\"}"
+              done | curl -sS --rate 25/s --config - > /dev/null &
+            done
+            wait
+            """
+                .formatted(CHANGES, API))
+        .requireSuccess();
+    Duration changing = since(begun);
+    register(node, 3, "passing");
+    awaitAnswer(node, BIND, WEB, "10.0.0.1", "10.0.0.3");
+    assertEquals(1, answer(node, BIND, "moving.node.discovery").size());
+    long transfers = transfers(node) - before;
+    String result = CHANGES + " changes in " + changing + " caused " + transfers + " transfers";
+    System.out.println(result);
+    // Further ones: at each end of the time, by the secondary's own refresh, and by a new leader.
+    assertTrue(transfers <= since(begun).toSeconds() / 5 + 4, result);
+  }
+
+  @Test
+  @Order(5)
+  void theServersNotifyBind() {
+    assertTrue(node.journal("named").contains("notify from 127.0.0."), node.journal("named"));
+  }
+
+  @Test
+  @Order(6)
+  void theSecondariesOutliveTheServers() {
+    awaitAnswer(node, NSD, "web.service.consul", "10.0.0.1", "10.0.0.3");
+    node.run("systemctl", "kill", "--signal=KILL", "s2", "s3", "s4").requireSuccess();
+    long killed = System.nanoTime();
+    assertEquals(List.of("10.0.0.1", "10.0.0.3"), answer(node, BIND, WEB));
+    assertEquals(List.of("10.0.0.1", "10.0.0.3"), answer(node, NSD, "web.service.consul"));
+    if (LONG) {
+      Eventually.await(
+          "the zone expires", Duration.ofMinutes(10), () -> answer(node, BIND, WEB), List::isEmpty);
+      System.out.println("BIND answered without servers for " + since(killed));
+      assertTrue(node.journal("named").contains("zone discovery/IN: expired"));
     }
   }
 
@@ -130,49 +197,6 @@ class SecondaryTest {
         "the servers accept a registration",
         () -> node.run("curl", "-sS", "-XPUT", API + "catalog/register", "-d", body).output(),
         output -> output.strip().equals("true"));
-  }
-
-  private static void digNeedsTheKey(Node node) {
-    String dig = "dig -p 8600 @127.0.0.3 discovery AXFR";
-    Eventually.await(
-        "dig transfers the zone with the key",
-        () -> node.shell(dig + " -y hmac-sha256:bind:" + SECRET).output(),
-        zone -> zone.contains("10.0.0.2") && zone.contains("XFR size") && !zone.contains("verif"));
-    String refused = node.shell(dig).output();
-    assertTrue(refused.contains("Transfer failed"), refused);
-    assertFalse(refused.contains("10.0.0.2"), refused);
-    Eventually.await(
-        "the server logs the refusal",
-        () -> node.journal("s3"),
-        log -> log.contains("zone transfer refused"));
-  }
-
-  private static void manyChangesShareATransfer(Node node) {
-    long begun = System.nanoTime();
-    long before = transfers(node);
-    node.shell(
-            """
-            for client in 1 2 3 4; do
-              for i in $(seq $client 4 %d); do
-                [ $i = $client ] || echo next
-                echo "url = %scatalog/register"
-                echo 'request = PUT'
-                echo "data = {\\"Node\\":\\"moving\\",\\"Address\\":\\"10.1.$((i / 256)).$((i %% 256))\\"}"
-              done | curl -sS --rate 25/s --config - > /dev/null &
-            done
-            wait
-            """
-                .formatted(CHANGES, API))
-        .requireSuccess();
-    Duration changing = since(begun);
-    register(node, 3, "passing");
-    awaitAnswer(node, BIND, WEB, "10.0.0.1", "10.0.0.3");
-    assertEquals(1, answer(node, BIND, "moving.node.discovery").size());
-    long transfers = transfers(node) - before;
-    String result = CHANGES + " changes in " + changing + " caused " + transfers + " transfers";
-    System.out.println(result);
-    // Further ones: at each end of the time, by the secondary's own refresh, and by a new leader.
-    assertTrue(transfers <= since(begun).toSeconds() / 5 + 4, result);
   }
 
   private static long transfers(Node node) {

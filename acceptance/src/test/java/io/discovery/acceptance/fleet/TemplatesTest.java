@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Command.Finished;
 import io.discovery.acceptance.Eventually;
+import io.discovery.acceptance.Prerequisite;
+import io.discovery.acceptance.Scenario;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * Files on a hardened balancer follow the catalog, through the package's helper and real consumers.
  */
 @Tag("container")
-class TemplatesTest {
+class TemplatesTest extends Scenario {
   private static final String CHECK = "service:discovery-templates";
   private static final String UPSTREAM = "/etc/nginx/conf.d/web.conf";
   private static final Path FILES =
@@ -25,56 +28,19 @@ class TemplatesTest {
 
   private final Fleet fleet = Fleet.shared();
   private final Environment environment = fleet.server().environment("templates");
-  private final Node balancer = fleet.resolverNode("balancer", environment);
-  private final Node web = fleet.node("member", environment);
+  private Node balancer;
+  private Node web;
 
-  @AfterEach
-  void stop() {
-    balancer.close();
-    web.close();
+  @BeforeAll
+  void start() {
+    balancer = closeAtEnd(fleet.resolverNode("balancer", environment));
+    web = closeAtEnd(fleet.node("member", environment));
   }
 
   @Test
-  void filesFollowTheCatalogAndAreNeverBad() {
-    theConsumersStartWithoutAnInstance();
-    aNewMachineGetsTrafficWithoutARunOnTheBalancer();
-    textOfAnotherNodeAddsNoDirective();
-    aDrainedInstanceLeavesTheFileBeforeItsRestart();
-    theLastGoodFileStays();
-    reloadsAreCoalescedAndRetried();
-    theAgentsUserControlsNoPathAndNoCommand();
-    theFileStaysWithoutServers_andGoesWithItsResource();
-  }
-
-  private String sh(String script) {
-    return balancer.shell(script).requireSuccess().out();
-  }
-
-  private void await(String script, String expected) {
-    Eventually.await(
-        script + " prints " + expected,
-        () -> {
-          Finished run = balancer.shell(script);
-          return run.out() + run.err();
-        },
-        output -> output.contains(expected));
-  }
-
-  private void awaitStuck(String reason) {
-    balancer.check(
-        CHECK,
-        it ->
-            it.get("Status").text().equals("critical") && it.get("Output").text().contains(reason),
-        "says " + reason);
-  }
-
-  /** Declares a template in a file of its own; single quotes stand for double ones. */
-  private void declare(String keys) {
-    balancer.write(
-        "/etc/discovery/conf.d/own.json", "{\"templates\": [{" + keys.replace('\'', '"') + "}]}");
-  }
-
-  private void theConsumersStartWithoutAnInstance() {
+  @Order(1)
+  @Prerequisite
+  void theConsumersStartWithoutAnInstance() {
     environment.copy(FILES.resolve("balancer.pp"), "site-modules/role/manifests/balancer.pp");
     environment.write(
         "environment.conf", environment.read("environment.conf") + "environment_timeout = 0\n");
@@ -93,7 +59,10 @@ class TemplatesTest {
     await("curl -s localhost:8080", "502");
   }
 
-  private void aNewMachineGetsTrafficWithoutARunOnTheBalancer() {
+  @Test
+  @Order(2)
+  @Prerequisite
+  void aNewMachineGetsTrafficWithoutARunOnTheBalancer() {
     web.puppet().requireSuccess();
     await("curl -s localhost:8080", "It works.");
     await("curl -s localhost:8081", "It works.");
@@ -115,15 +84,10 @@ class TemplatesTest {
     assertEquals("", sh(render + " -diff"));
   }
 
-  private void register(String service) {
-    String body =
-        "{'Node': 'other', 'Address': '192.0.2.9', 'Service': {'Service': 'web', 'Port': 80, "
-            + service
-            + "}}";
-    assertEquals(200, web.status("root", "PUT", "/v1/catalog/register", body.replace('\'', '"')));
-  }
-
-  private void textOfAnotherNodeAddsNoDirective() {
+  @Test
+  @Order(3)
+  @Prerequisite
+  void textOfAnotherNodeAddsNoDirective() {
     String text = "'x; }\\n evil \\' {'";
     register("'ID': 'odd', 'Tags': [%1$s], 'Meta': {'zone': %1$s}".formatted(text));
     // The catalog refuses a line break in an address.
@@ -137,7 +101,10 @@ class TemplatesTest {
     balancer.check(CHECK, "warning");
   }
 
-  private void aDrainedInstanceLeavesTheFileBeforeItsRestart() {
+  @Test
+  @Order(4)
+  @Prerequisite
+  void aDrainedInstanceLeavesTheFileBeforeItsRestart() {
     sh("discovery services register -name=web -port=80");
     await("cat " + UPSTREAM, balancer.address());
     String during = sh("discovery rolling -service=web -min-healthy=0s -- cat " + UPSTREAM);
@@ -148,7 +115,10 @@ class TemplatesTest {
     await("grep -c server " + UPSTREAM + " | sed s/^/count=/", "count=1");
   }
 
-  private void theLastGoodFileStays() {
+  @Test
+  @Order(5)
+  @Prerequisite
+  void theLastGoodFileStays() {
     String good = balancer.read(UPSTREAM);
     web.run("systemctl", "stop", "nginx").requireSuccess();
     awaitStuck("web has 0 healthy instances");
@@ -180,7 +150,10 @@ class TemplatesTest {
     await("cat /srv/small/file", "1");
   }
 
-  private void reloadsAreCoalescedAndRetried() {
+  @Test
+  @Order(6)
+  @Prerequisite
+  void reloadsAreCoalescedAndRetried() {
     declare(
         """
         'path': '/srv/burst', 'content': 'at {{v}}', 'data': {'v': {'key': 'burst'}},
@@ -201,7 +174,9 @@ class TemplatesTest {
     System.out.println("500 changes cause " + reloads.lines().count() + " reloads");
   }
 
-  private void theAgentsUserControlsNoPathAndNoCommand() {
+  @Test
+  @Order(7)
+  void theAgentsUserControlsNoPathAndNoCommand() {
     String json =
         "{'templates': [{'path': '/srv/taken', 'content': 'x', 'service': 'web', 'reload':"
             + " ['touch', '/srv/ran']}]}";
@@ -229,7 +204,9 @@ class TemplatesTest {
     sh("rm /etc/discovery/conf.d/*.json");
   }
 
-  private void theFileStaysWithoutServers_andGoesWithItsResource() {
+  @Test
+  @Order(8)
+  void theFileStaysWithoutServers_andGoesWithItsResource() {
     String good = balancer.read(UPSTREAM);
     web.run("systemctl", "stop", "discovery").requireSuccess();
     awaitStuck("the catalog cannot be read");
@@ -242,5 +219,41 @@ class TemplatesTest {
     await("ls " + UPSTREAM, "No such file");
     await("ls /etc/web.nft", "No such file");
     await("systemctl is-active discovery-templates.service", "inactive");
+  }
+
+  private String sh(String script) {
+    return balancer.shell(script).requireSuccess().out();
+  }
+
+  private void await(String script, String expected) {
+    Eventually.await(
+        script + " prints " + expected,
+        () -> {
+          Finished run = balancer.shell(script);
+          return run.out() + run.err();
+        },
+        output -> output.contains(expected));
+  }
+
+  private void awaitStuck(String reason) {
+    balancer.check(
+        CHECK,
+        it ->
+            it.get("Status").text().equals("critical") && it.get("Output").text().contains(reason),
+        "says " + reason);
+  }
+
+  /** Declares a template in a file of its own; single quotes stand for double ones. */
+  private void declare(String keys) {
+    balancer.write(
+        "/etc/discovery/conf.d/own.json", "{\"templates\": [{" + keys.replace('\'', '"') + "}]}");
+  }
+
+  private void register(String service) {
+    String body =
+        "{'Node': 'other', 'Address': '192.0.2.9', 'Service': {'Service': 'web', 'Port': 80, "
+            + service
+            + "}}";
+    assertEquals(200, web.status("root", "PUT", "/v1/catalog/register", body.replace('\'', '"')));
   }
 }

@@ -8,73 +8,121 @@ import io.discovery.acceptance.Agent;
 import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.Eventually;
+import io.discovery.acceptance.Prerequisite;
 import io.discovery.acceptance.Puppet;
+import io.discovery.acceptance.Scenario;
 import io.discovery.acceptance.Servers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * The whole way: Puppet declares a source, two servers follow it over SSH, and Hiera reads the
  * result through a client agent.
  */
-class GitOverSshTest {
+class GitOverSshTest extends Scenario {
   private static final String SECRET = "0123456789abcdef";
 
   private final Path home = Distribution.directory("git-ssh");
+  private Repository repository;
+  private String first;
+  private String second = "";
+  private Sshd sshd;
+  private Servers servers;
+  private Agent client;
 
-  @Test
-  void aPushChangesWhatPuppetLooksUp() throws IOException {
-    Repository repository = new Repository(home);
-    String first = repository.push("echo 'motd: one' > common.yaml");
+  @BeforeAll
+  void start() throws IOException {
+    repository = new Repository(home);
+    first = repository.push("echo 'motd: one' > common.yaml");
     Path definitions = Files.createDirectories(home.resolve("etc/puppet.d"));
-    try (Sshd sshd = new Sshd(home);
-        Servers servers =
+    sshd = closeAtEnd(new Sshd(home));
+    servers =
+        closeAtEnd(
             new Servers(
                     "git-ssh", 2, 2, _ -> "\"log_level\": \"info\"", "-config-dir=" + definitions)
-                .withRaftMultiplier(5)) {
-      List<Agent> both = List.of(servers.start(), servers.start());
-      Agent client = servers.client("puppetserver").ready();
-      declare(sshd, repository);
-      awaitValue(client, "motd: one\n");
-      assertEquals("one", lookup(client));
+                .withRaftMultiplier(5));
+    servers.start();
+    servers.start();
+    client = servers.client("puppetserver").ready();
+  }
 
-      // The interval is an hour, so only the webhook can cause these fetches.
-      String second = repository.push("echo 'motd: two' > common.yaml");
-      assertEquals("403", webhook(client, "X-Hub-Signature-256: sha256=00"));
-      String signature =
-          repository.shell(
-              "printf '{}' | openssl dgst -sha256 -hmac " + SECRET + " -r | cut -c-64");
-      assertEquals("202", webhook(client, "X-Hub-Signature-256: sha256=" + signature.strip()));
-      awaitValue(client, "motd: two\n");
-      assertEquals("two", lookup(client));
+  @Test
+  @Order(1)
+  @Prerequisite
+  void puppetLooksUpAFileOfTheDeclaredSource() throws IOException {
+    declare(sshd, repository);
+    awaitValue(client, "motd: one\n");
+    assertEquals("one", lookup(client));
+  }
 
-      Agent follower = both.get(both.getFirst().equals(servers.leader()) ? 1 : 0);
-      String history =
-          follower.command("kv", "history", "hiera/common.yaml").run().requireSuccess().out();
-      assertTrue(
-          history.matches(
-              "(?s)%s  \\S+Z  ops <ops@example.lan>  change\n    motd: two\n\n%s .*motd: one\n"
-                  .formatted(second.substring(0, 12), first.substring(0, 12))),
-          history);
-      String _ = repository.push("git revert -n HEAD");
-      assertEquals("202", webhook(follower, "X-Gitlab-Token: " + SECRET));
-      awaitValue(client, "motd: one\n");
+  /** The interval is an hour, so only a webhook can cause a fetch. */
+  @Test
+  @Order(2)
+  @Prerequisite
+  void aSignedWebhookFetchesAPush() throws IOException {
+    second = repository.push("echo 'motd: two' > common.yaml");
+    assertEquals("403", webhook(client, "X-Hub-Signature-256: sha256=00"));
+    String signature =
+        repository.shell("printf '{}' | openssl dgst -sha256 -hmac " + SECRET + " -r | cut -c-64");
+    assertEquals("202", webhook(client, "X-Hub-Signature-256: sha256=" + signature.strip()));
+    awaitValue(client, "motd: two\n");
+    assertEquals("two", lookup(client));
+  }
 
-      sshd.trust("client");
-      String _ = repository.push("echo 'motd: forged' > common.yaml");
-      Command.Finished refused = client.command("git", "sync").run();
-      assertEquals(1, refused.status());
-      assertTrue(refused.err().contains("has the host key ssh-ed25519 SHA256:"), refused.err());
-      assertTrue(client.command("git", "status").run().out().contains("blocked: host_key"));
-      awaitValue(client, "motd: one\n");
+  @Test
+  @Order(3)
+  void aFollowerShowsTheHistoryOfAKey() {
+    String history =
+        follower().command("kv", "history", "hiera/common.yaml").run().requireSuccess().out();
+    assertTrue(
+        history.matches(
+            "(?s)%s  \\S+Z  ops <ops@example.lan>  change\n    motd: two\n\n%s .*motd: one\n"
+                .formatted(second.substring(0, 12), first.substring(0, 12))),
+        history);
+  }
 
-      assertFalse(loadsJGit(client));
-      assertTrue(loadsJGit(servers.leader()));
-      assertFalse(servers.leader().logged().contains(SECRET));
-    }
+  @Test
+  @Order(4)
+  @Prerequisite
+  void aWebhookWithATokenFetchesARevert() throws IOException {
+    String _ = repository.push("git revert -n HEAD");
+    assertEquals("202", webhook(follower(), "X-Gitlab-Token: " + SECRET));
+    awaitValue(client, "motd: one\n");
+  }
+
+  @Test
+  @Order(5)
+  void anotherHostKeyBlocksTheSource() throws IOException {
+    sshd.trust("client");
+    String _ = repository.push("echo 'motd: forged' > common.yaml");
+    Command.Finished refused = client.command("git", "sync").run();
+    assertEquals(1, refused.status());
+    assertTrue(refused.err().contains("has the host key ssh-ed25519 SHA256:"), refused.err());
+    assertTrue(client.command("git", "status").run().out().contains("blocked: host_key"));
+    awaitValue(client, "motd: one\n");
+  }
+
+  @Test
+  @Order(6)
+  void theLeaderLoadsJGitAndTheClientAgentDoesNot() {
+    assertFalse(loadsJGit(client));
+    assertTrue(loadsJGit(servers.leader()));
+  }
+
+  @Test
+  @Order(7)
+  void theLogHasNoSecret() {
+    assertFalse(servers.leader().logged().contains(SECRET));
+  }
+
+  private Agent follower() {
+    List<Agent> both = servers.all();
+    return both.get(both.getFirst().equals(servers.leader()) ? 1 : 0);
   }
 
   private void declare(Sshd sshd, Repository repository) {

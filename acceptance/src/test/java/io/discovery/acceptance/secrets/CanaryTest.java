@@ -10,6 +10,8 @@ import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Json;
+import io.discovery.acceptance.Prerequisite;
+import io.discovery.acceptance.Scenario;
 import io.discovery.acceptance.Servers;
 import io.discovery.acceptance.notify.Mail;
 import io.discovery.acceptance.notify.Postfix;
@@ -21,6 +23,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A server and a client agent run with a marker in every field that can hold a secret, valid and
  * mistyped. Only root on the machine of a check may get it back.
  */
-class CanaryTest {
+class CanaryTest extends Scenario {
   private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
   private static final String CLIENT = "client1";
   private static final String EXTERNAL = "canary-external";
@@ -41,64 +46,128 @@ class CanaryTest {
 
   private final int pagePort = Ports.free();
   private final List<String> found = new ArrayList<>();
+  private final Path home = Distribution.directory("canary-files");
+  private EchoServer web;
+  private Postfix postfix;
+  private TemplateHelper helper;
+  private Servers servers;
+  private Agent server;
+  private Agent client;
 
-  @Test
-  void noReaderLogOrNotificationGetsASecret(@TempDir Path ofRoot) throws IOException {
+  @BeforeAll
+  void start(@TempDir Path ofRoot) throws IOException {
     assumeTrue(Postfix.canRun(), "Postfix and requests as another user need root");
-    Path home = Distribution.directory("canary-files");
-    try (EchoServer web = new EchoServer();
-        Postfix postfix = new Postfix();
-        TemplateHelper helper = new TemplateHelper(ofRoot);
-        Servers servers =
+    web = closeAtEnd(new EchoServer());
+    postfix = closeAtEnd(new Postfix());
+    helper = closeAtEnd(new TemplateHelper(ofRoot));
+    servers =
+        closeAtEnd(
             new Servers(
                 "canary",
                 1,
                 1,
                 _ -> settings(),
                 "-config-dir=" + home,
-                "-config-dir=" + helper.declarations())) {
-      Samples samples = new Samples(web.address());
-      Files.writeString(
-          home.resolve("secrets.json"), configuration(samples, postfix, home, helper));
-      declareTemplates(helper, ofRoot);
-      Agent server = servers.start().ready();
-      Eventually.awaitTrue(
-          "the key of the templates",
-          () -> server.http().put("/v1/kv/secret/token", "a;b " + Canary.MARKER).status() == 200);
-      Agent client = servers.client(CLIENT, settings()).ready();
-      declare(client, samples, server);
-      awaitNotifications(web, postfix, home.resolve("message"), server);
-      awaitFailedTemplates(server);
-      awaitExternalCheck(server);
-      misconfigure(home, samples, server);
+                "-config-dir=" + helper.declarations()));
+    Samples samples = new Samples(web.address());
+    Files.writeString(home.resolve("secrets.json"), configuration(samples, postfix, home, helper));
+    declareTemplates(helper, ofRoot);
+    server = servers.start().ready();
+    Eventually.awaitTrue(
+        "the key of the templates",
+        () -> server.http().put("/v1/kv/secret/token", "a;b " + Canary.MARKER).status() == 200);
+    client = servers.client(CLIENT, settings()).ready();
+    declare(client, samples, server);
+    awaitNotifications(web, postfix, home.resolve("message"), server);
+    awaitFailedTemplates(server);
+    awaitExternalCheck(server);
+    misconfigure(home, samples, server);
+  }
 
-      onlyRootGetsTheCommand(client);
-      onlyAMonitorGetsAnExternalDefinition(server, client);
-      for (int port : List.of(server.httpPort(), client.httpPort(), pagePort)) {
-        requestAllRoutesAsNobody(port);
+  @AfterEach
+  void noSecretWasFound() {
+    String places = String.join("\n", found);
+    found.clear();
+    assertEquals("", places);
+  }
+
+  @Test
+  @Order(1)
+  void onlyRootGetsTheCommand() throws IOException {
+    String why = "/v1/agent/why/" + Samples.SERVICE;
+    String ofRoot = client.http().get(why).body();
+    assertTrue(ofRoot.contains("/bin/sh -c 'exit 2' -p " + Canary.MARKER), ofRoot);
+    String ofNobody = asNobody(List.of("http://127.0.0.1:" + client.httpPort() + why));
+    String place = client.definitions().resolve("0.json") + ":1";
+    assertTrue(ofNobody.contains("run /bin/sh yourself, as " + place + " declares it"), ofNobody);
+  }
+
+  /** A monitor writes back what it has read, so it must never get the answer of another client. */
+  @Test
+  @Order(2)
+  void onlyAMonitorGetsAnExternalDefinition() throws IOException {
+    for (Agent agent : List.of(server, client)) {
+      for (String path :
+          List.of(
+              "/v1/health/node/external",
+              "/v1/health/state/any",
+              "/v1/health/node/external?stale")) {
+        String url = "http://127.0.0.1:" + agent.httpPort() + path;
+        search(path, asNobody(List.of(url)));
+        String ofRoot = Command.of("curl", "-s", url).run().out();
+        assertTrue(ofRoot.contains("user:" + Canary.MARKER), path + ": " + ofRoot);
       }
-      search("why on another machine", server.command("why", Samples.SERVICE).run().output());
-      search("why of an external service", client.command("why", EXTERNAL).run().output());
-      search("external", client.command("external").run().output());
-      search("why of templates", server.command("why", TEMPLATES).run().output());
-      search("log of the templates' helper", helper.logged());
-      search("git status", server.command("git", "status").run().output());
-      search("notify", server.command("notify").run().output());
-      search("notify -test", server.command("notify", "-test").run().output());
-      search("facts", facts(client));
-      for (EchoServer.Request message : web.requests("/channel/")) {
-        search(message.target(), message.body());
-      }
-      for (Mail mail : postfix.mails()) {
-        search("mail", mail.subject() + mail.text());
-      }
-      search("program", Files.readString(home.resolve("message")));
-      search("server's log", server.logged());
-      search("client's log", client.logged());
-      search("server's audit log", auditLog(servers.data(0)));
-      search("client's audit log", auditLog(client.definitions().resolveSibling("data")));
     }
-    assertEquals("", String.join("\n", found));
+  }
+
+  /** Its denials are in the audit logs. */
+  @Test
+  @Order(3)
+  @Prerequisite
+  void noRouteGivesASecretToAnotherUser() throws IOException {
+    for (int port : List.of(server.httpPort(), client.httpPort(), pagePort)) {
+      requestAllRoutesAsNobody(port);
+    }
+  }
+
+  @Test
+  @Order(4)
+  void noCommandPrintsASecret() {
+    search("why on another machine", server.command("why", Samples.SERVICE).run().output());
+    search("why of an external service", client.command("why", EXTERNAL).run().output());
+    search("external", client.command("external").run().output());
+    search("why of templates", server.command("why", TEMPLATES).run().output());
+    search("git status", server.command("git", "status").run().output());
+    search("notify", server.command("notify").run().output());
+    search("notify -test", server.command("notify", "-test").run().output());
+  }
+
+  @Test
+  @Order(5)
+  void noFactHasASecret() {
+    search("facts", facts(client));
+  }
+
+  @Test
+  @Order(6)
+  void noNotificationHasASecret() throws IOException {
+    for (EchoServer.Request message : web.requests("/channel/")) {
+      search(message.target(), message.body());
+    }
+    for (Mail mail : postfix.mails()) {
+      search("mail", mail.subject() + mail.text());
+    }
+    search("program", Files.readString(home.resolve("message")));
+  }
+
+  @Test
+  @Order(7)
+  void noLogHasASecret() throws IOException {
+    search("log of the templates' helper", helper.logged());
+    search("server's log", server.logged());
+    search("client's log", client.logged());
+    search("server's audit log", auditLog(servers.data(0)));
+    search("client's audit log", auditLog(client.definitions().resolveSibling("data")));
   }
 
   private static String settings() {
@@ -236,31 +305,6 @@ class CanaryTest {
     Files.writeString(home.resolve("z.json"), "{\"service\": {\"name\": \"last\"}}");
     Eventually.awaitTrue(
         "the files are read", () -> server.http().get("/v1/agent/service/last").status() == 200);
-  }
-
-  private void onlyRootGetsTheCommand(Agent client) throws IOException {
-    String why = "/v1/agent/why/" + Samples.SERVICE;
-    String ofRoot = client.http().get(why).body();
-    assertTrue(ofRoot.contains("/bin/sh -c 'exit 2' -p " + Canary.MARKER), ofRoot);
-    String ofNobody = asNobody(List.of("http://127.0.0.1:" + client.httpPort() + why));
-    String place = client.definitions().resolve("0.json") + ":1";
-    assertTrue(ofNobody.contains("run /bin/sh yourself, as " + place + " declares it"), ofNobody);
-  }
-
-  /** A monitor writes back what it has read, so it must never get the answer of another client. */
-  private void onlyAMonitorGetsAnExternalDefinition(Agent... agents) throws IOException {
-    for (Agent agent : agents) {
-      for (String path :
-          List.of(
-              "/v1/health/node/external",
-              "/v1/health/state/any",
-              "/v1/health/node/external?stale")) {
-        String url = "http://127.0.0.1:" + agent.httpPort() + path;
-        search(path, asNobody(List.of(url)));
-        String ofRoot = Command.of("curl", "-s", url).run().out();
-        assertTrue(ofRoot.contains("user:" + Canary.MARKER), path + ": " + ofRoot);
-      }
-    }
   }
 
   private void requestAllRoutesAsNobody(int port) throws IOException {

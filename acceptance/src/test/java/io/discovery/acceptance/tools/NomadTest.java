@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Http;
 import io.discovery.acceptance.Json;
+import io.discovery.acceptance.Prerequisite;
+import io.discovery.acceptance.Scenario;
 import io.discovery.acceptance.tools.SecuredAgent.ClientCertificate;
 import io.discovery.freeports.Ports;
 import java.io.IOException;
@@ -13,12 +15,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server and a client of Nomad that find each other, and a job, through discovery. */
-class NomadTest {
+class NomadTest extends Scenario {
   private static final String JOB = "src/test/resources/tools/shop.nomad";
 
   private static final String SERVER = "server { enabled = true, bootstrap_expect = 1 }";
@@ -46,9 +50,15 @@ class NomadTest {
 
   /** Not below the build directory, which the user nobody may be unable to enter. */
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-  Path home;
+  static Path home;
 
   private final int api = Ports.free();
+  private final int one = Ports.free();
+  private final int two = Ports.free();
+  private SecuredAgent agent;
+  private Http http;
+  private Tool server;
+  private Tool client;
 
   /** As root, Nomad would create control groups and mounts. */
   private Tool nomad(SecuredAgent agent, String name, int port, String role) throws IOException {
@@ -127,36 +137,60 @@ class NomadTest {
         count -> count == instances);
   }
 
-  @Test
-  void aJobIsFoundInDnsRedeployedAndStoppedWithoutAWarning() throws IOException {
+  @BeforeAll
+  void start() throws IOException {
     Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxrwxrwx"));
     Files.copy(Path.of(Conda.program("nomad=1.11.3", "nomad")), home.resolve("nomad"));
-    int one = Ports.free();
-    int two = Ports.free();
-    try (SecuredAgent agent = new SecuredAgent("nomad", home, ClientCertificate.REQUIRED);
-        Tool server = nomad(agent, "server", api, SERVER)) {
-      Http http = agent.management();
-      http.put("/v1/kv/shop/greeting", "hello").requireSuccess();
-      awaitInDns(agent, server, "rpc.nomad", 1);
-      try (Tool client = nomad(agent, "client", Ports.free(), CLIENT)) {
-        deploy(agent, client, 0, one);
-        awaitPage(client, one, "hello");
-        http.put("/v1/kv/shop/greeting", "welcome").requireSuccess();
-        awaitPage(client, one, "welcome");
+    agent = closeAtEnd(new SecuredAgent("nomad", home, ClientCertificate.REQUIRED));
+    server = closeAtEnd(nomad(agent, "server", api, SERVER));
+    http = agent.management();
+    http.put("/v1/kv/shop/greeting", "hello").requireSuccess();
+    awaitInDns(agent, server, "rpc.nomad", 1);
+    client = closeAtEnd(nomad(agent, "client", Ports.free(), CLIENT));
+  }
 
-        deploy(agent, client, 1, two);
-        awaitPage(client, two, "welcome");
+  @Test
+  @Order(1)
+  @Prerequisite
+  void aDeployedJobIsInDns() throws IOException {
+    deploy(agent, client, 0, one);
+  }
 
-        run("stop", "-detach", "shop");
-        awaitInDns(agent, client, "shop", 0);
-        assertEquals(List.of(), http.get("/v1/health/checks/shop").json().elements());
-        awaitInDns(agent, client, "nomad-client", 1);
-        for (Tool each : List.of(client, server)) {
-          each.stop();
-          assertEquals(List.of(), each.logged().stream().filter(COMPLAINT.asPredicate()).toList());
-        }
-      }
-      assertEquals(List.of(), http.get("/v1/agent/services").json().names());
+  @Test
+  @Order(2)
+  @Prerequisite
+  void itsTemplateFollowsAKey() throws IOException {
+    awaitPage(client, one, "hello");
+    http.put("/v1/kv/shop/greeting", "welcome").requireSuccess();
+    awaitPage(client, one, "welcome");
+  }
+
+  @Test
+  @Order(3)
+  @Prerequisite
+  void aNewVersionReplacesTheOldOne() throws IOException {
+    deploy(agent, client, 1, two);
+    awaitPage(client, two, "welcome");
+  }
+
+  @Test
+  @Order(4)
+  @Prerequisite
+  void aStoppedJobIsDeregistered() throws IOException {
+    run("stop", "-detach", "shop");
+    awaitInDns(agent, client, "shop", 0);
+    assertEquals(List.of(), http.get("/v1/health/checks/shop").json().elements());
+  }
+
+  @Test
+  @Order(5)
+  void nomadStopsWithoutAWarningAndLeavesNoService() throws IOException {
+    awaitInDns(agent, client, "nomad-client", 1);
+    for (Tool each : List.of(client, server)) {
+      each.stop();
+      assertEquals(List.of(), each.logged().stream().filter(COMPLAINT.asPredicate()).toList());
     }
+    client.close();
+    assertEquals(List.of(), http.get("/v1/agent/services").json().names());
   }
 }

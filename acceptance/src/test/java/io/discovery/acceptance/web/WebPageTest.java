@@ -9,6 +9,7 @@ import io.discovery.acceptance.Command;
 import io.discovery.acceptance.Distribution;
 import io.discovery.acceptance.Eventually;
 import io.discovery.acceptance.Listener;
+import io.discovery.acceptance.Scenario;
 import io.discovery.acceptance.Servers;
 import io.discovery.freeports.Ports;
 import java.io.IOException;
@@ -20,14 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.openqa.selenium.Keys;
@@ -37,14 +34,12 @@ import org.openqa.selenium.WindowType;
  * The web page of a cluster with one server and two client agents, web1 and web2. The page is that
  * of web1, so everything about web2 passes through the server.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class WebPageTest {
+class WebPageTest extends Scenario {
   private static final String MARKUP = "<img src=x onerror=alert(1)><b id=made>&amp;";
 
   private final Path home = Distribution.directory("web-page");
   private final int closedPort = Ports.free();
-  private final Servers servers = new Servers("web-page", 1, 1, _ -> serverKeys(home));
+  private final Servers servers = closeAtEnd(new Servers("web-page", 1, 1, _ -> serverKeys(home)));
   private Agent server;
   private Agent web1;
   private Agent web2;
@@ -82,7 +77,7 @@ class WebPageTest {
     server = servers.start().ready();
     web1 = servers.client("web1");
     web2 = servers.client("web2", "\"puppet_state_dir\": \"" + home + '"');
-    browser = new Browser();
+    browser = closeAtEnd(new Browser());
     port = web1.ready().httpPort();
     web1.drop("web.json", service("web", port));
     web2.ready().drop("web.json", service("web", web2.httpPort()));
@@ -103,13 +98,6 @@ class WebPageTest {
     List<String> errors = browser.errors();
     browser.closeOthers();
     assertEquals(List.of(), errors);
-  }
-
-  @AfterAll
-  void stop() {
-    try (Servers _ = servers) {
-      browser.close();
-    }
   }
 
   /** With {@code -Dscreenshot=write} the picture replaces that of the README. */
