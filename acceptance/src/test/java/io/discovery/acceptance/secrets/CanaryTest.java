@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,6 +47,7 @@ class CanaryTest extends Scenario {
 
   private final int pagePort = Ports.free();
   private final List<String> found = new ArrayList<>();
+  private final Map<Integer, String> answersByPort = new TreeMap<>();
   private final Path home = Distribution.directory("canary-files");
   private EchoServer web;
   private Postfix postfix;
@@ -124,14 +126,20 @@ class CanaryTest extends Scenario {
   @Test
   @Order(3)
   @Prerequisite
-  void noRouteGivesASecretToAnotherUser() throws IOException {
+  void anotherUserRequestsAllRoutes() throws IOException {
     for (int port : List.of(server.httpPort(), client.httpPort(), pagePort)) {
-      requestAllRoutesAsNobody(port);
+      answersByPort.put(port, requestAllRoutesAsNobody(port));
     }
   }
 
   @Test
   @Order(4)
+  void noRouteGivesASecretToAnotherUser() {
+    answersByPort.forEach((port, answers) -> search("port " + port, answers));
+  }
+
+  @Test
+  @Order(5)
   void noCommandPrintsASecret() {
     search("why on another machine", server.command("why", Samples.SERVICE).run().output());
     search("why of an external service", client.command("why", EXTERNAL).run().output());
@@ -143,13 +151,13 @@ class CanaryTest extends Scenario {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   void noFactHasASecret() {
     search("facts", facts(client));
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   void noNotificationHasASecret() throws IOException {
     for (EchoServer.Request message : web.requests("/channel/")) {
       search(message.target(), message.body());
@@ -161,7 +169,7 @@ class CanaryTest extends Scenario {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void noLogHasASecret() throws IOException {
     search("log of the templates' helper", helper.logged());
     search("server's log", server.logged());
@@ -307,7 +315,7 @@ class CanaryTest extends Scenario {
         "the files are read", () -> server.http().get("/v1/agent/service/last").status() == 200);
   }
 
-  private void requestAllRoutesAsNobody(int port) throws IOException {
+  private static String requestAllRoutesAsNobody(int port) throws IOException {
     List<String> names =
         List.of(
             "",
@@ -341,7 +349,7 @@ class CanaryTest extends Scenario {
     }
     String answers = asNobody(arguments.subList(1, arguments.size()));
     assertTrue(answers.contains("\"ServiceID\":\"file9\""), "the routes were not read: " + answers);
-    search("port " + port, answers);
+    return answers;
   }
 
   private static String asNobody(List<String> arguments) {

@@ -190,7 +190,6 @@ class NomadTest extends Scenario {
       each.stop();
       assertEquals(List.of(), each.logged().stream().filter(COMPLAINT.asPredicate()).toList());
     }
-    client.close();
     assertEquals(List.of(), http.get("/v1/agent/services").json().names());
   }
 }
