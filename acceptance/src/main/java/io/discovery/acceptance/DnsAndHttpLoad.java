@@ -33,6 +33,9 @@ public final class DnsAndHttpLoad implements AutoCloseable {
   /** Resolvers retry after five seconds. */
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
+  /** As long as the two tries of {@link Dig}. */
+  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(10);
+
   private static final Duration REQUEST_INTERVAL = Duration.ofMillis(10);
   private static final int TYPE_SRV = 33;
   private static final int CLASS_IN = 1;
@@ -46,11 +49,22 @@ public final class DnsAndHttpLoad implements AutoCloseable {
   private final List<String> results = new ArrayList<>();
   private final InetSocketAddress agent;
   private final byte[] name;
+  private final Duration timeout;
   private final Thread asking;
   private volatile boolean over;
 
   /** Starts to query a service's SRV records at once. */
   public DnsAndHttpLoad(Agent agent, String name) {
+    this(agent, name, TIMEOUT);
+  }
+
+  /** The same, for a test in which an answer may be late, but neither missing nor wrong. */
+  public static DnsAndHttpLoad withLongTimeout(Agent agent, String name) {
+    return new DnsAndHttpLoad(agent, name, LONG_TIMEOUT);
+  }
+
+  private DnsAndHttpLoad(Agent agent, String name, Duration timeout) {
+    this.timeout = timeout;
     this.agent = new InetSocketAddress(InetAddress.getLoopbackAddress(), agent.dnsPort());
     this.name = labels(name);
     asking = Thread.ofVirtual().start(this::ask);
@@ -73,7 +87,7 @@ public final class DnsAndHttpLoad implements AutoCloseable {
   private void ask() {
     try (DatagramSocket socket = new DatagramSocket()) {
       socket.connect(agent);
-      socket.setSoTimeout(Math.toIntExact(TIMEOUT.toMillis()));
+      socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
       for (short id = 1; !over; id++) {
         String answer = answer(socket, id);
         synchronized (results) {

@@ -4,11 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -117,40 +114,28 @@ class ClientAgentsTest extends Scenario {
   }
 
   private static void killUnderLoad(Agent victim, Agent one, Agent other) throws Exception {
-    List<String> wrong = Collections.synchronizedList(new ArrayList<>());
-    AtomicInteger asked = new AtomicInteger();
-    AtomicBoolean over = new AtomicBoolean();
-    try (Load load = new Load(List.of(one))) {
-      Thread names = Thread.ofVirtual().start(() -> ask(other, over, asked, wrong));
-      Eventually.awaitTrue("reads and writes", () -> load.reads() > 50 && asked.get() > 10);
+    try (Load load = new Load(List.of(one));
+        DnsAndHttpLoad queries = DnsAndHttpLoad.withLongTimeout(other, WEB)) {
+      Eventually.awaitTrue(
+          "reads and writes", () -> load.reads() > 50 && queries.results().size() > 10);
       victim.kill();
       int reads = load.reads();
       int writes = load.acknowledged().size();
-      int names0 = asked.get();
+      int asked = queries.results().size();
       Eventually.awaitTrue(
           "reads, writes and DNS queries succeed",
           () ->
               load.reads() > reads + 50
                   && load.acknowledged().size() > writes + 50
-                  && asked.get() > names0 + 10);
+                  && queries.results().size() > asked + 10);
       load.end();
-      over.set(true);
-      names.join();
+      queries.end();
       assertEquals(List.of(), load.unanswered());
-      assertEquals(List.of(), wrong);
+      assertEquals(Set.of("1 answers"), Set.copyOf(queries.results()));
+      assertEquals(List.of("80"), ports(other, WEB));
       assertEquals(List.of(), load.lost(other.http()));
     }
     victim.start().ready();
-  }
-
-  private static void ask(Agent at, AtomicBoolean over, AtomicInteger asked, List<String> wrong) {
-    while (!over.get()) {
-      List<String> found = ports(at, WEB);
-      if (!found.equals(List.of("80"))) {
-        wrong.add(found.toString());
-      }
-      asked.incrementAndGet();
-    }
   }
 
   /** Returns the age of the answer as reported by the agent, s. */

@@ -8,8 +8,6 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -19,7 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 class MembersTest extends Scenario {
   private static final int SERVERS = 3;
-  private static final String NAME = "web.service.home.consul.";
+  private static final String NAME = "web.service.home.consul";
 
   /** The numbers of the member status in Consul's API. */
   private static final long ALIVE = 1;
@@ -61,18 +59,7 @@ class MembersTest extends Scenario {
   @Order(2)
   @Prerequisite
   void aRestartingAgentStaysInDns() throws Exception {
-    List<String> there = other.dig().brief(NAME, "SRV");
-    Set<List<String>> answers = ConcurrentHashMap.newKeySet();
-    AtomicBoolean over = new AtomicBoolean();
-    Thread asking =
-        Thread.ofVirtual()
-            .start(
-                () -> {
-                  while (!over.get()) {
-                    answers.add(other.dig().brief(NAME, "SRV"));
-                  }
-                });
-    try {
+    try (DnsAndHttpLoad queries = DnsAndHttpLoad.withLongTimeout(other, NAME)) {
       web.signal("USR1");
       web.awaitEnd();
       assertEquals(0, web.process().exitValue());
@@ -80,11 +67,10 @@ class MembersTest extends Scenario {
       web.start().ready();
       member(other, "web1", ALIVE);
       web.command("restart").run().requireSuccess();
-    } finally {
-      over.set(true);
+      queries.end();
+      assertEquals(Set.of("1 answers"), Set.copyOf(queries.results()));
     }
-    asking.join();
-    assertEquals(Set.of(there), answers);
+    assertEquals(List.of("1 1 80 web1.node.home.consul."), other.dig().brief(NAME, "SRV"));
     healthy(other, "web1", "passing");
   }
 
