@@ -20,10 +20,11 @@ public final class Load implements AutoCloseable {
   private static final int READERS = 4;
 
   /**
-   * Pause between two requests of a client. The test needs no high rate; it checks that no request
-   * fails.
+   * Pause between two requests of a client; {@code -Dload.pause} sets it in ms. The tests check
+   * that no request fails, and need no high rate. At 20 ms, the requests keep a core busy.
    */
-  private static final Duration REQUEST_INTERVAL = Duration.ofMillis(20);
+  private static final Duration REQUEST_INTERVAL =
+      Duration.ofMillis(Long.getLong("load.pause", 100));
 
   private final List<Http> servers;
   private final AtomicInteger next = new AtomicInteger();

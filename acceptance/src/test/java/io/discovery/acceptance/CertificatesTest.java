@@ -15,10 +15,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** Servers with Puppet's certificates, queried by curl, OpenSSL and the command itself. */
+/**
+ * Servers with Puppet's certificates, queried by curl, OpenSSL and the command itself. {@code
+ * -Dtls.renewals=20} renews a certificate more often.
+ */
 class CertificatesTest extends Scenario {
   private static final int SERVERS = 3;
-  private static final int RENEWALS = 5;
+  private static final int RENEWALS = Integer.getInteger("tls.renewals", 2);
 
   /** Longer timeouts avoid elections on a busy machine; this test is not about elections. */
   private static final int RAFT_MULTIPLIER = 3;

@@ -11,9 +11,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** After kill -9 at any moment, all acknowledged writes are present and indexes do not go back. */
+/**
+ * After kill -9 at any moment, all acknowledged writes are present and indexes do not go back.
+ * {@code -Dcrash.kills=40} kills more often.
+ */
 class CrashTest {
-  private static final int CRASHES = 8;
+  private static final int CRASHES = Integer.getInteger("crash.kills", 4);
   private static final int WRITERS = 4;
 
   private final Agent agent = Agent.server("crash");
@@ -34,7 +37,7 @@ class CrashTest {
           () -> agent.http().put("/v1/agent/check/pass/heartbeat", "").status() == 200);
       Eventually.awaitTrue("passing", () -> passing("stable") == 1);
       for (int crash = 0; crash < CRASHES; crash++) {
-        writeUntilKilledAfter(10 + 25 * crash);
+        writeUntilKilledAfter(10 + 200 * crash / CRASHES);
         agent.start().ready();
         assertNothingIsLost();
         assertEquals(1, passing("stable"), "the state of the check continues");

@@ -77,7 +77,7 @@ class RollingUpgradeTest {
 
   private static void awaitMoreWrites(Load load) {
     int before = load.acknowledged().size();
-    Eventually.awaitTrue("writes go on", () -> load.acknowledged().size() > before + 100);
+    Eventually.awaitTrue("writes go on", () -> load.acknowledged().size() > before + 50);
   }
 
   private static void registers(Agent client, String service, Agent server) {

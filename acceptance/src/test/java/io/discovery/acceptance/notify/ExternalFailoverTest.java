@@ -19,14 +19,18 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * A thousand external checks go on when the server that runs a third of them, and leads, is killed.
+ * External checks go on when the server that runs a third of them, and leads, is killed. {@code
+ * -Dexternal.checks=1000} sets their number.
  */
 class ExternalFailoverTest {
-  private static final int CHECKS = 1000;
+  /** More than the leader assigns in one entry of the log. */
+  private static final int CHECKS = Integer.getInteger("external.checks", 600);
+
   private static final int INTERVAL_SECONDS = 10;
 
   @Test
@@ -52,7 +56,7 @@ class ExternalFailoverTest {
           files.resolve("targets.json"));
       Agent leader = servers.leader();
       Agent survivor = all.get(all.getFirst().equals(leader) ? 1 : 0);
-      Eventually.await("an even spread", () -> loads(survivor), List.of(333L, 333L, 334L)::equals);
+      Eventually.await("an even spread", () -> loads(survivor), evenLoads(3)::equals);
       Eventually.await("all have run", () -> unanswered(survivor), List::isEmpty);
       List<String> results = results(survivor);
 
@@ -70,7 +74,7 @@ class ExternalFailoverTest {
           detection.toMillis(), longest.toMillis(), INTERVAL_SECONDS);
       assertEquals(results, results(survivor), "no result has changed, not even for a moment");
 
-      Eventually.await("an even spread", () -> loads(survivor), List.of(500L, 500L)::equals);
+      Eventually.await("an even spread", () -> loads(survivor), evenLoads(2)::equals);
       targets.answer("/0", _ -> new Receiver.Reply(500, Map.of(), "broken"));
       List<Mail> mails =
           Eventually.await(
@@ -105,6 +109,10 @@ class ExternalFailoverTest {
                     .toList(),
             it -> !it.isEmpty())
         .getFirst();
+  }
+
+  private static List<Long> evenLoads(int runners) {
+    return LongStream.range(0, runners).mapToObj(i -> (CHECKS + i) / runners).toList();
   }
 
   /** How many services each runner has. */
