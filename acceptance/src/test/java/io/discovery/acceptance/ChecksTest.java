@@ -10,6 +10,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -17,14 +19,42 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The status of a check while its target works, degrades, hangs and recovers. */
+/**
+ * The status of a check while its target works, degrades, hangs and recovers. The tests share an
+ * agent, so each has ids of its own.
+ */
 class ChecksTest {
   private static final String PLUGIN = "/usr/lib/nagios/plugins/check_procs";
 
+  private static Agent agent;
+
+  @BeforeAll
+  static void start() {
+    agent = Agent.server("checks");
+  }
+
+  @AfterEach
+  void removeDefinitions() throws IOException {
+    try (Stream<Path> files = Files.list(agent.definitions())) {
+      for (Path each : files.toList()) {
+        Files.delete(each);
+      }
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    agent.close();
+  }
+
   /** Waits until a check has this status and output; returns the complete output. */
-  private static String awaits(Agent agent, String check, String status, String output) {
+  private static String awaits(String check, String status, String output) {
     return Eventually.await(
             check + " is " + status + " with output " + output,
             () -> agent.http().get("/v1/agent/checks").requireSuccess().json().get(check),
@@ -35,7 +65,7 @@ class ChecksTest {
         .text();
   }
 
-  private static void answered(Agent agent, String service, boolean wanted) {
+  private static void answered(String service, boolean wanted) {
     Eventually.await(
         service + (wanted ? " is in DNS" : " is not in DNS"),
         () -> agent.dig().brief(service + ".service.home.discovery.", "SRV"),
@@ -47,7 +77,7 @@ class ChecksTest {
   void aNagiosPluginWarnsFailsAndRecoversAndItsValuesAreMetrics() throws Exception {
     String mark = "600." + ThreadLocalRandom.current().nextInt(100_000_000, 1_000_000_000);
     Deque<Process> workers = new ArrayDeque<>();
-    try (Agent agent = Agent.server("plugin")) {
+    try {
       workers.add(new ProcessBuilder("sleep", mark).start());
       workers.add(new ProcessBuilder("sleep", mark).start());
       agent.drop(
@@ -57,27 +87,27 @@ class ChecksTest {
             "args": ["%s", "-w", "2:2", "-c", "1:3", "-a", "%s"]}}}
           """
               .formatted(PLUGIN, mark));
-      awaits(agent, "workers", "passing", "PROCS OK: 2 processes");
-      answered(agent, "workers", true);
-      awaitMetric(agent, 2);
+      awaits("workers", "passing", "PROCS OK: 2 processes");
+      answered("workers", true);
+      awaitMetric(2);
       workers.remove().destroy();
-      awaits(agent, "workers", "warning", "PROCS WARNING: 1 process");
-      awaitMetric(agent, 1);
-      answered(agent, "workers", true);
+      awaits("workers", "warning", "PROCS WARNING: 1 process");
+      awaitMetric(1);
+      answered("workers", true);
       workers.remove().destroy();
-      awaits(agent, "workers", "critical", "PROCS CRITICAL: 0 processes");
-      awaitMetric(agent, 0);
-      answered(agent, "workers", false);
+      awaits("workers", "critical", "PROCS CRITICAL: 0 processes");
+      awaitMetric(0);
+      answered("workers", false);
       workers.add(new ProcessBuilder("sleep", mark).start());
       workers.add(new ProcessBuilder("sleep", mark).start());
-      awaits(agent, "workers", "passing", "PROCS OK: 2 processes");
-      answered(agent, "workers", true);
+      awaits("workers", "passing", "PROCS OK: 2 processes");
+      answered("workers", true);
     } finally {
       workers.forEach(Process::destroy);
     }
   }
 
-  private static void awaitMetric(Agent agent, int processes) {
+  private static void awaitMetric(int processes) {
     String line =
         "discovery_check_value{check=\"workers\",label=\"procs\",service=\"workers\",unit=\"\"} "
             + processes;
@@ -121,8 +151,7 @@ class ChecksTest {
 
   @Test
   void anHttpCheckAndAnAliasCheckFollowTheWebServersStatus() throws Exception {
-    try (Web web = new Web();
-        Agent agent = Agent.server("web")) {
+    try (Web web = new Web()) {
       agent.drop(
           "web.json",
           """
@@ -132,58 +161,56 @@ class ChecksTest {
             {"name": "front", "port": 2, "check": {"id": "front", "alias_service": "web"}}]}
           """
               .formatted(web.server.getAddress().getPort()));
-      follows(agent, "passing", ": 200");
+      follows("passing", ": 200");
       web.status = 429;
-      follows(agent, "warning", ": 429");
+      follows("warning", ": 429");
       web.status = 503;
-      follows(agent, "critical", ": 503");
+      follows("critical", ": 503");
       web.status = 0;
-      follows(agent, "critical", "context deadline exceeded");
-      answered(agent, "front", false);
+      follows("critical", "context deadline exceeded");
+      answered("front", false);
       web.status = 200;
-      follows(agent, "passing", ": 200");
-      answered(agent, "front", true);
+      follows("passing", ": 200");
+      answered("front", true);
     }
   }
 
-  private static void follows(Agent agent, String status, String output) {
-    awaits(agent, "web", status, output);
-    awaits(agent, "front", status, status.equals("passing") ? "All checks passing." : output);
+  private static void follows(String status, String output) {
+    awaits("web", status, output);
+    awaits("front", status, status.equals("passing") ? "All checks passing." : output);
   }
 
   @Test
   void aTcpCheckFailsWhileThePortIsClosedOrHangsAndRecovers() throws Exception {
     InetAddress host = InetAddress.getByName("127.0.0.77");
-    try (Agent agent = Agent.server("port")) {
-      int port;
-      try (Listener listener = new Listener(host, 0)) {
-        port = listener.port();
-        agent.drop(
-            "port.json",
-            """
+    int port;
+    try (Listener listener = new Listener(host, 0)) {
+      port = listener.port();
+      agent.drop(
+          "port.json",
+          """
             {"service": {"name": "port", "port": %1$d, "check": {"id": "port",
               "tcp": "127.0.0.77:%1$d", "interval": "1s", "timeout": "900ms"}}}
             """
-                .formatted(port));
-        awaits(agent, "port", "passing", "Success");
+              .formatted(port));
+      awaits("port", "passing", "Success");
+    }
+    awaits("port", "critical", "connection refused");
+    List<Socket> waiting = new ArrayList<>();
+    try (ServerSocket full = new ServerSocket(port, 1, host)) {
+      fill(full, waiting);
+      awaits("port", "critical", "i/o timeout");
+    } finally {
+      for (Socket each : waiting) {
+        each.close();
       }
-      awaits(agent, "port", "critical", "connection refused");
-      List<Socket> waiting = new ArrayList<>();
-      try (ServerSocket full = new ServerSocket(port, 1, host)) {
-        fill(full, waiting);
-        awaits(agent, "port", "critical", "i/o timeout");
-      } finally {
-        for (Socket each : waiting) {
-          each.close();
-        }
-      }
-      // A process that another test starts may keep the closed socket for a moment.
-      awaits(agent, "port", "critical", "connection refused");
-      try (Listener again = new Listener(host, port)) {
-        assertEquals(port, again.port());
-        awaits(agent, "port", "passing", "Success");
-        answered(agent, "port", true);
-      }
+    }
+    // A process that another test starts may keep the closed socket for a moment.
+    awaits("port", "critical", "connection refused");
+    try (Listener again = new Listener(host, port)) {
+      assertEquals(port, again.port());
+      awaits("port", "passing", "Success");
+      answered("port", true);
     }
   }
 
@@ -204,62 +231,60 @@ class ChecksTest {
   /** A service with an invalid check stays registered and is critical. */
   @Test
   void anInvalidCheckIsCriticalAndReportsItsRemedy() throws Exception {
-    try (Listener listener = new Listener(0);
-        Agent agent = Agent.server("wrong")) {
+    try (Listener listener = new Listener(0)) {
       String check =
           """
-          {"check": {"id": "port", "service_id": "shop", "tcp": "127.0.0.1:%d", "interval": "1s"}}
+          {"check": {"id": "shop-port", "service_id": "shop", "tcp": "127.0.0.1:%d", "interval": "1s"}}
           """
               .formatted(listener.port());
       agent.drop("shop.json", "{\"service\": {\"name\": \"shop\", \"port\": 1}}");
-      answered(agent, "shop", true);
-      agent.drop("port.json", check.replace("interval", "intervall"));
-      awaits(agent, "port", "critical", "port.json:1:");
-      answered(agent, "shop", false);
+      answered("shop", true);
+      agent.drop("shop-port.json", check.replace("interval", "intervall"));
+      awaits("shop-port", "critical", "shop-port.json:1:");
+      answered("shop", false);
       String why = agent.command("why", "shop").run().out();
       assertTrue(
-          why.contains("The definition of the check is refused: ") && why.contains("port.json"),
+          why.contains("The definition of the check is refused: ")
+              && why.contains("shop-port.json"),
           why);
-      agent.drop("port.json", check);
-      awaits(agent, "port", "passing", "Success");
-      answered(agent, "shop", true);
+      agent.drop("shop-port.json", check);
+      awaits("shop-port", "passing", "Success");
+      answered("shop", true);
     }
   }
 
   @Test
   void aTtlCheckIsCriticalWithoutReports() throws Exception {
-    try (Agent agent = Agent.server("ttl")) {
-      agent.drop(
-          "job.json",
-          """
+    agent.drop(
+        "job.json",
+        """
           {"service": {"name": "job", "port": 1, "check": {"id": "job", "ttl": "5s"}}}
           """);
-      awaits(agent, "job", "critical", "");
-      for (String[] report :
-          new String[][] {{"pass", "passing"}, {"warn", "warning"}, {"fail", "critical"}}) {
-        Eventually.await(
-            "job is " + report[1],
-            () -> {
-              agent
-                  .http()
-                  .put("/v1/agent/check/" + report[0] + "/job?note=said", "")
-                  .requireSuccess();
-              return agent.http().get("/v1/agent/checks").requireSuccess().json().get("job");
-            },
-            check -> check.get("Status").text().equals(report[1]));
-      }
-      answeredWhileItIsReported(agent);
-      awaits(agent, "job", "critical", "TTL expired (last output before timeout follows): done");
-      answered(agent, "job", false);
-      answeredWhileItIsReported(agent);
-      Http.Reply lost = agent.http().put("/v1/agent/check/pass/lost", "");
-      assertEquals("CheckID \"lost\" does not have associated TTL", lost.body());
-      assertEquals(500, lost.status());
+    awaits("job", "critical", "");
+    for (String[] report :
+        new String[][] {{"pass", "passing"}, {"warn", "warning"}, {"fail", "critical"}}) {
+      Eventually.await(
+          "job is " + report[1],
+          () -> {
+            agent
+                .http()
+                .put("/v1/agent/check/" + report[0] + "/job?note=said", "")
+                .requireSuccess();
+            return agent.http().get("/v1/agent/checks").requireSuccess().json().get("job");
+          },
+          check -> check.get("Status").text().equals(report[1]));
     }
+    answeredWhileItIsReported();
+    awaits("job", "critical", "TTL expired (last output before timeout follows): done");
+    answered("job", false);
+    answeredWhileItIsReported();
+    Http.Reply lost = agent.http().put("/v1/agent/check/pass/lost", "");
+    assertEquals("CheckID \"lost\" does not have associated TTL", lost.body());
+    assertEquals(500, lost.status());
   }
 
   /** Reports repeatedly: on a busy machine the TTL may expire before the DNS query. */
-  private static void answeredWhileItIsReported(Agent agent) {
+  private static void answeredWhileItIsReported() {
     Eventually.awaitTrue(
         "job is in DNS",
         () -> {
