@@ -3,10 +3,19 @@ package io.discovery.acceptance.consul;
 import io.discovery.acceptance.Command;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 
 /** Consul 1.8.7 from Debian's packages, which are downloaded on first use. */
 public final class Consul {
   private static final Path DIRECTORY = Path.of("target/consul").toAbsolutePath();
+
+  /** Outlives a clean build, because Go would compile its standard library again. */
+  private static final Path GO_CACHE =
+      Path.of(
+          Objects.requireNonNullElse(
+              System.getenv("XDG_CACHE_HOME"), System.getenv("HOME") + "/.cache"),
+          "discovery",
+          "go");
 
   /** For a download or a compilation on a busy machine. */
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
@@ -25,7 +34,7 @@ public final class Consul {
         .with("GO111MODULE", "off")
         .with("CGO_ENABLED", "0")
         .with("GOPATH", DIRECTORY.resolve("usr/share/gocode").toString())
-        .with("GOCACHE", DIRECTORY.resolve("go-cache").toString())
+        .with("GOCACHE", GO_CACHE.toString())
         .within(TIMEOUT)
         .run()
         .requireSuccess();
