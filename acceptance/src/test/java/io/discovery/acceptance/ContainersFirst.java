@@ -6,19 +6,23 @@ import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.ClassOrdererContext;
 import org.junit.jupiter.api.Tag;
 
-/** Starts the longest classes first, so that none of them is left to run alone at the end. */
+/**
+ * Starts the longest classes first, so that none of them is left to run alone at the end. One
+ * thread begins at the end of the order, where the upgrades from released versions are.
+ */
 public final class ContainersFirst implements ClassOrderer {
   @Override
   public void orderClasses(ClassOrdererContext context) {
     context
         .getClassDescriptors()
         .sort(
-            Comparator.comparing((ClassDescriptor each) -> !needsContainers(each))
+            Comparator.comparing((ClassDescriptor each) -> !hasTag(each, "container"))
+                .thenComparing(each -> hasTag(each, "released-builds"))
                 .thenComparing(each -> each.getTestClass().getName()));
   }
 
-  private static boolean needsContainers(ClassDescriptor tests) {
+  private static boolean hasTag(ClassDescriptor tests, String name) {
     return tests.findRepeatableAnnotations(Tag.class).stream()
-        .anyMatch(tag -> tag.value().equals("container"));
+        .anyMatch(tag -> tag.value().equals(name));
   }
 }
