@@ -4,90 +4,57 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** Client agents while the servers are killed, one after the other and all at once. */
-class ClientAgentsTest {
+class ClientAgentsTest extends Scenario {
   private static final int SERVERS = 3;
   private static final String WEB = "web.service.consul";
 
+  private final Servers servers = closeAtEnd(new Servers("clients", SERVERS, SERVERS));
+  private Agent one;
+  private Agent other;
+
+  @BeforeAll
+  void start() {
+    for (int i = 0; i < SERVERS; i++) {
+      servers.start();
+    }
+    servers.all().forEach(Agent::ready);
+    one = servers.client("one");
+    other = servers.client("other").ready();
+    one.ready();
+    one.drop("web.json", "{\"service\": {\"name\": \"web\", \"port\": 80}}");
+    Eventually.awaitTrue("it is in DNS at the other agent", () -> !ports(other, WEB).isEmpty());
+    assertEquals(List.of("80"), ports(other, WEB));
+  }
+
   @Test
-  void clientAgentsAnswerWhileServersFail() throws Exception {
-    try (Servers servers = new Servers("clients", SERVERS, SERVERS)) {
-      for (int i = 0; i < SERVERS; i++) {
-        servers.start();
-      }
-      servers.all().forEach(Agent::ready);
-      Agent one = servers.client("one");
-      Agent other = servers.client("other").ready();
-      one.ready();
-      one.drop("web.json", "{\"service\": {\"name\": \"web\", \"port\": 80}}");
-      Eventually.awaitTrue("it is in DNS at the other agent", () -> !ports(other, WEB).isEmpty());
-      assertEquals(List.of("80"), ports(other, WEB));
-      for (Agent victim : servers.all()) {
-        killUnderLoad(victim, one, other);
-      }
-      restarts(one);
-      allDown(servers, one, other);
-      allReplaced(servers, other);
-      leaves(one, other);
-    }
-  }
-
-  /** Returns the ports of a service's SRV records from the real dig. */
-  private static List<String> ports(Agent at, String name) {
-    return at.dig().brief(name, "SRV").stream().map(line -> line.split(" ", 4)[2]).toList();
-  }
-
-  private static void killUnderLoad(Agent victim, Agent one, Agent other) throws Exception {
-    List<String> wrong = Collections.synchronizedList(new ArrayList<>());
-    AtomicInteger asked = new AtomicInteger();
-    AtomicBoolean over = new AtomicBoolean();
-    try (Load load = new Load(List.of(one))) {
-      Thread names = Thread.ofVirtual().start(() -> ask(other, over, asked, wrong));
-      Eventually.awaitTrue("reads and writes", () -> load.reads() > 50 && asked.get() > 10);
-      victim.kill();
-      int reads = load.reads();
-      int writes = load.acknowledged().size();
-      int names0 = asked.get();
-      Eventually.awaitTrue(
-          "reads, writes and DNS queries succeed",
-          () ->
-              load.reads() > reads + 50
-                  && load.acknowledged().size() > writes + 50
-                  && asked.get() > names0 + 10);
-      load.end();
-      over.set(true);
-      names.join();
-      assertEquals(List.of(), load.unanswered());
-      assertEquals(List.of(), wrong);
-      assertEquals(List.of(), load.lost(other.http()));
-    }
-    victim.start().ready();
-  }
-
-  private static void ask(Agent at, AtomicBoolean over, AtomicInteger asked, List<String> wrong) {
-    while (!over.get()) {
-      List<String> found = ports(at, WEB);
-      if (!found.equals(List.of("80"))) {
-        wrong.add(found.toString());
-      }
-      asked.incrementAndGet();
+  @Order(1)
+  @Prerequisite
+  void noRequestFailsWhileEachServerIsKilled() throws Exception {
+    for (Agent victim : servers.all()) {
+      killUnderLoad(victim, one, other);
     }
   }
 
   /** The servers do not depend on a client agent, so it restarts without waiting for its turn. */
-  private static void restarts(Agent one) {
+  @Test
+  @Order(2)
+  @Prerequisite
+  void aClientAgentRestartsAtOnce() {
     assertEquals("Restarted.\n", one.command("restart", "-safe").run().requireSuccess().out());
   }
 
   /** Changes made during the outage take effect afterwards; everything else is unchanged. */
-  private static void allDown(Servers servers, Agent one, Agent other) throws Exception {
+  @Test
+  @Order(3)
+  @Prerequisite
+  void clientAgentsAnswerWhileAllServersAreDown() throws Exception {
     one.drop("old.json", "{\"service\": {\"name\": \"old\", \"port\": 81}}");
     String old = "old.service.consul";
     Eventually.awaitTrue("the service is in DNS", () -> ports(other, old).equals(List.of("81")));
@@ -112,7 +79,10 @@ class ClientAgentsTest {
   }
 
   /** Agents that were members of another cluster for long register with the new one. */
-  private static void allReplaced(Servers servers, Agent other) throws Exception {
+  @Test
+  @Order(4)
+  @Prerequisite
+  void clientAgentsRegisterWithANewCluster() throws Exception {
     servers.all().forEach(Agent::kill);
     for (int i = 0; i < SERVERS; i++) {
       servers.wipe(i);
@@ -125,7 +95,9 @@ class ClientAgentsTest {
     Eventually.await("the service is in DNS", () -> ports(other, WEB), List.of("80")::equals);
   }
 
-  private static void leaves(Agent one, Agent other) throws Exception {
+  @Test
+  @Order(5)
+  void aClientAgentThatLeavesIsRemoved() throws Exception {
     one.command("leave").run().requireSuccess();
     one.awaitEnd();
     assertEquals(0, one.process().exitValue());
@@ -134,6 +106,36 @@ class ClientAgentsTest {
         "its node is gone",
         () -> other.http().get("/v1/catalog/nodes").requireSuccess().body(),
         nodes -> !nodes.contains("\"one\""));
+  }
+
+  /** Returns the ports of a service's SRV records from the real dig. */
+  private static List<String> ports(Agent at, String name) {
+    return at.dig().brief(name, "SRV").stream().map(line -> line.split(" ", 4)[2]).toList();
+  }
+
+  private static void killUnderLoad(Agent victim, Agent one, Agent other) throws Exception {
+    try (Load load = new Load(List.of(one));
+        DnsAndHttpLoad queries = DnsAndHttpLoad.withLongTimeout(other, WEB)) {
+      Eventually.awaitTrue(
+          "reads and writes", () -> load.reads() > 50 && queries.results().size() > 10);
+      victim.kill();
+      int reads = load.reads();
+      int writes = load.acknowledged().size();
+      int asked = queries.results().size();
+      Eventually.awaitTrue(
+          "reads, writes and DNS queries succeed",
+          () ->
+              load.reads() > reads + 50
+                  && load.acknowledged().size() > writes + 50
+                  && queries.results().size() > asked + 10);
+      load.end();
+      queries.end();
+      assertEquals(List.of(), load.unanswered());
+      assertEquals(Set.of("1 answers"), Set.copyOf(queries.results()));
+      assertEquals(List.of("80"), ports(other, WEB));
+      assertEquals(List.of(), load.lost(other.http()));
+    }
+    victim.start().ready();
   }
 
   /** Returns the age of the answer as reported by the agent, s. */
