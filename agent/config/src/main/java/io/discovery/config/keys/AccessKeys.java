@@ -21,27 +21,45 @@ public final class AccessKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
           .describe("access", "Who may do what: docs/security.md.")
-          .describe("access.trusted_users", "Local users who may write.")
-          .describe("access.allowed_hosts", "Further HTTP host names.")
-          .describe("access.allowed_origins", "Sites that may write.")
-          .describe("audit", "Audit log.");
+          .describe(
+              "access.trusted_users",
+              "Local users who have the permissions of this machine, as root has.")
+          .describe(
+              "access.allowed_hosts",
+              "Further host names under which clients may reach the API over plain HTTP, such as"
+                  + " *.example.lan.")
+          .describe(
+              "access.allowed_origins",
+              "Other web sites whose pages may send writes, such as https://tools.example.lan.")
+          .describe("audit", "The log of who has changed what: docs/security.md.");
 
   private static final ConfigKey<Optional<Boolean>> ENFORCING =
       SECTION
           .key("access.mode", Optional.empty(), AccessKeys::enforcing)
-          .doc("enforcing or permissive.");
+          .doc(
+              "enforcing denies what a client may not do; permissive allows and reports it,"
+                  + " unless a token forbids it. Default: enforcing; permissive in a cluster that a"
+                  + " version without access control has set up.");
   private static final ConfigKey<List<AddressRange>> ADDRESSES =
-      SECTION.list("access.trusted_addresses", AccessKeys::ranges).doc("Networks that may write.");
+      SECTION
+          .list("access.trusted_addresses", AccessKeys::ranges)
+          .doc(
+              "Addresses and networks whose clients have the permissions of this machine. Servers"
+                  + " also admit agents from there.");
   private static final ConfigKey<List<String>> USERS = SECTION.texts("access.trusted_users");
   private static final ConfigKey<List<String>> HOSTS = SECTION.texts("access.allowed_hosts");
   private static final ConfigKey<List<String>> ORIGINS = SECTION.texts("access.allowed_origins");
   private static final ConfigKey<Duration> MAX_STALE =
       SECTION
           .positive("access.max_stale", AccessConfig.MAX_STALE)
-          .doc("Policies' validity without a leader (24h).");
+          .doc(
+              "How long the last known policies and tokens stay valid while there is no leader."
+                  + " Default: 24h.");
 
   private static final ConfigKey<Boolean> AUDITS =
-      SECTION.bool("audit.enabled", true).doc("Default: true.");
+      SECTION
+          .bool("audit.enabled", true)
+          .doc("Whether the agent writes the audit log. Default: true.");
   private static final ConfigKey<String> AUDIT_PATH =
       SECTION
           .text("audit.path", "audit.log")
@@ -49,16 +67,20 @@ public final class AccessKeys {
               path -> path.isBlank() || path.contains("\0"),
               "is not the name of a file",
               "write one such as /var/log/discovery/audit.log")
-          .doc("Default: data_dir/audit.log.");
+          .doc("File to which the audit log is appended. Default: audit.log in data_dir.");
   private static final ConfigKey<Long> ROTATE_BYTES =
       SECTION
           .key(
               "audit.rotate_bytes",
               16L << 20,
               (fields, name, before) -> fields.integer(name, before, 4 << 10, Long.MAX_VALUE))
-          .doc("Default: 16 MiB.");
+          .doc(
+              "Size in bytes at which the audit log is rotated. Default: 16777216, which is 16"
+                  + " MiB.");
   private static final ConfigKey<Integer> MAX_FILES =
-      SECTION.integer("audit.rotate_max_files", 3, 1, 1_000).doc("Default: 3.");
+      SECTION
+          .integer("audit.rotate_max_files", 3, 1, 1_000)
+          .doc("Number of rotated audit logs that are kept. Default: 3.");
 
   public static final ConfigKey<AccessConfig> ACCESS = SECTION.derive(AccessKeys::access);
 

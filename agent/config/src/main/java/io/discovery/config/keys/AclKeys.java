@@ -20,10 +20,13 @@ import java.util.Map;
 final class AclKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
-          .describe("acl", "Consul's tokens: docs/acl.md.")
+          .describe("acl", "Access by Consul's ACL tokens: docs/acl.md.")
           .absentIf("acl", value -> value.isBlank() && !(value instanceof Value.Obj))
           .absentIf("acl.tokens", Value::isBlank)
-          .describe("acl.tokens", "initial_management, agent, agent_recovery, default, dns.");
+          .describe(
+              "acl.tokens",
+              "The agent's own tokens by purpose: agent, default, dns, agent_recovery and"
+                  + " initial_management; see docs/acl.md.");
 
   private static final ConfigKey<Boolean> ENABLED =
       SECTION
@@ -32,19 +35,21 @@ final class AclKeys {
               "acl_datacenter",
               "Older form of acl.enabled.",
               (fields, name, before) -> !word(fields, name).isEmpty() || before)
-          .doc("Default: false.");
+          .doc("Whether tokens decide what a client may do. Default: false.");
 
   private static final ConfigKey<Boolean> DEFAULT_ALLOW =
       SECTION
           .key("acl.default_policy", true, AclKeys::allows)
           .olderForm("acl_default_policy")
-          .doc("allow (default) or deny.");
+          .doc("Whether a request that no rule covers is allowed: allow or deny. Default: allow.");
 
   private static final ConfigKey<Boolean> DENY_WITHOUT_LEADER =
       SECTION
           .key("acl.down_policy", false, AclKeys::denies)
           .olderForm("acl_down_policy")
-          .doc("extend-cache (default) or deny.");
+          .doc(
+              "What happens to tokens while there is no leader: with extend-cache they stay valid"
+                  + " for access.max_stale, with deny for acl.token_ttl. Default: extend-cache.");
 
   private static final ConfigKey<Duration> TOKEN_TTL =
       SECTION
@@ -56,16 +61,24 @@ final class AclKeys {
                       ? ConfigSection.positive(fields, name, before)
                       : before)
           .olderForm("acl_ttl")
-          .doc("Delay of down_policy deny (30s).");
+          .doc(
+              "With acl.down_policy deny: how long tokens stay valid while there is no leader."
+                  + " Default: 30s.");
 
   private static final ConfigKey<Boolean> KEY_LIST =
       SECTION
           .bool("acl.enable_key_list_policy", false)
           .olderForm("acl_enable_key_list_policy")
-          .doc("Default: false.");
+          .doc(
+              "Whether reading all keys below a prefix needs the level list on that prefix."
+                  + " Default: false.");
 
   private static final ConfigKey<Boolean> PERSIST =
-      SECTION.bool("acl.enable_token_persistence", false).doc("Default: false.");
+      SECTION
+          .bool("acl.enable_token_persistence", false)
+          .doc(
+              "Whether tokens from `discovery acl set-agent-token` survive a restart. They are"
+                  + " stored unhashed in data_dir. Default: false.");
 
   private static final ConfigKey<Secret> INITIAL_MANAGEMENT =
       token("initial_management").alias("acl.tokens.master").olderForm("acl_master_token");

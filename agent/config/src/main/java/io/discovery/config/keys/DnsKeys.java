@@ -13,13 +13,20 @@ import java.util.Optional;
 
 /** The name server. */
 public final class DnsKeys {
-  static final ConfigSection SECTION = new ConfigSection().describe("dns_config", "DNS answers.");
+  static final ConfigSection SECTION =
+      new ConfigSection()
+          .describe(
+              "dns_config",
+              "Which instances DNS answers contain, and how long they may be cached.");
 
   public static final ConfigKey<Integer> PORT =
-      SECTION.port("ports.dns", 8600).doc("Default: 8600.");
+      SECTION.port("ports.dns", 8600).doc("Port of DNS, for UDP and TCP. Default: 8600.");
 
   private static final ConfigKey<String> GIVEN_ADDRESSES =
-      SECTION.text("addresses.dns", "").check(Addresses::several).doc("Default: client_addr.");
+      SECTION
+          .text("addresses.dns", "")
+          .check(Addresses::several)
+          .doc("IP addresses on which DNS listens, separated by spaces. Default: client_addr.");
 
   /** IP addresses on which DNS listens. */
   public static final ConfigKey<List<String>> ADDRESSES =
@@ -36,23 +43,36 @@ public final class DnsKeys {
   public static final ConfigKey<Duration> NODE_TTL =
       SECTION
           .duration("dns_config.node_ttl", Duration.ofSeconds(DnsSettings.NODE_TTL_SECONDS))
-          .doc("Default: 5s.");
+          .doc("How long resolvers may cache an answer about a node. Default: 5s.");
 
   public static final ConfigKey<Boolean> ONLY_PASSING =
-      SECTION.bool("dns_config.only_passing", false).doc("Omits instances that warn (false).");
+      SECTION
+          .bool("dns_config.only_passing", false)
+          .doc(
+              "Whether DNS also leaves out instances that have a check with a warning. Default:"
+                  + " false.");
 
   /** Age up to which the last known data is served; the default is Consul's. */
   public static final ConfigKey<Duration> MAX_STALE =
-      SECTION.duration("dns_config.max_stale", Duration.ofDays(3_650)).doc("Default: ten years.");
+      SECTION
+          .duration("dns_config.max_stale", Duration.ofDays(3_650))
+          .doc(
+              "Age up to which DNS answers from the last known data while no server can be"
+                  + " reached. Default: ten years.");
 
   /** By service name, by prefix with a star, and the default under a star alone. */
   public static final ConfigKey<Map<String, Duration>> SERVICE_TTLS =
-      SECTION.map("dns_config.service_ttl", Fields::durations).doc("By name or * (1s).");
+      SECTION
+          .map("dns_config.service_ttl", Fields::durations)
+          .doc(
+              "How long resolvers may cache an answer about a service. An object whose keys are"
+                  + " names of services, prefixes such as web-*, or * for all others."
+                  + " Default: 1s.");
 
   public static final ConfigKey<Duration> NEGATIVE_TTL =
       SECTION
           .duration("dns_config.soa.min_ttl", Duration.ofSeconds(DnsSettings.NEGATIVE_TTL_SECONDS))
-          .doc("For unknown names (1s).");
+          .doc("How long resolvers may cache that a name or a record does not exist. Default: 1s.");
 
   private static final ConfigKey<List<String>> GIVEN_RECURSORS =
       SECTION

@@ -11,34 +11,50 @@ import java.util.List;
 public final class ListenerKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
-          .describe("limits", "See below.")
-          .describe("ui_config", "Web page: docs/web.md.")
-          .describe("ui_config.enabled", "Like ui.")
-          .describe("unix_sockets.user", "Default: the agent's.")
-          .describe("unix_sockets.group", "Default: the agent's.")
-          .describe("unix_sockets.mode", "Default: \"0660\".");
+          .describe("limits", "Limits for the connections of one client.")
+          .describe("ui_config", "Settings of the web page: docs/web.md.")
+          .describe("ui_config.enabled", "Another name of the key ui. Default: true.")
+          .describe(
+              "unix_sockets.user",
+              "Owner of the sockets, by name or number. Default: the agent's user.")
+          .describe(
+              "unix_sockets.group",
+              "Group of the sockets, by name or number. Default: that of the agent.")
+          .describe(
+              "unix_sockets.mode",
+              "Permissions of the sockets as an octal string; a client needs the permission to"
+                  + " write. Default: \"0660\".");
 
   public static final ConfigKey<Integer> PORT =
-      SECTION.port("ports.http", 8500).doc("Default: 8500.");
+      SECTION.port("ports.http", 8500).doc("Port of the HTTP API and the web page. Default: 8500.");
   public static final ConfigKey<Integer> GIVEN_HTTPS_PORT =
-      SECTION.port("ports.https", -1).doc("Default: -1.");
+      SECTION
+          .port("ports.https", -1)
+          .doc("Port of the same API over TLS; it needs a certificate. Default: -1, off.");
 
   /** The read-only port. */
   public static final ConfigKey<Integer> UI_PORT =
-      SECTION.port("ports.ui", -1).doc("Read-only page (-1).");
+      SECTION
+          .port("ports.ui", -1)
+          .doc("Port of the read-only web page, for browsers on other machines. Default: -1, off.");
 
   private static final ConfigKey<String> GIVEN_HTTP =
       SECTION
           .text("addresses.http", "")
           .check(AddressTemplate::expand)
-          .doc("Default: client_addr.");
+          .doc(
+              "IP addresses or unix:///PATH on which HTTP listens, separated by spaces. Default:"
+                  + " client_addr.");
   private static final ConfigKey<String> GIVEN_HTTPS =
       SECTION
           .text("addresses.https", "")
           .check(AddressTemplate::expand)
-          .doc("Default: client_addr.");
+          .doc("Addresses on which HTTPS listens, separated by spaces. Default: client_addr.");
   private static final ConfigKey<String> GIVEN_UI =
-      SECTION.text("addresses.ui", "").doc("Default: bind_addr.");
+      SECTION
+          .text("addresses.ui", "")
+          .doc(
+              "Addresses on which the read-only web page of ports.ui listens. Default: bind_addr.");
 
   /** -1 also if there is no certificate; Consul starts then, too. */
   public static final ConfigKey<Integer> HTTPS_PORT =
@@ -78,25 +94,37 @@ public final class ListenerKeys {
       SECTION.derive(config -> config.get(GIVEN_UI_ENABLED) || !config.get(UI_DIR).isEmpty());
 
   public static final ConfigKey<Boolean> UI_SHOWS_VALUES =
-      SECTION.bool("ui_config.show_values", false).doc("Of keys, on ports.ui (false).");
+      SECTION
+          .bool("ui_config.show_values", false)
+          .doc("Whether the read-only page of ports.ui shows the values of keys. Default: false.");
 
   /**
    * Connections of one address to HTTP and HTTPS together. A forwarder or a template renderer on
    * the same machine keeps one blocking query for each thing that it watches.
    */
   public static final ConfigKey<Integer> MAX_CONNECTIONS =
-      limit("limits.http_max_conns_per_client", 4096).doc("Default: 4096.");
+      limit("limits.http_max_conns_per_client", 4096)
+          .doc(
+              "Most connections that one address may have to HTTP and HTTPS together; 0 or -1"
+                  + " leaves only the total limit. Default: 4096.");
 
   /**
    * Connections of one address to the server port, as in Consul. An agent has one connection to a
    * server, a server has three. Many agents may share one address.
    */
   public static final ConfigKey<Integer> MAX_RPC_CONNECTIONS =
-      limit("limits.rpc_max_conns_per_client", 100).doc("Default: 100.");
+      limit("limits.rpc_max_conns_per_client", 100)
+          .doc(
+              "Most connections that one address may have to the server port; 0 or -1 leaves only"
+                  + " the total limit. Default: 100.");
 
   /** A client of the server port that has not identified itself by then is disconnected. */
   public static final ConfigKey<Duration> RPC_HANDSHAKE =
-      SECTION.positive("limits.rpc_handshake_timeout", Duration.ofSeconds(10)).doc("Default: 10s.");
+      SECTION
+          .positive("limits.rpc_handshake_timeout", Duration.ofSeconds(10))
+          .doc(
+              "Time in which a new connection to the server port must identify itself. Default:"
+                  + " 10s.");
 
   public static final ConfigKey<HttpConfig> HTTP_CONFIG =
       SECTION
@@ -105,7 +133,9 @@ public final class ListenerKeys {
               HttpConfig.NONE,
               (fields, name, before) ->
                   LenientFields.object(fields, name, before, HttpConfig::read))
-          .doc("See below.");
+          .doc(
+              "Blocked endpoints, networks that may write, and additional headers of the HTTP"
+                  + " API.");
 
   public static final ConfigKey<SocketPermissions> UNIX_SOCKETS =
       SECTION
@@ -114,7 +144,7 @@ public final class ListenerKeys {
               SocketPermissions.DEFAULT,
               (fields, name, before) ->
                   LenientFields.object(fields, name, before, SocketPermissions::read))
-          .doc("Sockets of HTTP.");
+          .doc("Owner and mode of the Unix sockets on which HTTP listens.");
 
   private ListenerKeys() {}
 

@@ -19,13 +19,30 @@ import java.util.stream.Stream;
 public final class MemberKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
-          .describe("gossip_lan", "Gossip and failure detection.")
-          .describe("gossip_lan.probe_interval", "Default: 1s.")
-          .describe("gossip_lan.probe_timeout", "Default: 500ms.")
-          .describe("gossip_lan.gossip_interval", "Default: 200ms.")
-          .describe("gossip_lan.gossip_nodes", "Default: 3.")
-          .describe("gossip_lan.suspicion_mult", "Default: 4.")
-          .describe("gossip_lan.retransmit_mult", "Default: 4.");
+          .describe("gossip_lan", "How fast members spread news and detect failures.")
+          .describe(
+              "gossip_lan.probe_interval",
+              "Time between two probes of other members. A shorter time finds failures sooner,"
+                  + " and costs more packets. Default: 1s.")
+          .describe(
+              "gossip_lan.probe_timeout",
+              "How long the agent waits for the answer to a probe before it asks other members to"
+                  + " try. It must be shorter than probe_interval. Default: 500ms.")
+          .describe(
+              "gossip_lan.gossip_interval",
+              "Time between two rounds in which the agent sends news to other members. Default:"
+                  + " 200ms.")
+          .describe(
+              "gossip_lan.gossip_nodes",
+              "Number of members that get the news in each round. Default: 3.")
+          .describe(
+              "gossip_lan.suspicion_mult",
+              "Factor for how long a suspected member has to prove that it is alive. A higher one"
+                  + " tolerates longer pauses, and finds failures later. Default: 4.")
+          .describe(
+              "gossip_lan.retransmit_mult",
+              "Factor for how often each member repeats a piece of news. A higher one reaches all"
+                  + " members more reliably, and costs more packets. Default: 4.");
 
   /** Upper bound of multipliers; a larger one would fill the network with gossip. */
   private static final int MAX_MULTIPLIER = 100;
@@ -84,7 +101,9 @@ public final class MemberKeys {
   public static final ConfigKey<Boolean> REJOIN_AFTER_LEAVE =
       SECTION
           .bool("rejoin_after_leave", false)
-          .doc("Whether an agent that has left the datacenter joins it again when it starts.");
+          .doc(
+              "Whether an agent that has left the datacenter joins it again when it starts."
+                  + " Default: false.");
 
   public static final ConfigKey<Duration> RECONNECT_TIMEOUT =
       SECTION
@@ -127,7 +146,7 @@ public final class MemberKeys {
   public static final ConfigKey<Boolean> KEYRING_IN_MEMORY =
       SECTION
           .bool("disable_keyring_file", false)
-          .doc("Whether the keys of gossip are kept in memory only.");
+          .doc("Whether the keys of gossip are kept in memory only. Default: false.");
 
   public static final ConfigKey<AllowedNetworks> ALLOWED_NETWORKS =
       SECTION

@@ -12,25 +12,29 @@ import java.util.Map;
 public final class NetworkKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
-          .describe("addresses", "Listen addresses.")
+          .describe("addresses", "Addresses on which single listeners accept clients.")
           .describe(
               "advertise_addr_wan",
               "Address of this node for other datacenters. Default: advertise_addr.")
-          .describe("ports", "-1 turns a port off.");
+          .describe("ports", "The ports on which the agent listens; -1 turns one off.");
 
   public static final int DEFAULT_SERVER_PORT = 8300;
   public static final int DEFAULT_WAN_PORT = 8302;
 
   public static final ConfigKey<Integer> SERVER_PORT =
-      SECTION.port("ports.server", DEFAULT_SERVER_PORT).doc("Default: 8300.");
+      SECTION
+          .port("ports.server", DEFAULT_SERVER_PORT)
+          .doc("Port on which servers accept other servers and client agents. Default: 8300.");
   public static final ConfigKey<Integer> GOSSIP_PORT =
-      SECTION.port("ports.serf_lan", 8301).doc("Gossip (8301).");
+      SECTION.port("ports.serf_lan", 8301).doc("Port of gossip, for UDP and TCP. Default: 8301.");
 
   /** Nothing listens there; in an address of another datacenter it stands for the server port. */
   public static final ConfigKey<Integer> WAN_PORT =
       SECTION
           .port("ports.serf_wan", DEFAULT_WAN_PORT)
-          .doc("Means ports.server in retry_join_wan (8302).");
+          .doc(
+              "Nothing listens on this port. An address with it in retry_join_wan stands for the"
+                  + " server port of that host. Default: 8302.");
 
   public static final ConfigKey<String> BIND =
       SECTION
@@ -64,7 +68,7 @@ public final class NetworkKeys {
       SECTION
           .map("tagged_addresses", Fields::textMap)
           .also("advertise_addr_wan", NetworkKeys::wanAddress)
-          .doc("Further addresses of this node, by role.");
+          .doc("Further addresses of this node by role, such as wan or lan_ipv6: docs/dns.md.");
 
   static {
     for (String role : List.of("lan_ipv4", "lan_ipv6", "wan_ipv4", "wan_ipv6")) {

@@ -35,10 +35,14 @@ public final class NodeKeys {
       SECTION
           .text("log_level", "info")
           .check(NodeKeys::logLevel)
-          .reloaded("trace, debug, info, warn or error. Default: info.");
+          .reloaded(
+              "Least severe level that is logged: trace, debug, info, warn or error. Default:"
+                  + " info.");
 
   public static final ConfigKey<Boolean> LOG_JSON =
-      SECTION.bool("log_json", false).doc("Whether each line of the log is a JSON object.");
+      SECTION
+          .bool("log_json", false)
+          .doc("Whether each line of the log is a JSON object. Default: false.");
 
   public static final ConfigKey<String> ID =
       SECTION
@@ -65,7 +69,9 @@ public final class NodeKeys {
               path -> !path.startsWith("/"),
               "is not an absolute path",
               "write one such as /run/discovery/puppet")
-          .doc("Directory of Puppet's state. Default: /run/discovery/puppet.");
+          .doc(
+              "Directory in which the agent finds the summary and the lock of Puppet's runs."
+                  + " Default: /run/discovery/puppet.");
 
   public static final ConfigKey<Duration> SETTLE_NEW =
       SECTION
@@ -84,12 +90,14 @@ public final class NodeKeys {
               time -> time.compareTo(Settings.MAX_SETTLE_RUN) > 0,
               "is longer than the agent waits for a Puppet run in progress",
               "write at most " + Settings.MAX_SETTLE_RUN.toMinutes() + "m")
-          .doc("How long a new after_run service waits without a Puppet run. Default: 10s.");
+          .doc(
+              "How long a new service with announce after_run stays out of DNS if no Puppet run"
+                  + " is in progress. Default: 10s.");
 
   public static final ConfigKey<Boolean> SCRIPT_CHECKS_OVER_HTTP =
       SECTION
           .bool("enable_script_checks", false)
-          .doc("Whether checks that run commands may be registered over HTTP.");
+          .doc("Whether checks that run commands may be registered over HTTP. Default: false.");
 
   static {
     SECTION

@@ -16,8 +16,11 @@ import java.time.Duration;
 public final class ServerKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
-          .describe("autopilot", "Applies until the cluster stores its own settings.")
-          .describe("performance", "Timeouts between servers.");
+          .describe(
+              "autopilot",
+              "How the leader promotes and removes servers. Settings from `discovery operator"
+                  + " autopilot set-config` replace these.")
+          .describe("performance", "Timeouts between the servers of a cluster.");
 
   public static final ConfigKey<Boolean> SERVER =
       SECTION
@@ -27,7 +30,9 @@ public final class ServerKeys {
   public static final ConfigKey<Boolean> BOOTSTRAP =
       SECTION
           .bool("bootstrap", false)
-          .doc("Whether this server may elect itself; the same as bootstrap_expect 1.");
+          .doc(
+              "Whether this server may elect itself; the same as bootstrap_expect 1."
+                  + " Default: false.");
 
   public static final ConfigKey<Integer> BOOTSTRAP_EXPECT =
       SECTION
@@ -39,13 +44,20 @@ public final class ServerKeys {
 
   /** The upper bound is Consul's. */
   public static final ConfigKey<Integer> RAFT_MULTIPLIER =
-      SECTION.integer("performance.raft_multiplier", 1, 1, 10).doc("Default: 1.");
+      SECTION
+          .integer("performance.raft_multiplier", 1, 1, 10)
+          .doc(
+              "Factor from 1 to 10 for Raft's heartbeat interval and election timeout; it must be"
+                  + " the same on all servers. A higher one tolerates slower servers, and replaces"
+                  + " a dead leader later. Default: 1.");
 
   /** 0: determined by the available memory. The bound is far more than a catalog should need. */
   public static final ConfigKey<Integer> STATE_MAX_MB =
       SECTION
           .integer("state_max_mb", 0, 1, 1 << 20)
-          .doc("Largest size of the catalog, MiB. Default: by memory, up to 256.");
+          .doc(
+              "Largest size of the replicated state in MiB; beyond it, writes that enlarge the"
+                  + " state are refused. Default: a third of the heap, at most 256.");
 
   public static final ConfigKey<String> SERVICE =
       SECTION
@@ -64,24 +76,34 @@ public final class ServerKeys {
   private static final ConfigKey<Boolean> CLEANUP_DEAD_SERVERS =
       SECTION
           .bool("autopilot.cleanup_dead_servers", DEFAULT.cleanupDeadServers())
-          .doc("Default: true.");
+          .doc(
+              "Whether the leader removes a dead server once another one has replaced it."
+                  + " Default: true.");
   private static final ConfigKey<Duration> LAST_CONTACT =
       SECTION
           .duration("autopilot.last_contact_threshold", DEFAULT.lastContactThreshold())
-          .doc("Default: 200ms.");
+          .doc(
+              "A server is unhealthy if the leader has not heard from it for longer than this."
+                  + " Default: 200ms.");
   private static final ConfigKey<Integer> TRAILING_LOGS =
       SECTION
           .integer(
               "autopilot.max_trailing_logs", (int) DEFAULT.maxTrailingLogs(), 0, Integer.MAX_VALUE)
-          .doc("Default: 250.");
+          .doc(
+              "A server is unhealthy if it lacks more entries of the Raft log than this. Default:"
+                  + " 250.");
   private static final ConfigKey<Integer> MIN_QUORUM =
       SECTION
           .integer("autopilot.min_quorum", DEFAULT.minQuorum(), 0, Configuration.MAX_VOTERS)
-          .doc("Default: 0.");
+          .doc(
+              "The leader removes no dead server if fewer voters than this would remain. Default:"
+                  + " 0, no limit.");
   private static final ConfigKey<Duration> STABILIZATION =
       SECTION
           .duration("autopilot.server_stabilization_time", DEFAULT.serverStabilizationTime())
-          .doc("Default: 10s.");
+          .doc(
+              "How long a new server must be healthy before it may vote. It does not wait while"
+                  + " the cluster has fewer voters than bootstrap_expect. Default: 10s.");
 
   public static final ConfigKey<AutopilotSettings> AUTOPILOT =
       SECTION.derive(

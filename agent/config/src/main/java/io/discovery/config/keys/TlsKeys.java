@@ -31,10 +31,16 @@ import org.jspecify.annotations.Nullable;
 public final class TlsKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
-          .describe("tls", "ca_file, verify_incoming and the like, by port.")
-          .describe("tls.defaults", "All ports.")
-          .describe("tls.https", "HTTPS.")
-          .describe("tls.internal_rpc", "Server port.");
+          .describe(
+              "tls",
+              "Settings such as ca_file and verify_incoming, for all ports or for one:"
+                  + " docs/tls.md.")
+          .describe(
+              "tls.defaults",
+              "TLS settings of all ports, like the keys with the same names at the top level.")
+          .describe("tls.https", "TLS settings of HTTPS; they override tls.defaults.")
+          .describe(
+              "tls.internal_rpc", "TLS settings of the server port; they override tls.defaults.");
 
   private static final List<String> OLDEST_FIRST = List.of("TLSv1.2", "TLSv1.3");
 
@@ -65,7 +71,10 @@ public final class TlsKeys {
   private static final ByPort<String> CA_FILE =
       path("ca_file", "Certificates of the trusted authorities, in PEM.");
   private static final ByPort<String> CA_PATH =
-      path("ca_path", "Directory with such files; used if ca_file is not set.");
+      path(
+          "ca_path",
+          "Directory with certificates of the trusted authorities; used if ca_file is not"
+              + " set.");
   private static final ByPort<String> CERT_FILE =
       path("cert_file", "This agent's certificate, in PEM.");
   private static final ByPort<String> KEY_FILE =
@@ -80,24 +89,35 @@ public final class TlsKeys {
           "verify_incoming",
           false,
           Fields::bool,
-          "Whether clients of every TLS port must present a certificate.");
+          "Whether clients of every TLS port must present a certificate. Default: false.");
   private static final ByPort<Boolean> OUTGOING =
       ByPort.of(
           "verify_outgoing",
           false,
           Fields::bool,
-          "Whether connections to other servers must use TLS.");
+          "Whether connections to other servers must use TLS. Default: false.");
   private static final ByPort<String> MIN_VERSION =
       ByPort.of(
-          "tls_min_version", "", TlsKeys::minVersion, "TLSv1_2 or TLSv1_3. Default: TLSv1_2.");
+          "tls_min_version",
+          "",
+          TlsKeys::minVersion,
+          "Oldest version of TLS that is accepted: TLSv1_2 or TLSv1_3. Default: TLSv1_2.");
 
   static {
     // These keys can only add to verify_incoming; those in tls.* can disable it.
     ConfigKey.Reader<Optional<Boolean>> adds =
         (fields, name, before) ->
             fields.bool(name, false) ? Optional.of(true) : before.filter(on -> !on);
-    INCOMING.https().impliedBy("verify_incoming_https", "The same for HTTPS only.", adds);
-    INCOMING.server().impliedBy("verify_incoming_rpc", "The same for the server port only.", adds);
+    INCOMING
+        .https()
+        .impliedBy(
+            "verify_incoming_https", "Whether clients of HTTPS must present a certificate.", adds);
+    INCOMING
+        .server()
+        .impliedBy(
+            "verify_incoming_rpc",
+            "Whether clients of the server port must present a certificate.",
+            adds);
   }
 
   private static final ConfigKey<Boolean> VERIFY_SERVER_NAME =
@@ -105,7 +125,7 @@ public final class TlsKeys {
           .bool("verify_server_hostname", false)
           .also("tls.defaults.verify_server_hostname")
           .also("tls.internal_rpc.verify_server_hostname")
-          .doc("Whether a server's certificate must name server.DC.DOMAIN.");
+          .doc("Whether a server's certificate must name server.DC.DOMAIN. Default: false.");
 
   static final ConfigKey<List<String>> SERVER_CERTNAMES =
       SECTION
@@ -113,14 +133,18 @@ public final class TlsKeys {
           .doc("Further names that verify_server_hostname accepts for servers.");
 
   private static final ConfigKey<Boolean> NEGOTIATE =
-      SECTION.bool("tls.internal_rpc.negotiate", false).doc("TLS where possible (false).");
+      SECTION
+          .bool("tls.internal_rpc.negotiate", false)
+          .doc(
+              "Whether two agents use mutual TLS if both have a certificate, without requiring"
+                  + " one. Default: false.");
 
   private static final ConfigKey<List<String>> CRL_URLS =
       SECTION
           .<List<String>>key("crl_url", List.of(), (fields, name, _) -> crlUrls(fields, name))
           .doc(
-              "HTTPS address that servers ask for such lists every 15 seconds, or a list to try in"
-                  + " order.");
+              "HTTPS address that servers ask for lists of revoked certificates every 15 seconds,"
+                  + " or several addresses to try in order.");
 
   /** Settings of HTTPS; empty if it has no port or no certificate. */
   public static final ConfigKey<Optional<TlsSettings>> HTTPS = SECTION.derive(TlsKeys::https);

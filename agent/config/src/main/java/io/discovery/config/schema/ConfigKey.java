@@ -51,7 +51,10 @@ public final class ConfigKey<T> {
     also(path);
   }
 
-  /** Describes the key in one line, for docs/configuration.md and the usage. */
+  /**
+   * Says what the key does, for docs/configuration.md and the usage. A sentence that begins with
+   * "Default:" may end the text.
+   */
   public ConfigKey<T> doc(String text) {
     section.describe(path, text);
     return this;

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  *
  * {@snippet :
  * public static final ConfigSection SECTION = new ConfigSection().describe("snapshots", "Backups.");
- * public static final ConfigKey<Integer> KEEP = SECTION.integer("snapshots.keep", 7, 1, 10_000).doc("Default: 7.");
+ * public static final ConfigKey<Integer> KEEP =
+ *     SECTION.integer("snapshots.keep", 7, 1, 10_000).doc("How many are kept here. Default: 7.");
  * }
  *
  * <p>A later source replaces the value of an earlier one; lists and maps are combined. Every key

@@ -12,7 +12,8 @@ import java.util.Optional;
 /** The key {@code snapshots}. */
 public final class SnapshotKeys {
   public static final ConfigSection SECTION =
-      new ConfigSection().describe("snapshots", "Automatic backups: docs/backups.md.");
+      new ConfigSection()
+          .describe("snapshots", "Automatic backups of the replicated state: docs/backups.md.");
 
   /**
    * By default, at most the writes of one day are lost with all servers. The names of snapshots
@@ -25,13 +26,15 @@ public final class SnapshotKeys {
               time -> !time.isZero() && time.toSeconds() == 0,
               "is shorter than a second",
               "write one such as 24h, or 0 for none")
-          .doc("Default: 24h; 0: never.");
+          .doc("Time between two snapshots of a server; 0 turns them off. Default: 24h.");
 
   /**
    * By default one week, in which an accidental deletion can be noticed; at most a year of hours.
    */
   public static final ConfigKey<Integer> KEEP =
-      SECTION.integer("snapshots.keep", 7, 1, 10_000).doc("Default: 7.");
+      SECTION
+          .integer("snapshots.keep", 7, 1, 10_000)
+          .doc("Number of snapshots that a server keeps. Default: 7.");
 
   private static final ConfigKey<String> GIVEN_DIRECTORY =
       SECTION
@@ -40,7 +43,9 @@ public final class SnapshotKeys {
               path -> !path.isEmpty() && !path.startsWith("/"),
               "is not an absolute path",
               "write one such as /var/backups/discovery")
-          .doc("Default: data_dir-snapshots.");
+          .doc(
+              "Directory in which a server keeps its snapshots. Default: data_dir with the suffix"
+                  + " -snapshots.");
 
   /** Absolute; empty if this agent makes no snapshots. */
   public static final ConfigKey<Optional<Path>> DIRECTORY = SECTION.derive(SnapshotKeys::directory);

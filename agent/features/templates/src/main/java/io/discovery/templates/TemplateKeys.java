@@ -28,22 +28,32 @@ final class TemplateKeys {
   private static final String ACCOUNT = "[A-Za-z0-9_][A-Za-z0-9_.@-]*";
 
   static final ConfigSection SECTION =
-      new ConfigSection().describe("template_helper", "The root helper's paths.");
+      new ConfigSection()
+          .describe(
+              "template_helper",
+              "Where the agent meets the helper that writes the files of templates as root. The"
+                  + " defaults match the units of the packages.");
 
   static final ConfigKey<String> RENDERED_DIR =
       SECTION
           .text("template_helper.rendered_dir", "/run/discovery-rendered")
-          .doc("Default: /run/discovery-rendered.");
+          .doc(
+              "Directory in which the agent leaves rendered content for the helper. Default:"
+                  + " /run/discovery-rendered.");
 
   static final ConfigKey<String> STATE_DIR =
       SECTION
           .text("template_helper.state_dir", "/var/lib/discovery-templates")
-          .doc("Default: /var/lib/discovery-templates.");
+          .doc(
+              "Directory in which the helper reports the result for each template. Default:"
+                  + " /var/lib/discovery-templates.");
 
   static final ConfigKey<String> SOCKET =
       SECTION
           .text("template_helper.socket", "/run/discovery-templates.socket")
-          .doc("Default: /run/discovery-templates.socket.");
+          .doc(
+              "Unix socket to which the agent connects to wake the helper. Default:"
+                  + " /run/discovery-templates.socket.");
 
   static final FollowedKey<Entries<Template>> TEMPLATES =
       SECTION.localEntries(
