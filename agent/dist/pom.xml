@@ -33,6 +33,11 @@
       <artifactId>discovery-freeports</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -142,7 +147,7 @@
                 <argument>${project.build.directory}/jars</argument>
                 <argument>${project.build.directory}/git-jars</argument>
                 <argument>${project.basedir}/src/main/sh/discovery</argument>
-                <argument>${project.basedir}/../../LICENSE</argument>
+                <argument>${project.basedir}/../..</argument>
               </arguments>
             </configuration>
           </execution>

@@ -155,5 +155,14 @@ up_to_date() {
     [ -x "$DISTRIBUTION/bin/discovery" ] && [ -e "$BUILT" ] &&
         [ -z "$(find pom.xml LICENSE agent \
             \( -name target -o -path '*/src/test' -o -path '*/src/main/deb' \) -prune -o \
-            \( -type f -o -path '*/src/*' \) -newer "$BUILT" -print -quit)" ]
+            \( -type f -o -path '*/src/*' \) -newer "$BUILT" -print -quit)" ] &&
+        [ -z "$(changed_page)" ]
+}
+
+# Prints a file or directory of the manual that is newer than the distribution. A copy of the project
+# without the pages can still run its distribution.
+changed_page() {
+    local pages
+    mapfile -t pages < <(grep '^[^#]' agent/dist/src/main/sh/manual.txt)
+    find "${pages[@]}" -newer "$BUILT" -print -quit 2>/dev/null || :
 }

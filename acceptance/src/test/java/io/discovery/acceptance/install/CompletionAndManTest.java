@@ -72,6 +72,14 @@ class CompletionAndManTest {
     }
   }
 
+  @Test
+  void theHelpAndTheOverviewNameTheManualThatIsInstalled() {
+    String readme = "/usr/share/discovery/manual/README.md";
+    assertTrue(help("").contains(readme));
+    assertTrue(man("discovery").contains(readme));
+    SHELL.run("test -s root$1", readme);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"agent", "keyring", "rolling", "acl token create"})
   void aPageHasAllWordsOfTheHelp(String verb) {

@@ -14,7 +14,12 @@ import picocli.CommandLine.TypeConversionException;
 /** The command {@code discovery}: parses the arguments as Consul does, and runs a verb. */
 @Command(
     name = "discovery",
-    description = "Service discovery for hosts that Puppet or OpenVox manages.")
+    description = "Service discovery for hosts that Puppet or OpenVox manages.",
+    footer = {
+      "%nThe manual, with the pages that messages name as docs/...:",
+      "  /usr/share/discovery/manual/README.md    from a package",
+      "  share/discovery/manual/README.md         in a distribution"
+    })
 public final class RootCommand extends Verb {
   /** Only picocli reads this field: it prints the usage when the option is given. */
   @SuppressWarnings("unused")

@@ -14,21 +14,23 @@ import picocli.CommandLine;
  * Builds the distribution, unless it is up to date.
  *
  * <p>Arguments: the working directory, the directory with the jars of the runtime image, that with
- * the jars for Git, the launcher, the licence.
+ * the jars for Git, the launcher, the root directory of the project.
  */
 public final class Assemble {
   private final Path work;
   private final List<Path> jars;
   private final List<Path> gitJars;
   private final Path launcher;
+  private final Path project;
   private final Path licence;
 
-  private Assemble(Path work, List<Path> jars, List<Path> gitJars, Path launcher, Path licence) {
+  private Assemble(Path work, List<Path> jars, List<Path> gitJars, Path launcher, Path project) {
     this.work = work;
     this.jars = jars;
     this.gitJars = gitJars;
     this.launcher = launcher;
-    this.licence = licence;
+    this.project = project;
+    this.licence = project.resolve("LICENSE");
   }
 
   /**
@@ -38,11 +40,12 @@ public final class Assemble {
    */
   public static void main(String... args) throws IOException {
     if (args.length != 5) {
-      throw new IllegalArgumentException("usage: Assemble WORK JARS GIT_JARS LAUNCHER LICENCE");
+      throw new IllegalArgumentException("usage: Assemble WORK JARS GIT_JARS LAUNCHER PROJECT");
     }
     List<Path> jars = Folders.files(Path.of(args[1]), ".jar");
     List<Path> gitJars = Folders.files(Path.of(args[2]), ".jar");
-    new Assemble(Path.of(args[0]), jars, gitJars, Path.of(args[3]), Path.of(args[4])).assemble();
+    new Assemble(Path.of(args[0]), jars, gitJars, Path.of(args[3]), Path.of(args[4]).normalize())
+        .assemble();
   }
 
   private void assemble() throws IOException {
@@ -58,6 +61,8 @@ public final class Assemble {
             .files(List.of(launcher, licence, overviewPage()))
             .toString();
     if (Files.isDirectory(finished) && Folders.holds(stamp, fingerprint)) {
+      // A changed page does not repeat the training.
+      writeManual(finished);
       // Its time shows when the distribution was last found to be up to date.
       Files.setLastModifiedTime(stamp, FileTime.from(Instant.now()));
       return;
@@ -88,6 +93,16 @@ public final class Assemble {
     CommandLine verbs = Verbs.parser();
     Completion.write(verbs, next.resolve("share"));
     ManPages.write(verbs, Files.readString(overviewPage()), next.resolve("share"));
+    writeManual(next);
+  }
+
+  private void writeManual(Path distribution) throws IOException {
+    Path next = work.resolve("manual-next");
+    Folders.delete(next);
+    new Manual(project).write(next);
+    Path manual = distribution.resolve(Manual.DIRECTORY);
+    Files.createDirectories(manual.getParent());
+    replace(manual, next);
   }
 
   private static Path overviewPage() {

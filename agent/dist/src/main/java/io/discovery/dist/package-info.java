@@ -5,8 +5,8 @@
  * <p>Begin reading with {@link io.discovery.dist.Assemble}, which Maven runs. The distribution
  * consists of a runtime image that contains the code (jlink), the launcher, and three ahead-of-time
  * caches (JEP 514) for servers, client agents and the other commands. Its directory {@code share}
- * has the man pages and the completion for shells. {@link io.discovery.dist.Sbom} lists what others
- * have written.
+ * has the manual, the man pages and the completion for shells. {@link io.discovery.dist.Sbom} lists
+ * what others have written.
  *
  * <p><b>Training.</b> A cache is recorded during a training run: a real agent on free ports of
  * 127.0.0.1 gets typical requests and is then stopped. Code that the training run does not execute
