@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 class LostClusterTest {
   private static final int SERVERS = 3;
-  private static final Path PAGE = Path.of("..", "docs", "backups.md");
+  private static final Path PAGE = Path.of("../docs/backups.md");
 
   /** The prefix of a command on the page. */
   private static final String PROMPT = "# ";

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 class MarkdownTest {
   private static final Path README = Path.of("README.md");
   private static final Pattern HTML_ANCHOR = Pattern.compile("<a (?:name|id)=\"([^\"]+)\"");
+  private static final Pattern PAGE = Pattern.compile("\\b(docs/[\\w/-]+\\.md)");
   private static final Pattern MESSAGE = Pattern.compile("(?m)^\\| `([^`]+)`");
 
   @Test
@@ -60,7 +61,42 @@ class MarkdownTest {
         List.of(),
         Project.files(".md").stream()
             .map(Path::toString)
-            .filter(page -> page.matches("docs/[^/]+") && !links.contains(page))
+            .filter(page -> page.startsWith("docs/") && !page.contains("/checks/"))
+            .filter(page -> !links.contains(page))
+            .toList());
+  }
+
+  /** The first cell of a table's header is the name of its group. */
+  @Test
+  void theReadmeListsAPageInTheGroupOfItsDirectory() {
+    List<String> paragraphs = List.of(Project.read(README).split("\n\n", -1));
+    assertEquals(
+        List.of(),
+        Project.files(".md").stream()
+            .filter(page -> page.startsWith("docs") && page.getNameCount() == 3)
+            .filter(page -> !page.toString().contains("/checks/"))
+            .filter(
+                page ->
+                    paragraphs.stream()
+                        .filter(table -> table.startsWith("| " + page.getName(1) + " |"))
+                        .flatMap(MarkdownTest::links)
+                        .noneMatch(page.toString()::equals))
+            .toList());
+  }
+
+  /** This includes the pages that only a test with containers reads. */
+  @Test
+  void everyPageThatASourceOrAnotherPageNamesExists() {
+    assertEquals(
+        List.of(),
+        Stream.of(".java", ".md", ".rb", ".pp", ".py", ".bash")
+            .flatMap(suffix -> Project.files(suffix).stream())
+            .flatMap(
+                file ->
+                    PAGE.matcher(Project.read(file))
+                        .results()
+                        .filter(page -> !Files.exists(Project.ROOT.resolve(page.group(1))))
+                        .map(page -> file + ": " + page.group(1)))
             .toList());
   }
 

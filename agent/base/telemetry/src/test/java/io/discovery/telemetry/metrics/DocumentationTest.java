@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** docs/metrics.md lists exactly the published metrics. */
 class DocumentationTest {
   /** Path from the directory of this module. */
-  private static final Path PAGE = Path.of("..", "..", "..", "docs", "metrics.md");
+  private static final Path PAGE = Path.of("../../../docs/metrics.md");
 
   @Test
   void thePageListsAllMetrics() throws IOException {
