@@ -82,8 +82,8 @@ public final class NetworkKeys {
       SECTION
           .bool("translate_wan_addrs", false)
           .doc(
-              "DNS answers for other datacenters have their WAN addresses: docs/dns.md. Default:"
-                  + " false.");
+              "DNS answers for other datacenters have their WAN addresses: docs/dns.md."
+                  + " Default: false.");
 
   private NetworkKeys() {}
 
