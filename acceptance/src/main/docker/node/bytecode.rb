@@ -1,6 +1,6 @@
 # frozen_string_literal: true
 
-# Saves each Puppet run a second of CPU time. As a program, this compiles the installed Ruby
+# Saves each Puppet run half a second of CPU time. As a program, this compiles the installed Ruby
 # libraries; as a library, it makes Ruby load the result. Bootsnap would also install msgpack, which
 # changes the features of Puppet.
 
@@ -28,5 +28,6 @@ end
 if $PROGRAM_NAME == __FILE__
   Dir.glob(Bytecode::LIBRARIES) { |source| Bytecode.compile(source) }
 elsif RUBY_ENGINE == 'ruby'
-  RubyVM::InstructionSequence.extend(Bytecode)
+  # Ruby undefines load_iseq in this class, which would hide the method of an included module.
+  RubyVM::InstructionSequence.singleton_class.prepend(Bytecode)
 end
