@@ -6,7 +6,7 @@ import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
 import io.discovery.backend.PublishedState;
 import io.discovery.backend.access.AccessConfig;
-import io.discovery.catalog.Node;
+import io.discovery.catalog.registry.Node;
 import io.discovery.checks.CheckRunners;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.AgentOptions;
@@ -25,7 +25,7 @@ import io.discovery.localstate.definition.ServiceDefinition;
 import io.discovery.localstate.files.DefinitionSet;
 import io.discovery.localstate.parser.DefinitionParser;
 import io.discovery.localstate.parser.ParseResult;
-import io.discovery.telemetry.metrics.Metric;
+import io.discovery.telemetry.metrics.MetricFamily;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.vertx.core.Vertx;
 import java.net.http.HttpResponse;
@@ -229,7 +229,7 @@ public final class FeatureAgent implements AutoCloseable {
   }
 
   /** The values of one of the feature's metrics, by their labels, which are joined by commas. */
-  public Map<String, Double> metric(Metric metric) {
+  public Map<String, Double> metric(MetricFamily metric) {
     MetricValues values = new MetricValues();
     feature().collect(values);
     Map<String, Double> found = new TreeMap<>();

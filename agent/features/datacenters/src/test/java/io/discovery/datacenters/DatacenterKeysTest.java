@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.config.AgentOptions;
 import io.discovery.config.ConfigReader;
 import io.discovery.config.keys.CoreKeys;
+import io.discovery.config.keys.WanAddress;
 import io.discovery.config.schema.ConfigException;
 import io.discovery.config.schema.ConfigSchema;
 import io.discovery.config.schema.FollowedFiles;

@@ -10,7 +10,6 @@ import io.discovery.api.Polling;
 import io.discovery.api.RunningApi;
 import io.discovery.api.json.Json;
 import io.discovery.command.VerbRun;
-import io.discovery.telemetry.metrics.Metric;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -108,15 +107,15 @@ class ExternalFeatureTest {
       declare(
           "db.json", "%s, 'run_on': ['%s'], 'check': {%s}".formatted(DB, RunningApi.NODE, check));
       awaitInstances("db", "db1.example.lan passing");
-      assertEquals(Map.of("", 1.0), server.metric(Metric.EXTERNAL_CHECKS));
-      assertEquals(Map.of("", 0.0), server.metric(Metric.EXTERNAL_UNCHECKED));
+      assertEquals(Map.of("", 1.0), server.metric(ExternalMetrics.CHECKS));
+      assertEquals(Map.of("", 0.0), server.metric(ExternalMetrics.UNCHECKED));
       String shown = external("-format=json").succeeds() + server.get("/v1/health/service/db");
       assertFalse(shown.contains("s3cr3t"), shown);
       assertEquals(403, server.api.get("/v1/external/runner/" + RunningApi.NODE).statusCode());
       status.set(500);
       awaitInstances("db", "db1.example.lan critical");
       server.removeFile("db.json");
-      Polling.awaitEquals(Map.of("", 0.0), () -> server.metric(Metric.EXTERNAL_CHECKS));
+      Polling.awaitEquals(Map.of("", 0.0), () -> server.metric(ExternalMetrics.CHECKS));
     } finally {
       target.stop(0);
     }
@@ -128,7 +127,7 @@ class ExternalFeatureTest {
     awaitInstances("db", "db1.example.lan critical");
     external().fails(1, "db1.example.lan/db is not checked: none of dmz answers", "its own files");
     assertTrue(server.get("/v1/agent/why/db").contains("on db1.example.lan is not checked"));
-    assertEquals(Map.of("", 1.0), server.metric(Metric.EXTERNAL_UNCHECKED));
+    assertEquals(Map.of("", 1.0), server.metric(ExternalMetrics.UNCHECKED));
   }
 
   @Test

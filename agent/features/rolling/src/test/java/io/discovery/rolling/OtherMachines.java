@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.discovery.api.FeatureAgent;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.RollingCommands;
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.rolling.Turn;
 import java.util.List;
 
 /** Machines that exist only in the catalog, each with an instance of {@code web}. */

@@ -1,16 +1,16 @@
 package io.discovery.rolling;
 
-import static io.discovery.catalog.Turn.State.DONE;
-import static io.discovery.catalog.Turn.State.FAILED;
-import static io.discovery.catalog.Turn.State.PENDING;
-import static io.discovery.catalog.Turn.State.WAITING;
+import static io.discovery.catalog.rolling.Turn.State.DONE;
+import static io.discovery.catalog.rolling.Turn.State.FAILED;
+import static io.discovery.catalog.rolling.Turn.State.PENDING;
+import static io.discovery.catalog.rolling.Turn.State.WAITING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.AclApi;
 import io.discovery.api.FeatureAgent;
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.VerbRun;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;

@@ -7,12 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.api.FeatureAgent;
 import io.discovery.api.Polling;
 import io.discovery.api.json.Json;
-import io.discovery.catalog.CheckStatus;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.localstate.intervention.Intervention;
-import io.discovery.localstate.rolling.LocalTurn.Phase;
-import io.discovery.localstate.rolling.Turns;
 import io.discovery.rolling.RollingJson.LocalTurnJson;
-import io.discovery.telemetry.metrics.Metric;
+import io.discovery.rolling.core.LocalTurn.Phase;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -140,11 +139,11 @@ class TurnEndpointsTest {
     assertTrue(await(id, Phase.FAILED).problem().contains("has no new result"));
     report(CheckStatus.WARNING);
     assertEquals(Phase.FAILED, step(id, "await").phase());
-    assertEquals(Map.of("web", 1.0), agent.metric(Metric.TURN_FAILED));
+    assertEquals(Map.of("web", 1.0), agent.metric(RollingMetrics.TURN_FAILED));
     assertTrue(agent.get("/v1/agent/why/web").contains("has not come back from its restart"));
     report(CheckStatus.PASSING);
     var _ = await(id, Phase.DONE);
-    assertEquals(Map.of(), agent.metric(Metric.TURN_FAILED));
+    assertEquals(Map.of(), agent.metric(RollingMetrics.TURN_FAILED));
   }
 
   @Test
@@ -163,7 +162,7 @@ class TurnEndpointsTest {
     assertTrue(
         await(id, Phase.PENDING).problem().contains("another instance has become unavailable"));
     assertEquals(List.of(), weight());
-    assertEquals(Set.of("web"), agent.metric(Metric.TURN_PENDING).keySet());
+    assertEquals(Set.of("web"), agent.metric(RollingMetrics.TURN_PENDING).keySet());
     assertTrue(agent.get("/v1/agent/why/web").contains("is pending since"));
   }
 
@@ -185,7 +184,7 @@ class TurnEndpointsTest {
         agent
             .local()
             .intervene(
-                new Intervention(WEIGHT, 0, "", Turns.DRAIN_AUTHOR, 0, Intervention.NO_EXPIRY)));
+                new Intervention(WEIGHT, 0, "", Turn.DRAIN_AUTHOR, 0, Intervention.NO_EXPIRY)));
     FeatureAgent.join(drains.set(Map.of(), 1000));
     assertEquals(List.of(), weight());
   }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.api.FeatureAgent;
 import io.discovery.api.Polling;
-import io.discovery.catalog.Turn;
+import io.discovery.catalog.rolling.Turn;
 import io.discovery.command.VerbRun;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
