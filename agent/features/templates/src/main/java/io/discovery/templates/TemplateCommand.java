@@ -189,6 +189,10 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
         } catch (ApiException e) {
           warn(String.valueOf(e.getMessage()));
           refused.add(file.toString());
+        } catch (IOException e) {
+          // Such as a file that Puppet has purged since the helper listed it.
+          warn(file + " cannot be read; it is tried again in the next round");
+          refused.add(file.toString());
         }
       }
       Files.writeString(output, Json.text(new Result(List.copyOf(plans.values()), refused)));

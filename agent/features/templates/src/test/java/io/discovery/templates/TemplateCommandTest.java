@@ -177,4 +177,14 @@ class TemplateCommandTest {
         new TemplateCommand.Plan.Result(List.of(), List.of(file.toString())),
         Json.read(Files.readAllBytes(output), TemplateCommand.Plan.Result.class));
   }
+
+  @Test
+  void aFileThatHasDisappearedKeepsItsEarlierInstructions() throws IOException {
+    String gone = file.resolveSibling("gone.json").toString();
+    Path output = file.resolveSibling("plan");
+    VerbRun.of(new TemplatesFeature(), "template plan", output.toString(), gone).fails(0, gone);
+    assertEquals(
+        new TemplateCommand.Plan.Result(List.of(), List.of(gone)),
+        Json.read(Files.readAllBytes(output), TemplateCommand.Plan.Result.class));
+  }
 }
