@@ -15,7 +15,7 @@ import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.CatalogAccess;
-import io.discovery.backend.ConnectedDatacenters;
+import io.discovery.backend.datacenters.ConnectedDatacenters;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.KnownDatacenter;

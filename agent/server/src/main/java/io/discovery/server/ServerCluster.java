@@ -1,8 +1,8 @@
 package io.discovery.server;
 
-import io.discovery.backend.DatacenterService;
 import io.discovery.backend.access.ServerIdentities;
 import io.discovery.backend.clientrpc.ClientRpcHandler;
+import io.discovery.backend.datacenters.DatacenterService;
 import io.discovery.backend.sessions.Renewals;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.Command;

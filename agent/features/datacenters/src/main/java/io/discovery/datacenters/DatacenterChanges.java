@@ -1,6 +1,6 @@
 package io.discovery.datacenters;
 
-import io.discovery.backend.ConnectedDatacenters;
+import io.discovery.backend.datacenters.ConnectedDatacenters;
 import io.discovery.os.HostPort;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerConnections;

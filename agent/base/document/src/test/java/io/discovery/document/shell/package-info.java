@@ -1,6 +1,4 @@
-/**
- * Tests of printed commands.
- */
+/** Tests of printed commands. */
 @NullMarked
 package io.discovery.document.shell;
 

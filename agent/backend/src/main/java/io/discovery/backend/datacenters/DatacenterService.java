@@ -1,4 +1,4 @@
-package io.discovery.backend;
+package io.discovery.backend.datacenters;
 
 import io.discovery.acl.Caller;
 import io.discovery.federation.Reachability;

@@ -1,5 +1,7 @@
-package io.discovery.backend;
+package io.discovery.backend.datacenters;
 
+import io.discovery.backend.CommandFailure;
+import io.discovery.backend.Datacenters;
 import io.discovery.backend.forwarding.RequestForwarder;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
