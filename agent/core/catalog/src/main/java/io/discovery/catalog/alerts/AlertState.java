@@ -38,6 +38,8 @@ public record AlertState(
   public record Failure(String contact, String text, long sinceMillis) {}
 
   /**
+   * Applies the command.
+   *
    * @param at the state before the command, at its index and time
    */
   public static ApplyResult apply(Snapshot at, Command.Alert command) {

@@ -39,6 +39,8 @@ public final class GitChange {
   }
 
   /**
+   * Applies the command.
+   *
    * @param at the state before the command, at its index and time
    */
   public static ApplyResult apply(Snapshot at, Command.Git command) {

@@ -31,6 +31,8 @@ public final class QueryChange {
   }
 
   /**
+   * Applies the command.
+   *
    * @param at the state at the index and time of the command
    */
   @SuppressWarnings("ReferenceEquality") // the state is the same object until it changes

@@ -15,6 +15,8 @@ public final class Locking {
   private Locking() {}
 
   /**
+   * Stores the value and locks the key, unless another session or a lock delay has it.
+   *
    * @param at the state before the command, at its index and time
    */
   public static ApplyResult acquire(Snapshot at, Command.KvAcquire c) {
@@ -44,6 +46,8 @@ public final class Locking {
   }
 
   /**
+   * Stores the value and unlocks the key, if the session holds it.
+   *
    * @param at the state before the command, at its index and time
    */
   public static ApplyResult release(Snapshot at, Command.KvRelease c) {
