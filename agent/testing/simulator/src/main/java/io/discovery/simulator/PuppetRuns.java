@@ -81,11 +81,7 @@ final class PuppetRuns {
       return false;
     }
     turns.renew(own.id(), now);
-    LocalTurn turn =
-        turns.all().stream()
-            .filter(it -> it.order().id().equals(own.id()))
-            .findFirst()
-            .orElse(null);
+    LocalTurn turn = RollingMachine.turnOf(turns, own);
     if (turn == null || !turn.phase().holds() || turn.phase() == Phase.DRAINING) {
       if (turn == null || turn.phase() == Phase.PENDING || turn.phase().isOver() || now >= endsAt) {
         turns.postpone(own.id(), now);

@@ -30,6 +30,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,9 @@ final class RollingMachine {
 
   /** The turns whose slots an operator has taken away. */
   private final Set<String> excused = new HashSet<>();
+
+  /** Each step needs one, and there are few; see {@link #registration}. */
+  private final Command.@Nullable Register[] registrations;
 
   private Turns turns;
   private @Nullable Order command;
@@ -92,6 +96,7 @@ final class RollingMachine {
     this.coverage = coverage;
     random = world.random();
     puppet = new PuppetRuns(name, repository, random);
+    registrations = new Command.Register[1 << (2 * services.size())];
     turns = new Turns(name, List.of(), false, 0);
     world.after(STEP, this::step);
   }
@@ -129,7 +134,7 @@ final class RollingMachine {
     turns.observe(view(state));
     List<LocalTurn> before = turns.all();
     turns.advance(now, this::health);
-    if (turns.all().stream().anyMatch(it -> it.phase() == Phase.FAILED && !before.contains(it))) {
+    if (hasFailedSince(before)) {
       coverage.add(Coverage.Counter.TURNS_FAILED);
     }
     runCommand(now);
@@ -139,6 +144,15 @@ final class RollingMachine {
     if (state != null && !writing) {
       write(state);
     }
+  }
+
+  private boolean hasFailedSince(List<LocalTurn> before) {
+    for (LocalTurn turn : turns.all()) {
+      if (turn.phase() == Phase.FAILED && !before.contains(turn)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Most steps see the state of the one before. */
@@ -201,13 +215,8 @@ final class RollingMachine {
       return;
     }
     turns.renew(order.id(), now);
-    Phase phase =
-        turns.all().stream()
-            .filter(turn -> turn.order().id().equals(order.id()))
-            .map(LocalTurn::phase)
-            .findFirst()
-            .orElse(Phase.ABORTED);
-    switch (phase) {
+    LocalTurn turn = turnOf(turns, order);
+    switch (turn == null ? Phase.ABORTED : turn.phase()) {
       case WAITING, DRAINING -> {
         if (now >= commandEndsAt) {
           turns.postpone(order.id(), now);
@@ -222,6 +231,15 @@ final class RollingMachine {
       case CHECKING -> {}
       case PENDING, FAILED, DONE, ABORTED -> command = null;
     }
+  }
+
+  static @Nullable LocalTurn turnOf(Turns turns, Order order) {
+    for (LocalTurn turn : turns.all()) {
+      if (turn.order().id().equals(order.id())) {
+        return turn;
+      }
+    }
+    return null;
   }
 
   private void begin(String what, long now) {
@@ -263,7 +281,9 @@ final class RollingMachine {
     Command.Register own = registration();
     NodeEntry known = state.registry().node(name).orElse(null);
     boolean same =
-        known != null && has(known.services(), own.services()) && has(known.checks(), own.checks());
+        known != null
+            && has(known.services(), own.services(), Service::id)
+            && has(known.checks(), own.checks(), Check::id);
     // The two are independent in the agent, so either may be first.
     Command next = known != null && (same || random.nextBoolean()) ? turns.declare() : own;
     if (next != null) {
@@ -272,15 +292,37 @@ final class RollingMachine {
     }
   }
 
-  private static <T> boolean has(Map<String, Versioned<T>> stored, List<T> wanted) {
-    return stored.values().stream().map(Versioned::value).toList().containsAll(wanted);
+  private static <T> boolean has(
+      Map<String, Versioned<T>> stored, List<T> wanted, Function<T, String> id) {
+    for (T each : wanted) {
+      Versioned<T> found = stored.get(id.apply(each));
+      if (found == null || !found.value().equals(each)) {
+        return false;
+      }
+    }
+    return true;
   }
 
+  /** It depends on two bits for each service: whether it is drained, and whether it is up. */
   private Command.Register registration() {
+    Set<String> drained = turns.drains().keySet();
+    int bits = 0;
+    for (String id : services) {
+      bits = (bits << 2) | (drained.contains(id) ? 2 : 0) | (isUp(id) ? 1 : 0);
+    }
+    Command.Register known = registrations[bits];
+    if (known == null) {
+      known = newRegistration(drained);
+      registrations[bits] = known;
+    }
+    return known;
+  }
+
+  private Command.Register newRegistration(Set<String> drained) {
     List<Service> instances = new ArrayList<>();
     List<Check> checks = new ArrayList<>();
     for (String id : services) {
-      int weight = turns.drains().containsKey(id) ? 0 : 1;
+      int weight = drained.contains(id) ? 0 : 1;
       SortedMap<String, String> meta = new TreeMap<>(Map.of(RestartBudget.KEY, "" + limit));
       instances.add(
           new Service(
@@ -309,15 +351,11 @@ final class RollingMachine {
   /** A turn that has begun its restart must have its slots in the newest state. */
   void checkSlot(Snapshot newest) {
     List<Turn> stored = newest.rolling().of(name).turns();
+    boolean removed = newest.registry().node(name).isEmpty();
     for (LocalTurn turn : turns.all()) {
       String id = turn.order().id();
-      Turn.State state =
-          stored.stream()
-              .filter(it -> it.request().id().equals(id))
-              .map(Turn::state)
-              .findFirst()
-              .orElse(null);
-      if (state == Turn.State.RELEASED || newest.registry().node(name).isEmpty()) {
+      Turn.State state = stateOf(stored, id);
+      if (state == Turn.State.RELEASED || removed) {
         excused.add(id);
       }
       boolean begun = turn.phase().holds() && turn.progress().begun();
@@ -325,5 +363,14 @@ final class RollingMachine {
           !begun || excused.contains(id) || (state != null && state.holds()),
           () -> "turn %s is %s, but %s in the catalog".formatted(id, turn.phase(), state));
     }
+  }
+
+  private static Turn.@Nullable State stateOf(List<Turn> stored, String id) {
+    for (Turn turn : stored) {
+      if (turn.request().id().equals(id)) {
+        return turn.state();
+      }
+    }
+    return null;
   }
 }
