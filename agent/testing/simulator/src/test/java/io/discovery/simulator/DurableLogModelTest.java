@@ -7,7 +7,11 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.raft.Entry;
 import io.discovery.raft.Input;
 import io.discovery.raft.Persist;
+import io.discovery.raft.RaftCore;
+import io.discovery.raft.RestoredState;
+import io.discovery.raft.Settings;
 import io.discovery.simulator.world.World;
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +42,23 @@ class DurableLogModelTest {
     request(1, 1);
     model.refused();
     assertThrows(Violation.class, () -> request(1, 2));
+  }
+
+  /** The core handles waiting proposals before the refusal that the writer has reported. */
+  @Test
+  void aCoreMayAppendToRefusedEntriesUntilItLearnsOfTheRefusal() throws IOException {
+    Server server = cluster.servers().getFirst();
+    ServerProcess process = new ServerProcess(server);
+    Settings settings = Settings.of(server.id(), server.initial(), 1, Cluster.TIMING, 1);
+    RaftCore core = new RaftCore(settings, RestoredState.nothing());
+    ProcessChecker checker =
+        new ProcessChecker(server, process, core, new CheckedCatalog(server, process));
+    Input refusal = new Input.NotPersisted(1, "the disk is full");
+    request(1, 1);
+    checker.logged(refusal);
+    request(1, 2);
+    checker.stepping(0, refusal);
+    assertThrows(Violation.class, () -> request(1, 3));
   }
 
   /** A full disk refuses the leader's snapshot too, so it replaces nothing. */

@@ -86,17 +86,13 @@ class SimulationTest {
     }
   }
 
-  /** A full disk refuses entry 480, and the leader appends 481 before its core learns of that. */
-  @Test
-  void aCoreMayAppendToEntriesThatTheDiskHasJustRefused() {
-    var _ = SimulationRunner.seed(1_544);
-  }
-
   @Test
   void aSeedAlwaysGivesTheSameRun() {
     long seed = Long.getLong("simulator.seed", FIRST);
     List<String> once = SimulationRunner.trace(seed);
-    once.forEach(System.out::println);
+    if (System.getProperty("simulator.seed") != null) {
+      once.forEach(System.out::println);
+    }
     assertTrue(once.size() > 1_000, "lines: " + once.size());
     assertEquals(once, SimulationRunner.trace(seed));
     assertEquals("no violation", once.getLast());

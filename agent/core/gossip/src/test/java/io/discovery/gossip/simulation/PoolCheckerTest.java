@@ -69,7 +69,8 @@ class PoolCheckerTest {
     world.pause(b, 20 * World.SECOND);
     run(20);
     for (Machine each : List.of(a, c)) {
-      checker.sent(b, new Output.Packet(each.endpoint, false, List.of(new Message.Dead(1, "D", "B"))));
+      checker.sent(
+          b, new Output.Packet(each.endpoint, false, List.of(new Message.Dead(1, "D", "B"))));
     }
     report(b, Change.CLEARED);
     assertFailureAccepted(a);
