@@ -66,6 +66,7 @@ final class Client {
   private List<Long> restoreCalls = List.of();
 
   private @Nullable RestoreScript restoring;
+  private boolean restores = true;
   private long registrations;
   private long lastAnswerAt = -1;
   private Workload workload = Workload.ANYTHING;
@@ -129,6 +130,10 @@ final class Client {
     workloadUntil = world.now() + nanos;
   }
 
+  void stopRestores() {
+    restores = false;
+  }
+
   private void act() {
     if (world.now() >= workloadUntil) {
       workload = Workload.ANYTHING;
@@ -141,7 +146,7 @@ final class Client {
         return;
       }
       case WRITE, ANYTHING -> {
-        if (random.oneIn(ONE_IN_RESTORES)) {
+        if (random.oneIn(ONE_IN_RESTORES) && restores) {
           restore();
           return;
         }

@@ -48,8 +48,8 @@ final class DatacenterRun {
    */
   static Counts run(long seed, Bug bug) {
     World world = new World(seed, false);
-    SimulationRun first = new SimulationRun(Kind.AGENTS, world, BugSeams.SOUND);
-    SimulationRun second = new SimulationRun(Kind.AGENTS, world, BugSeams.SOUND);
+    SimulationRun first = new SimulationRun(Kind.AGENTS, world, BugSeams.SOUND, FaultMix.ALL);
+    SimulationRun second = new SimulationRun(Kind.AGENTS, world, BugSeams.SOUND, FaultMix.ALL);
     WanLine line = new WanLine(world);
     Site paris = new Site("paris", first.cluster(), line, bug);
     Site rome = new Site("rome", second.cluster(), line, bug);

@@ -4,14 +4,12 @@ import io.discovery.raft.Configuration;
 import io.discovery.raft.Member;
 import io.discovery.simulator.world.RandomSource;
 import io.discovery.simulator.world.World;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
 /**
- * Causes one fault after the other, with pauses in which the cluster can work. Each run leaves out
- * some kinds of faults, so that the others occur undisturbed (Groce et al., "Swarm Testing", ISSTA
- * 2012).
+ * Causes one fault of a {@link FaultMix} after the other, with pauses in which the cluster can
+ * work.
  */
 final class FaultSchedule {
   private static final long MILLI = 1_000_000;
@@ -42,12 +40,9 @@ final class FaultSchedule {
   private static final long MIN_PARTITION_NANOS = 100 * MILLI;
   private static final long MAX_PARTITION_NANOS = 5_000 * MILLI;
 
-  /** One in so many kinds of faults is left out of a run. */
-  private static final int ONE_IN_IS_LEFT_OUT = 4;
-
   private static final int MIN_VOTERS_TO_TEAR = 3;
 
-  private enum Fault {
+  enum Fault {
     KILL,
     KILL_LEADER,
     POWER_LOSS,
@@ -80,24 +75,17 @@ final class FaultSchedule {
   private final List<Client> clients;
   private final Partitions partitions;
   private final ScriptedFaults scripted;
-  private final List<Fault> kinds = new ArrayList<>();
+  private final List<Fault> kinds;
   private boolean stopped;
 
-  FaultSchedule(Cluster cluster, List<Client> clients) {
+  FaultSchedule(Cluster cluster, List<Client> clients, FaultMix mix) {
     this.cluster = cluster;
     this.clients = clients;
     world = cluster.world();
     random = world.random();
     partitions = new Partitions(cluster);
-    scripted = new ScriptedFaults(cluster, clients, partitions);
-    for (Fault each : Fault.values()) {
-      if (!random.oneIn(ONE_IN_IS_LEFT_OUT)) {
-        kinds.add(each);
-      }
-    }
-    kinds.add(Fault.SCRIPTED);
-    kinds.add(Fault.SCRIPTED);
-    kinds.add(Fault.SCRIPTED);
+    scripted = new ScriptedFaults(cluster, clients, partitions, mix.scripts());
+    kinds = mix.select(random);
   }
 
   /**

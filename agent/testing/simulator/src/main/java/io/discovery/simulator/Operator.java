@@ -22,7 +22,7 @@ final class Operator {
   /** How often the removal of a lost server is tried, ns. */
   private static final long REMOVAL_RETRY_NANOS = 300_000_000;
 
-  private static final int MAX_VOTERS = 7;
+  private static final int MAX_MEMBERS = 7;
 
   /** How many feature levels the newest version adds. */
   private static final int NEW_LEVELS = 3;
@@ -31,12 +31,14 @@ final class Operator {
   private final World world;
   private final RandomSource random;
   private final int preferred;
+  private final int maxVoters;
   private boolean stopped;
 
   /**
    * @param preferred the approximate number of voters
    */
-  Operator(Cluster cluster, int preferred) {
+  Operator(Cluster cluster, int preferred, int maxVoters) {
+    this.maxVoters = maxVoters;
     this.cluster = cluster;
     this.preferred = preferred;
     world = cluster.world();
@@ -104,7 +106,8 @@ final class Operator {
         learners.add(each);
       }
     }
-    if (!learners.isEmpty() && random.nextBoolean()) {
+    boolean mayVote = configuration.voters().size() < maxVoters;
+    if (mayVote && !learners.isEmpty() && random.nextBoolean()) {
       return new MemberChange.Promote(random.of(learners).id());
     }
     List<Server> spares = new ArrayList<>();
@@ -113,10 +116,10 @@ final class Operator {
         spares.add(each);
       }
     }
-    if (spares.isEmpty() || configuration.members().size() >= MAX_VOTERS) {
+    if (spares.isEmpty() || configuration.members().size() >= MAX_MEMBERS) {
       return null;
     }
-    return new MemberChange.Add(random.of(spares).id(), "", !random.oneIn(3));
+    return new MemberChange.Add(random.of(spares).id(), "", mayVote && !random.oneIn(3));
   }
 
   private @Nullable MemberChange removal(Configuration configuration, Server leader) {

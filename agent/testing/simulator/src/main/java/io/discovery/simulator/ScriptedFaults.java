@@ -22,6 +22,23 @@ final class ScriptedFaults {
    */
   private static final int MANY_WRITES = 70;
 
+  enum Script {
+    ISOLATED_LEADER,
+    PAUSED_LEADER,
+    FORGOTTEN_LEADER,
+    DIVERGING_LOG,
+    SLOW_FOLLOWER,
+    LEADERSHIP_TRANSFER,
+    SUCCESSIVE_LEADERS,
+    RESTARTED_FOLLOWERS,
+    ISOLATED_REMOVAL,
+    BLOCKED_DISK,
+    REMOVED_SUCCESSOR,
+    LOST_PROMOTION,
+    TORN_TAIL
+  }
+
+  private final List<Script> scripts;
   private final Cluster cluster;
   private final List<Client> clients;
   private final Partitions partitions;
@@ -30,7 +47,9 @@ final class ScriptedFaults {
   private final MembershipFaults changes;
   private boolean stopped;
 
-  ScriptedFaults(Cluster cluster, List<Client> clients, Partitions partitions) {
+  ScriptedFaults(
+      Cluster cluster, List<Client> clients, Partitions partitions, List<Script> scripts) {
+    this.scripts = scripts;
     this.cluster = cluster;
     this.clients = clients;
     this.partitions = partitions;
@@ -46,20 +65,20 @@ final class ScriptedFaults {
     if (leader == null || others.isEmpty()) {
       return 0;
     }
-    return switch (random.below(13)) {
-      case 0 -> isolatedLeader(leader, others);
-      case 1 -> pausedLeader(leader, others);
-      case 2 -> forgottenLeader(leader, others);
-      case 3 -> divergingLog(leader, others);
-      case 4 -> slowFollower(leader, others);
-      case 5 -> leadershipTransfer(leader, others);
-      case 6 -> successiveLeaders();
-      case 7 -> restartedFollowers(others);
-      case 8 -> changes.isolatedRemoval(leader);
-      case 9 -> blockedDisk(leader, others);
-      case 10 -> changes.removedSuccessor(leader, others);
-      case 11 -> changes.lostPromotion(leader, others);
-      default -> tornTail(leader, others);
+    return switch (random.of(scripts)) {
+      case ISOLATED_LEADER -> isolatedLeader(leader, others);
+      case PAUSED_LEADER -> pausedLeader(leader, others);
+      case FORGOTTEN_LEADER -> forgottenLeader(leader, others);
+      case DIVERGING_LOG -> divergingLog(leader, others);
+      case SLOW_FOLLOWER -> slowFollower(leader, others);
+      case LEADERSHIP_TRANSFER -> leadershipTransfer(leader, others);
+      case SUCCESSIVE_LEADERS -> successiveLeaders();
+      case RESTARTED_FOLLOWERS -> restartedFollowers(others);
+      case ISOLATED_REMOVAL -> changes.isolatedRemoval(leader);
+      case BLOCKED_DISK -> blockedDisk(leader, others);
+      case REMOVED_SUCCESSOR -> changes.removedSuccessor(leader, others);
+      case LOST_PROMOTION -> changes.lostPromotion(leader, others);
+      case TORN_TAIL -> tornTail(leader, others);
     };
   }
 

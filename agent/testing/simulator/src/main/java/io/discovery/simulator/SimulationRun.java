@@ -60,9 +60,6 @@ final class SimulationRun {
   /** The longest time between two saved states, ns. */
   private static final long MAX_UNTIL_SAVED_NANOS = 20 * SECOND;
 
-  /** Numbers of voters at the start. Small clusters are cheap to simulate and the most common. */
-  private static final int[] VOTERS = {1, 2, 3, 3, 3, 3, 3, 4, 5, 5, 5, 6, 7};
-
   private final Kind kind;
   private final World world;
   private final Coverage coverage = new Coverage();
@@ -77,22 +74,22 @@ final class SimulationRun {
   private final @Nullable ExternalMachines external;
   private long values;
 
-  SimulationRun(long seed, BugSeams seams, boolean traced) {
-    this(Kind.of(seed), new World(seed, traced), seams);
+  SimulationRun(long seed, BugSeams seams, FaultMix mix, boolean traced) {
+    this(Kind.of(seed), new World(seed, traced), seams, mix);
   }
 
   /** Creates a run in a world that it may share with another one. */
-  SimulationRun(Kind kind, World world, BugSeams seams) {
+  SimulationRun(Kind kind, World world, BugSeams seams, FaultMix mix) {
     this.kind = kind;
     this.world = world;
     RandomSource random = world.random();
-    int voters = VOTERS[random.below(VOTERS.length)];
+    int voters = random.of(mix.voters());
     cluster = new Cluster(kind, world, seams, coverage, voters);
     for (int i = 0; i < kind.clients(); i++) {
       clients.add(new Client(FIRST_CLIENT + i, cluster, history, () -> ++values));
     }
-    operator = new Operator(cluster, Math.max(voters, 2));
-    faults = new FaultSchedule(cluster, clients);
+    operator = new Operator(cluster, Math.max(voters, 2), mix.maxVoters());
+    faults = new FaultSchedule(cluster, clients, mix);
     for (int i = 0; i < kind.lockClients(); i++) {
       LockServerConnection connection = new LockServerConnection(FIRST_LOCK_CLIENT + i, cluster);
       lockClients.add(new LockClient("locker-" + i, world, connection, cluster.locks()));
@@ -159,6 +156,8 @@ final class SimulationRun {
     }
     if (external != null) {
       external.stopFaults();
+      // A restore drops all assignments, which would hide a check that never moves.
+      clients.forEach(Client::stopRestores);
     }
     if (agents != null) {
       agents.stopChanges();

@@ -26,7 +26,7 @@ public final class SimulationRunner {
 
   static Coverage seed(long seed, BugSeams seams) {
     try {
-      return new SimulationRun(seed, seams, false).run();
+      return new SimulationRun(seed, seams, FaultMix.ALL, false).run();
     } catch (Violation violation) {
       throw explained(seed, seams, violation);
     }
@@ -38,7 +38,7 @@ public final class SimulationRunner {
   }
 
   static List<String> trace(long seed, BugSeams seams) {
-    SimulationRun run = new SimulationRun(seed, seams, true);
+    SimulationRun run = new SimulationRun(seed, seams, FaultMix.ALL, true);
     String end = "no violation";
     try {
       run.run();
@@ -63,28 +63,4 @@ public final class SimulationRunner {
   static String replay(long seed) {
     return "./test simulator/SimulationTest#aSeedAlwaysGivesTheSameRun -Dsimulator.seed=" + seed;
   }
-
-  /**
-   * Runs simulations with a planted bug until one of them detects it.
-   *
-   * @return the first violation, and the number of runs
-   */
-  static Found search(BugSeams seams, long first, int most) {
-    for (long seed = first; seed < first + most; seed++) {
-      try {
-        var _ = new SimulationRun(seed, seams, false).run();
-      } catch (Violation violation) {
-        return new Found((int) (seed - first + 1), String.valueOf(violation.getMessage()));
-      }
-    }
-    return new Found(0, "not detected");
-  }
-
-  /**
-   * The result of a search.
-   *
-   * @param seeds the number of runs; 0 if the bug was not detected
-   * @param how the violation
-   */
-  record Found(int seeds, String how) {}
 }

@@ -83,7 +83,8 @@
  * <p><b>Planted bugs.</b> With {@link io.discovery.simulator.BugSeams} a test can plant a bug
  * outside the product: another disk, other safety rules, another environment of the core. A bug in
  * the shell is an edit of its source ({@code ShellBug}). The simulation must detect each within a
- * bounded number of seeds, and a table shows how many were needed. A simulation also counts what
+ * bounded number of seeds, and a table shows how many were needed. A bug that few runs detect is
+ * searched with only the faults that provoke it ({@code FaultMix}). A simulation also counts what
  * happened ({@link io.discovery.simulator.Coverage}) and fails if that was too little.
  *
  * <p><b>Legitimate losses.</b> While a voter is lost for ever, no other voter fails, and only one

@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * Bugs in the shell of a server. Each is an edit of one of the product's source files, which {@link
- * PatchedShell} compiles and runs.
+ * PatchedShell} compiles and runs. All edits are applied together, in this order. In each, {@code
+ * BUG} is true only in the runs of that bug.
  */
 public enum ShellBug {
   /** A write counts as durable when it is requested, before its sync. */
@@ -13,7 +14,7 @@ public enum ShellBug {
       Kind.REGISTERS,
       "server/consensus/RaftThread",
       "writer.persist(persist);",
-      "writer.persist(persist); pendingWrites.completed(new Input.Persisted(persist.term(),"
+      "writer.persist(persist); if (BUG) pendingWrites.completed(new Input.Persisted(persist.term(),"
           + " persist.index()));"),
 
   /** The log confirms the last request instead of the last write. */
@@ -21,9 +22,9 @@ public enum ShellBug {
       Kind.REGISTERS,
       "server/consensus/PendingWrites",
       "latency.started(persist,",
-      "latency.started(last = persist,",
+      "last = persist; latency.started(persist,",
       "synchronized void completed(Input result) {",
-      "Persist last; synchronized void completed(Input result) { if (result instanceof"
+      "Persist last; synchronized void completed(Input result) { if (BUG && result instanceof"
           + " Input.Persisted) result = new Input.Persisted(last.term(), last.index());"),
 
   /** A write that a full disk refused counts as written. */
@@ -31,117 +32,130 @@ public enum ShellBug {
       Kind.REGISTERS,
       "server/consensus/PendingWrites",
       "latency.started(persist,",
-      "latency.started(last = persist,",
+      "refused = persist; latency.started(persist,",
       "synchronized void completed(Input result) {",
-      "Persist last; synchronized void completed(Input result) { if (result instanceof"
-          + " Input.NotPersisted) result = new Input.Persisted(last.term(), last.index());"),
+      "Persist refused; synchronized void completed(Input result) { if (BUG && result instanceof"
+          + " Input.NotPersisted) result = new Input.Persisted(refused.term(), refused.index());"),
 
   /** Votes and acknowledgements are sent before the state that they depend on is durable. */
   SENT_BEFORE_DURABLE(
       Kind.REGISTERS,
       "server/consensus/PendingWrites",
       "waiting.add(output.waiting());",
-      "output.waiting().forEach(each -> transport.send(List.of(each.message())));"),
+      "if (BUG) output.waiting().forEach(each -> transport.send(List.of(each.message())));"
+          + " else waiting.add(output.waiting());"),
 
   /** The server never checks whether a full disk has free space again. */
-  FREE_SPACE_NOT_DETECTED(Kind.REGISTERS, "server/consensus/RaftThread", "writer.probe();", ""),
+  FREE_SPACE_NOT_DETECTED(
+      Kind.REGISTERS,
+      "server/consensus/RaftThread",
+      "writer.probe();",
+      "if (!BUG) writer.probe();"),
 
   /** A snapshot has the state of the moment at which its first part is written. */
   SNAPSHOT_CAPTURED_LATE(
       Kind.REGISTERS,
       "server/replica/CatalogStateMachine",
       "return CatalogSnapshots.writer(snapshot);",
-      "SnapshotWriter[] late = {null}; return out -> (late[0] == null ? late[0] ="
-          + " CatalogSnapshots.writer(snapshot) : late[0]).writePart(out);"),
+      "SnapshotWriter[] late = {null}; if (BUG) return out -> (late[0] == null ? late[0] ="
+          + " CatalogSnapshots.writer(this.snapshot) : late[0]).writePart(out);"
+          + " return CatalogSnapshots.writer(snapshot);"),
 
   /** A snapshot lacks a restore in progress. */
   SNAPSHOT_LACKS_A_RESTORE(
       Kind.REGISTERS,
       "server/replica/CatalogStateMachine",
       "writer(snapshot)",
-      "writer(snapshot.withoutRestore())"),
+      "writer(BUG ? snapshot.withoutRestore() : snapshot)"),
 
   /** A stored snapshot of the leader lacks the configuration. */
   SNAPSHOT_WITHOUT_MEMBERS(
       Kind.REGISTERS,
       "server/consensus/RaftThread",
       "writer.store(chunk);",
-      "writer.store(new Output.ChunkToStore(chunk.index(), chunk.term(), Configuration.NONE,"
-          + " chunk.offset(), chunk.bytes(), chunk.last()));"),
+      "writer.store(BUG ? new Output.ChunkToStore(chunk.index(), chunk.term(), Configuration.NONE,"
+          + " chunk.offset(), chunk.bytes(), chunk.last()) : chunk);"),
 
   /** A leader's snapshot is stored, but does not replace the state. */
   SNAPSHOT_DOES_NOT_REPLACE_THE_STATE(
       Kind.REGISTERS,
       "server/consensus/RaftThread",
       "stateMachine.installReceived(output.restored());",
-      ""),
+      "if (!BUG) stateMachine.installReceived(output.restored());"),
 
   /** Readers get the published state while other servers learn of newer entries. */
   LEASE_VALID_WHILE_SENDING(
       Kind.REGISTERS,
       "server/consensus/RaftThread",
       "output.leaseUntil() : Output.NO_LEASE",
-      "output.leaseUntil() : output.leaseUntil()"),
+      "output.leaseUntil() : BUG ? output.leaseUntil() : Output.NO_LEASE"),
 
   /** A sole voter does the same while its learners learn of them. */
   SOLE_VOTER_READS_WHILE_SENDING(
-      Kind.REGISTERS, "server/consensus/RaftThread", "announcing = !output.apply().isEmpty();", ""),
+      Kind.REGISTERS,
+      "server/consensus/RaftThread",
+      "announcing = !output.apply().isEmpty();",
+      "announcing = !BUG && !output.apply().isEmpty();"),
 
   /** Writes are answered before they are visible to readers. */
   ANSWERED_BEFORE_PUBLISHED(
       Kind.REGISTERS,
       "server/consensus/RaftThread",
       "answer(output, results);",
-      "",
+      "if (!BUG) answer(output, results);",
       "results = apply(output.apply());",
-      "results = apply(output.apply()); answer(output, results);"),
+      "results = apply(output.apply()); if (BUG) answer(output, results);"),
 
   /** An unknown outcome is reported as a refusal. */
   UNKNOWN_REPORTED_AS_REFUSED(
       Kind.REGISTERS,
       "server/replica/RaftOutcomes",
-      "Kind.INDETERMINATE, i.why()",
-      "Kind.BUSY, i.why()"),
+      "CommandFailure.Kind.INDETERMINATE, i.why()",
+      "BUG ? CommandFailure.Kind.BUSY : CommandFailure.Kind.INDETERMINATE, i.why()"),
 
   /** Commands are stamped with the machine's wall clock. */
   STAMPED_BY_THE_WALL_CLOCK(
       Kind.REGISTERS,
       "server/replica/ReplicatedCatalog",
       "CommandCodec.stamp(unstamped, stamp)",
-      "CommandCodec.stamp(unstamped, scheduler.millis())"),
+      "CommandCodec.stamp(unstamped, BUG ? scheduler.millis() : stamp)"),
 
   /** A sole voter with learners answers reads although the tail of its log was cut. */
   SOLE_VOTER_READS_FROM_A_CUT_LOG(
       Kind.AGENTS,
       "server/replica/ReplicatedCatalog",
       "log.status().soleVoter()",
-      "log.status().configuration().voters().equals(java.util.List.of(log.identity().server()))",
+      "(BUG ? log.status().configuration().voters().equals(java.util.List.of("
+          + "log.identity().server())) : log.status().soleVoter())",
       "&& status.soleVoter()",
-      "&& status.configuration().voters().size() == 1 && (status.leads() || status.leader() =="
-          + " null)"),
+      "&& (BUG ? status.configuration().voters().size() == 1 && (status.leads() ||"
+          + " status.leader() == null) : status.soleVoter())"),
 
   /** A write whose result is unknown is repeated at the next leader. */
   REPEATS_AN_UNKNOWN_WRITE(
       Kind.LOCKS,
       "backend/LeaderRetry",
       "default -> AttemptResult.UNKNOWN",
-      "default -> AttemptResult.NO_LEADER"),
+      "default -> BUG ? AttemptResult.NO_LEADER : AttemptResult.UNKNOWN"),
 
   /** A deposed leader that was paused continues to renew sessions. */
   SESSION_RENEWED_BY_A_DEPOSED_LEADER(
       Kind.LOCKS,
       "server/ConfirmedLeadership",
       "catalog.current(ReadConsistency.LEASE)",
-      "CompletableFuture.completedStage(true)"),
+      "(BUG ? CompletableFuture.<Void>completedStage(null)"
+          + " : catalog.current(ReadConsistency.LEASE))"),
 
   /** A new leader continues the session timers that have run since its start. */
   TIMERS_NOT_RESET_BY_A_NEW_LEADER(
       Kind.LOCKS,
       "backend/sessions/SessionKeeper",
       "leadership.leads(published), published.snapshot()",
-      "true, io.discovery.simulator.ShellBug.inFirstTerm(published.snapshot())",
+      "BUG || leadership.leads(published), BUG ?"
+          + " io.discovery.simulator.ShellBug.inFirstTerm(published.snapshot())"
+          + " : published.snapshot()",
       ".submit(expiry.command())",
-      ".submit(leadership.leads(catalog.published()) ? new"
+      ".submit(BUG && leadership.leads(catalog.published()) ? new"
           + " io.discovery.catalog.Command.SessionExpire(expiry.command().session(),"
           + " expiry.command().created(), catalog.published().snapshot().termStart()) :"
           + " expiry.command())"),
@@ -151,16 +165,19 @@ public enum ShellBug {
       Kind.LOCKS,
       "server/replica/ReplicatedCatalog",
       "applied(applied, now, own)",
-      "applied(applied, now, true)"),
+      "applied(applied, now, BUG || own)"),
 
   /** A new leader stamps by its own clock, although a restarted predecessor was far behind it. */
   STAMPS_BEFORE_EARLIER_STAMPS_ARE_APPLIED(
       Kind.LOCKS,
       "server/replica/ReplicatedCatalog",
       "if (knowsAllStamps) {",
-      "if (knowsAllStamps || clock != null) {",
+      "if (knowsAllStamps || (BUG && clock != null)) {",
       "status.leads() && appliedTerm == status.term()",
-      "status.leads()");
+      "status.leads() && (BUG || appliedTerm == status.term())");
+
+  /** The bug of the run on this thread. */
+  static final ThreadLocal<ShellBug> PLANTED = new ThreadLocal<>();
 
   final Kind kind;
 
@@ -175,6 +192,11 @@ public enum ShellBug {
     this.kind = kind;
     this.file = file;
     this.edits = List.of(edits);
+  }
+
+  /** The value of {@code BUG} in the edits. */
+  public boolean isPlanted() {
+    return PLANTED.get() == this;
   }
 
   /** Returns the state as if no other leader had followed the first one. */
