@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,10 +14,12 @@ import org.junit.jupiter.api.Test;
  * sets the number of runs, {@code -Dsimulator.first=N} the first one.
  */
 class AgentSimulationTest {
-  /** Twice as many as are needed to detect every bug that {@link PlantedBugTest} plants. */
-  private static final long RUNS = Long.getLong("simulator.runs", 30);
+  private static final long RUNS = ParallelRuns.runs(30);
 
   private static final long FIRST = Kind.AGENTS.firstSeed() + Long.getLong("simulator.first", 1);
+
+  /** Fewer runs are not enough to check how often something happens. */
+  private static final int MIN_TO_COUNT = 25;
 
   /** The lowest counts in a hundred runs; a simulation without these events proves nothing. */
   private static final Map<Coverage.Counter, Integer> AT_LEAST =
@@ -29,14 +32,17 @@ class AgentSimulationTest {
               Coverage.Counter.FOREIGN_WRITES, 1_500));
 
   @Test
+  @Tag("seeds")
   void theCatalogHasExactlyTheDeclaredServicesDespiteFaults() throws InterruptedException {
     Coverage coverage = ParallelRuns.simulate(FIRST, RUNS);
     System.out.print(coverage);
-    AT_LEAST.forEach(
-        (what, count) ->
-            assertTrue(
-                coverage.of(what) * 100 >= count * RUNS,
-                what + ": " + coverage.of(what) + " in " + RUNS + " runs"));
+    if (RUNS >= MIN_TO_COUNT) {
+      AT_LEAST.forEach(
+          (what, count) ->
+              assertTrue(
+                  coverage.of(what) * 100 >= count * RUNS,
+                  what + ": " + coverage.of(what) + " in " + RUNS + " runs"));
+    }
   }
 
   @Test

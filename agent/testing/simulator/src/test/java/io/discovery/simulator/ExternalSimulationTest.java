@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -11,16 +12,22 @@ import org.junit.jupiter.api.Test;
  * -Dsimulator.runs=N} sets the number of runs, {@code -Dsimulator.first=N} the first one.
  */
 class ExternalSimulationTest {
-  private static final long RUNS = Long.getLong("simulator.runs", 20);
+  private static final long RUNS = ParallelRuns.runs(20);
   private static final long FIRST = Kind.EXTERNAL.firstSeed() + Long.getLong("simulator.first", 1);
 
+  /** Fewer runs are not enough to check how often something happens. */
+  private static final int MIN_TO_COUNT = 15;
+
   @Test
+  @Tag("seeds")
   void onlyTheRunnerChangesAResultAndEveryCheckHasOneOnceFaultsStop() throws InterruptedException {
     Coverage coverage = ParallelRuns.simulate(FIRST, RUNS);
 
     System.out.print(coverage);
-    assertTrue(coverage.of(Coverage.Counter.CHECKS_MOVED) >= 3 * RUNS, coverage::toString);
-    assertTrue(coverage.of(Coverage.Counter.EXTERNAL_RESULTS) >= 20 * RUNS, coverage::toString);
+    if (RUNS >= MIN_TO_COUNT) {
+      assertTrue(coverage.of(Coverage.Counter.CHECKS_MOVED) >= 3 * RUNS, coverage::toString);
+      assertTrue(coverage.of(Coverage.Counter.EXTERNAL_RESULTS) >= 20 * RUNS, coverage::toString);
+    }
   }
 
   @Test

@@ -44,7 +44,8 @@ public final class ParallelRuns {
    * the usual number.
    */
   public static long runs(long usual) {
-    return Long.getLong("simulator.runs", usual * Long.getLong("simulator.percent", 100) / 100);
+    return Long.getLong(
+        "simulator.runs", Math.ceilDiv(usual * Long.getLong("simulator.percent", 100), 100));
   }
 
   /**

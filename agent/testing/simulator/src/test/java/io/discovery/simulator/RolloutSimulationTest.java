@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,8 +27,12 @@ import org.junit.jupiter.api.Test;
  * -Dsimulator.runs=N} sets the number of runs, {@code -Dsimulator.first=N} the first seed.
  */
 class RolloutSimulationTest {
-  private static final long RUNS = Long.getLong("simulator.runs", 20);
+  private static final long RUNS = ParallelRuns.runs(20);
   private static final long FIRST = Long.getLong("simulator.first", 1);
+
+  /** Fewer runs are not enough to check how often something happens. */
+  private static final int MIN_TO_COUNT = 15;
+
   private static final long SECOND = 1_000_000_000L;
   private static final long MILLI = 1_000_000L;
 
@@ -117,6 +122,7 @@ class RolloutSimulationTest {
   }
 
   @Test
+  @Tag("seeds")
   void noBadCommitExceedsTheBudgetAndEveryRolloutEndsOnceFaultsStop() throws InterruptedException {
     Coverage all = new Coverage();
     ParallelRuns.each(
@@ -135,7 +141,9 @@ class RolloutSimulationTest {
         all.of(Coverage.Counter.TURNS_GRANTED),
         all.of(Coverage.Counter.TURNS_FAILED),
         all.of(Coverage.Counter.BAD_COMMITS));
-    assertTrue(all.of(Coverage.Counter.BAD_COMMITS) >= RUNS, all::toString);
+    if (RUNS >= MIN_TO_COUNT) {
+      assertTrue(all.of(Coverage.Counter.BAD_COMMITS) >= RUNS, all::toString);
+    }
   }
 
   /** The planted bug: the servers take the failed turn of a Puppet run for done. */

@@ -79,7 +79,9 @@ class BootstrapSimulationTest {
   void aSeedAlwaysGivesTheSameRun() {
     long seed = Long.getLong("simulator.seed", FIRST);
     List<String> once = BootstrapRunner.trace(seed);
-    once.forEach(System.out::println);
+    if (System.getProperty("simulator.seed") != null) {
+      once.forEach(System.out::println);
+    }
     assertEquals(once, BootstrapRunner.trace(seed));
     assertEquals("no violation", once.getLast());
   }
