@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.discovery.catalog.Snapshot;
 import io.discovery.raft.Input;
+import io.discovery.raft.RaftCore;
+import io.discovery.raft.Settings;
 import io.discovery.raft.persistent.Entry;
 import io.discovery.raft.persistent.Persist;
-import io.discovery.raft.RaftCore;
-import io.discovery.raft.RestoredState;
-import io.discovery.raft.Settings;
+import io.discovery.raft.persistent.RestoredState;
 import io.discovery.simulator.world.World;
 import java.io.IOException;
 import java.util.List;
