@@ -1,4 +1,4 @@
-"""The steps of `./run --demo`; see docs/demo.md. The argument is the directory of the distribution."""
+"""The steps of `./run --demo`; see docs/start/demo.md. The argument is the directory of the distribution."""
 
 import json
 import os

@@ -189,9 +189,9 @@ class ChecksTest {
       agent.drop(
           "port.json",
           """
-            {"service": {"name": "port", "port": %1$d, "check": {"id": "port",
-              "tcp": "127.0.0.77:%1$d", "interval": "1s", "timeout": "900ms"}}}
-            """
+          {"service": {"name": "port", "port": %1$d, "check": {"id": "port",
+            "tcp": "127.0.0.77:%1$d", "interval": "1s", "timeout": "900ms"}}}
+          """
               .formatted(port));
       awaits("port", "passing", "Success");
     }
@@ -258,8 +258,8 @@ class ChecksTest {
     agent.drop(
         "job.json",
         """
-          {"service": {"name": "job", "port": 1, "check": {"id": "job", "ttl": "5s"}}}
-          """);
+        {"service": {"name": "job", "port": 1, "check": {"id": "job", "ttl": "5s"}}}
+        """);
     awaits("job", "critical", "");
     for (String[] report :
         new String[][] {{"pass", "passing"}, {"warn", "warning"}, {"fail", "critical"}}) {

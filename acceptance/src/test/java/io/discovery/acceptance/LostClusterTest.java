@@ -11,11 +11,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * All servers' data is deleted, and the cluster is restored with the commands of docs/backups.md.
+ * All servers' data is deleted, and the cluster is restored with the commands of
+ * docs/operate/backups.md.
  */
 class LostClusterTest {
   private static final int SERVERS = 3;
-  private static final Path PAGE = Path.of("../docs/backups.md");
+  private static final Path PAGE = Path.of("../docs/operate/backups.md");
 
   /** The prefix of a command on the page. */
   private static final String PROMPT = "# ";

@@ -14,7 +14,8 @@ class ConfigurationKeysTest {
   /** Reads the ignored keys from the page that is generated from the table of the agent. */
   @Test
   void theModuleListsTheKeysThatTheAgentIgnores() {
-    String page = SpecPaths.read(SpecPaths.MODULE.resolveSibling("docs/configuration.md"));
+    String page =
+        SpecPaths.read(SpecPaths.MODULE.resolveSibling("docs/reference/configuration.md"));
     int from = page.indexOf("<!-- keys: not_acted_on -->");
     List<String> keys =
         Pattern.compile("`([a-z0-9_]+)`")
@@ -35,7 +36,8 @@ class ConfigurationKeysTest {
   @Test
   void theTypeOfTheConfigurationHasTheKeysOfTheAgent() {
     // The tables of this page are generated from the agent's declarations of its keys.
-    String page = SpecPaths.read(SpecPaths.MODULE.resolveSibling("docs/configuration.md"));
+    String page =
+        SpecPaths.read(SpecPaths.MODULE.resolveSibling("docs/reference/configuration.md"));
     TreeSet<String> known = new TreeSet<>();
     Matcher tables = Pattern.compile("(?s)<!-- keys: .*?<!-- end -->").matcher(page);
     while (tables.find()) {

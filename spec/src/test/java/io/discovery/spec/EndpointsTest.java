@@ -99,7 +99,7 @@ class EndpointsTest {
     }
   }
 
-  /** The table of docs/puppet.md, row by row. */
+  /** The table of docs/reference/puppet.md, row by row. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -11,14 +11,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The table of hosts in {@code docs/install.md} and the modules' metadata. */
+/** The table of hosts in {@code docs/start/install.md} and the modules' metadata. */
 class HostsTest {
   /** The names of the fact {@code os.name} that differ from those of the table. */
   private static final Map<String, String> NAMES = Map.of("RHEL", "RedHat", "Rocky Linux", "Rocky");
 
   /** Returns the hosts of the table that are run or compiled, such as {@code Rocky 9}. */
   private static Set<String> supported() {
-    String page = SpecPaths.read(SpecPaths.MODULE.resolveSibling("docs/install.md"));
+    String page = SpecPaths.read(SpecPaths.MODULE.resolveSibling("docs/start/install.md"));
     Set<String> hosts = new TreeSet<>();
     List<String> rows =
         page.lines()

@@ -98,7 +98,7 @@ class ModulesTest {
         assertTrue(Files.exists(file), module + " links to " + target);
       }
     }
-    assertTrue(links(built.resolve("discovery")).contains(page + "/docs/install.md"));
+    assertTrue(links(built.resolve("discovery")).contains(page + "/docs/start/install.md"));
   }
 
   @Test
@@ -110,7 +110,7 @@ class ModulesTest {
           links(built.resolve(module)).stream().filter(link -> link.contains("..")).toList());
     }
     String readme = Files.readString(built.resolve("discovery/README.md"));
-    assertTrue(readme.contains(" docs/backups.md of the project describes"), readme);
+    assertTrue(readme.contains(" docs/operate/backups.md of the project describes"), readme);
   }
 
   @Test

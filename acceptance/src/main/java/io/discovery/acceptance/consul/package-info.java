@@ -1,5 +1,5 @@
 /**
- * Migrates a site from Consul to discovery as described in {@code docs/consul.md}.
+ * Migrates a site from Consul to discovery as described in {@code docs/start/consul.md}.
  *
  * <p>The page is the script. {@link io.discovery.acceptance.Page} reads files and commands from it.
  * {@link io.discovery.acceptance.consul.Machine} provides the environment under the names that the

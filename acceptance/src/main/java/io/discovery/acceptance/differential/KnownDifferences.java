@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The table of {@code docs/consul-differences.md}, which explains its notation. */
+/** The table of {@code docs/reference/consul-differences.md}, which explains its notation. */
 public final class KnownDifferences {
   private static final String HEADER = "| reason | request | with | part | Consul | discovery |";
   private static final int COLUMNS = 6;

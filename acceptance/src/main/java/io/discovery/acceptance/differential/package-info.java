@@ -5,7 +5,7 @@
  * io.discovery.acceptance.differential.Cases}, derived from the structs and handlers in Consul's
  * source. {@link io.discovery.acceptance.differential.Shape} varies bodies as clients do. A
  * difference fails the test unless {@link io.discovery.acceptance.differential.KnownDifferences}
- * finds its row in {@code docs/consul-differences.md}.
+ * finds its row in {@code docs/reference/consul-differences.md}.
  *
  * <p>Invariant: the inputs depend only on the seed.
  *

@@ -14,7 +14,7 @@ public final class Conda {
   /**
    * Returns the path of a program.
    *
-   * @param release its package with the version that docs/tools.md names, as NAME=VERSION
+   * @param release its package with the version that docs/integrate/tools.md names, as NAME=VERSION
    */
   public static String program(String release, String name) {
     return prefix(release).resolve("bin").resolve(name).toString();

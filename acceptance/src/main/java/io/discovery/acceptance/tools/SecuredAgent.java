@@ -17,7 +17,7 @@ import java.util.UUID;
 
 /**
  * One server whose ACLs deny by default. Tools get its HTTPS port and a token with a policy of
- * docs/tools.md; tests use plain HTTP.
+ * docs/integrate/tools.md; tests use plain HTTP.
  */
 public final class SecuredAgent implements AutoCloseable {
   /** Whether HTTPS requires a certificate of the client. */
@@ -26,7 +26,7 @@ public final class SecuredAgent implements AutoCloseable {
     OPTIONAL
   }
 
-  private final Page page = new Page(Path.of("../docs/tools.md"));
+  private final Page page = new Page(Path.of("../docs/integrate/tools.md"));
   private final String managementToken = UUID.randomUUID().toString();
   private final int httpsPort = Ports.free();
   private final Path certificates;

@@ -24,9 +24,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
- * Moves a site as described in {@code docs/consul.md}: the servers {@code a}, {@code b} and {@code
- * c}, and two clients, in random order. With {@code -Dmove.long=true} there are five clients, and
- * minutes pass; {@code -Dmove.seed} repeats an order.
+ * Moves a site as described in {@code docs/start/consul.md}: the servers {@code a}, {@code b} and
+ * {@code c}, and two clients, in random order. With {@code -Dmove.long=true} there are five
+ * clients, and minutes pass; {@code -Dmove.seed} repeats an order.
  */
 class MoveFromConsulTest extends Scenario {
   private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
@@ -40,7 +40,7 @@ class MoveFromConsulTest extends Scenario {
   private static final String FILES = "/etc/discovery/conf.d/";
   private static final String BESIDE = " -http-addr=127.0.0.1:9500";
 
-  private final Page page = new Page(PROJECT.resolve("docs/consul.md"));
+  private final Page page = new Page(PROJECT.resolve("docs/start/consul.md"));
   private final long seed = Long.getLong("move.seed", System.nanoTime());
   private final List<Machine> site = new ArrayList<>();
   private final List<Prober> probers = new ArrayList<>();

@@ -24,7 +24,7 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** The ten differences with which docs/consul-differences.md begins, in their order. */
+/** The ten differences with which docs/reference/consul-differences.md begins, in their order. */
 class CommonDifferencesTest {
   private static final String REGISTER = "/v1/agent/service/register";
 
@@ -130,7 +130,8 @@ class CommonDifferencesTest {
       for (int i = 1; i <= 5; i++) {
         String instance =
             """
-            {"Node": "n%1$d", "Address": "192.0.2.%1$d", "Service": {"Service": "five"}}"""
+            {"Node": "n%1$d", "Address": "192.0.2.%1$d", "Service": {"Service": "five"}}\
+            """
                 .formatted(i);
         peer.http().put("/v1/catalog/register", instance).requireSuccess();
       }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Consul 1.8.7 and discovery differ only as {@code docs/consul-differences.md} says. */
+/** Consul 1.8.7 and discovery differ only as {@code docs/reference/consul-differences.md} says. */
 class DifferentialTest {
   /** The share of {@link Area#cases}; 100 is 100,000 cases. */
   private static final int PERCENT = Integer.getInteger("differential.percent", 5);
@@ -32,7 +32,7 @@ class DifferentialTest {
 
   @BeforeAll
   static void readTable() throws IOException {
-    known = new KnownDifferences(Path.of("../docs/consul-differences.md"));
+    known = new KnownDifferences(Path.of("../docs/reference/consul-differences.md"));
   }
 
   static List<Area> areas() {

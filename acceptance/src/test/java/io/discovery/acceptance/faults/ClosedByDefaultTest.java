@@ -70,7 +70,7 @@ class ClosedByDefaultTest extends Scenario {
   void anotherMachineGetsOnlyThePublicRoutes() throws IOException {
     int port = server.httpPort();
     List<MatchResult> routes =
-        ROUTE.matcher(Files.readString(Path.of("../docs/routes.md"))).results().toList();
+        ROUTE.matcher(Files.readString(Path.of("../docs/reference/routes.md"))).results().toList();
     assertTrue(routes.size() > 70, "routes: " + routes.size());
     for (MatchResult route : routes) {
       String line =

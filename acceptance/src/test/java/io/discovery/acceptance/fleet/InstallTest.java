@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.Network;
 
-/** Each way of docs/install.md leads from a bare machine to a service in DNS. */
+/** Each way of docs/start/install.md leads from a bare machine to a service in DNS. */
 @Tag("container")
 class InstallTest {
   private static final int CHANGED = 2;

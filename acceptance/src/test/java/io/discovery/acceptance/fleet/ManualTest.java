@@ -62,34 +62,34 @@ class ManualTest extends Scenario {
   @Order(2)
   @Prerequisite
   void theTutorialWorksAsWritten() {
-    follow("docs/tutorial.md", this::tutorial);
+    follow("docs/start/tutorial.md", this::tutorial);
   }
 
   @Test
   @Order(3)
   @Prerequisite
   void theProductionPageWorksAsWritten() {
-    follow("docs/production.md", this::production);
+    follow("docs/operate/production.md", this::production);
   }
 
   @Test
   @Order(4)
   @Prerequisite
   void theTroubleshootingPageWorksAsWritten() {
-    follow("docs/troubleshooting.md", this::troubleshooting);
+    follow("docs/operate/troubleshooting.md", this::troubleshooting);
   }
 
   @Test
   @Order(5)
   @Prerequisite
   void theUpgradePageWorksAsWritten() {
-    follow("docs/upgrade.md", this::upgrade);
+    follow("docs/operate/upgrade.md", this::upgrade);
   }
 
   @Test
   @Order(6)
   void thePageOnReplacingAServerWorksAsWritten() {
-    follow("docs/replace-server.md", this::replaceServer);
+    follow("docs/operate/replace-server.md", this::replaceServer);
   }
 
   private static void follow(String path, Consumer<Page> steps) {

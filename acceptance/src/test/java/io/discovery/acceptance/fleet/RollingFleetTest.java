@@ -159,7 +159,7 @@ class RollingFleetTest extends Scenario {
   @Order(5)
   void theDocumentedTimerAsksOnlyIfARebootIsRequired() throws IOException {
     Node node = nodes.getLast();
-    String page = Files.readString(Products.PROJECT.resolve("docs/rolling.md"));
+    String page = Files.readString(Products.PROJECT.resolve("docs/operate/rolling.md"));
     Pattern.compile("(?s)```ini\n# (\\S+)\n(.*?)```")
         .matcher(page)
         .results()

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.testcontainers.containers.Network;
 
 /**
- * The machines of docs/tutorial.md. They have their own network and Puppet server, because the
- * pages use fixed names and the environment {@code production}. Hosts are separated by spaces.
+ * The machines of docs/start/tutorial.md. They have their own network and Puppet server, because
+ * the pages use fixed names and the environment {@code production}. Hosts are separated by spaces.
  */
 final class TutorialSite implements AutoCloseable {
   static final String CHECKOUT = "/usr/src/discovery";

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What docs/git.md says about files, errors and edits, with one server and {@code file://}. */
+/**
+ * What docs/integrate/git.md says about files, errors and edits, with one server and {@code
+ * file://}.
+ */
 class GitFilesTest {
   private final Path home = Distribution.directory("git-files");
 

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The hosts of docs/install.md for which there is no container: Debian 12 and arm64. */
+/** The hosts of docs/start/install.md for which there is no container: Debian 12 and arm64. */
 class OtherHostsTest {
   /** The emulator needs half a minute of CPU time for the start. */
   private static final Duration START = Duration.ofMinutes(5);

@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The commands of docs/routes.md work as written, except for the port. */
+/** The commands of docs/reference/routes.md work as written, except for the port. */
 class RouteExamplesTest {
-  private final Page page = new Page(Path.of("../docs/routes.md"));
+  private final Page page = new Page(Path.of("../docs/reference/routes.md"));
 
   @Test
   void everyExampleDoesWhatThePageSays() {

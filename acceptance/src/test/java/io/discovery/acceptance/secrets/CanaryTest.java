@@ -331,7 +331,8 @@ class CanaryTest extends Scenario {
             "file9",
             "service:file9");
     List<String> arguments = new ArrayList<>();
-    var routes = ROUTE.matcher(Files.readString(PROJECT.resolve("docs/routes.md"))).results();
+    var routes =
+        ROUTE.matcher(Files.readString(PROJECT.resolve("docs/reference/routes.md"))).results();
     for (var route : routes.toList()) {
       String method = route.group(1);
       String path = route.group(2);

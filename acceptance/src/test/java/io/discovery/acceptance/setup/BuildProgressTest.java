@@ -25,7 +25,8 @@ class BuildProgressTest {
       [INFO] --- maven-compiler-plugin:3.14.1:compile (default-compile) @ discovery-raft ---
       [WARNING] a warning
       [INFO] Tests run: 1, Failures: 0, Errors: 0, Skipped: 0
-      the last line""";
+      the last line\
+      """;
 
   @Test
   void modulesAndDownloadsBecomeProgressAndProblemsStayInTheOutput() {

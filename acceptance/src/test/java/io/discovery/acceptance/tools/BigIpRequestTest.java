@@ -17,11 +17,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The request and the query of the recipe for F5's AS3 in docs/templates.md. */
+/** The request and the query of the recipe for F5's AS3 in docs/integrate/templates.md. */
 class BigIpRequestTest {
   @Test
   void theReadOnlyPortGivesTheHealthyMembersAndTakesNoWrite() throws IOException {
-    String page = Files.readString(Published.PROJECT.resolve("docs/templates.md"));
+    String page = Files.readString(Published.PROJECT.resolve("docs/integrate/templates.md"));
     Json member = Json.of(page.split("## F5 BIG-IP", -1)[1].split("```(json)?", -1)[1]);
     URI uri = URI.create(member.get("uri").text());
     int port = Ports.free();

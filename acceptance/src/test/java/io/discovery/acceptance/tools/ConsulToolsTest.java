@@ -21,7 +21,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Programs that are written for Consul, each with TLS and its policy from docs/tools.md. */
+/**
+ * Programs that are written for Consul, each with TLS and its policy from docs/integrate/tools.md.
+ */
 class ConsulToolsTest {
   private static final Path HOME = Distribution.directory("tools");
   private static SecuredAgent agent;

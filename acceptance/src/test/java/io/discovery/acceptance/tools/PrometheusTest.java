@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Debian's Prometheus, with the configuration of docs/prometheus.md and the files in
+ * Debian's Prometheus, with the configuration of docs/integrate/prometheus.md and the files in
  * examples/monitoring.
  */
 class PrometheusTest {
@@ -43,7 +43,7 @@ class PrometheusTest {
     assertEquals(
         matches("alert: (\\w+)", rules),
         matches("alertname: (\\w+)", Files.readString(EXAMPLES.resolve("alerts_test.yml"))));
-    String documented = Files.readString(Path.of("../docs/metrics.md"));
+    String documented = Files.readString(Path.of("../docs/reference/metrics.md"));
     matches("(discovery_\\w+)", rules)
         .forEach(name -> assertTrue(documented.contains("| `" + name + "` |"), name));
   }
@@ -121,7 +121,7 @@ class PrometheusTest {
     String documented =
         matches(
                 "(?s)```yaml\\n(scrape_configs:[^`]*http_sd_configs[^`]*)```",
-                Files.readString(Path.of("../docs/prometheus.md")))
+                Files.readString(Path.of("../docs/integrate/prometheus.md")))
             .getFirst();
     String text =
         documented

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The requests of clients that follow the catalog, derived from their source: Prometheus 3.14,
- * consul-template 0.42 and consul-esm 0.10. Each has its policy from docs/tools.md.
+ * consul-template 0.42 and consul-esm 0.10. Each has its policy from docs/integrate/tools.md.
  */
 class WatcherRequestsTest {
   private static SecuredAgent agent;
@@ -162,7 +162,7 @@ class WatcherRequestsTest {
   void consulEsmReadsTheDefinitionOfACheckAndWritesItsResult() throws IOException {
     String token = agent.token("consul-esm");
     Http client = agent.agent().http().withToken(token);
-    String commands = new Page(Path.of("../docs/tools.md")).commands("external-node");
+    String commands = new Page(Path.of("../docs/integrate/tools.md")).commands("external-node");
     Command.of("sh", "-ec", commands.replace(":8500", ":" + agent.agent().httpPort()))
         .with("TOKEN", token)
         .run()

@@ -132,7 +132,8 @@ class WebPageTest extends Scenario {
             """);
     boolean replaces = "write".equals(System.getProperty("screenshot"));
     Files.write(
-        replaces ? Path.of("../docs/web.png") : home.resolve("web.png"), browser.screenshot());
+        replaces ? Path.of("../docs/operate/web.png") : home.resolve("web.png"),
+        browser.screenshot());
   }
 
   @Test

@@ -30,12 +30,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Compares the documentation of the configuration with the code: docs/configuration.md lists every
- * key, and all examples are valid. {@code -Dpages=write} rewrites its tables.
+ * Compares the documentation of the configuration with the code: docs/reference/configuration.md
+ * lists every key, and all examples are valid. {@code -Dpages=write} rewrites its tables.
  */
 class ConfigurationPagesTest {
   private static final Path PROJECT = Path.of("..", "..");
-  private static final Path PAGE = Path.of("docs/configuration.md");
+  private static final Path PAGE = Path.of("docs/reference/configuration.md");
   private static final Pattern CHANGES =
       Pattern.compile("(?<=<!-- changes -->\n).*?(?=<!-- end -->)", Pattern.DOTALL);
   private static final Pattern OTHER_PAGE = Pattern.compile("docs/[\\w/-]+\\.md");
@@ -166,7 +166,7 @@ class ConfigurationPagesTest {
       }
     }
     String row = "| a repeated block `" + String.join("`, `", repeatable) + "` |";
-    String page = "docs/definitions.md";
+    String page = "docs/reference/definitions.md";
     assertTrue(Files.readString(PROJECT.resolve(page)).contains(row), page + " lacks " + row);
   }
 
@@ -194,14 +194,14 @@ class ConfigurationPagesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "docs/configuration.md",
-        "docs/cluster.md",
-        "docs/tls.md",
-        "docs/watches.md",
-        "docs/consul.md",
-        "docs/backups.md",
-        "docs/policies.md",
-        "docs/zone-transfer.md"
+        "docs/reference/configuration.md",
+        "docs/operate/cluster.md",
+        "docs/operate/tls.md",
+        "docs/integrate/watches.md",
+        "docs/start/consul.md",
+        "docs/operate/backups.md",
+        "docs/operate/policies.md",
+        "docs/integrate/zone-transfer.md"
       })
   void theExamplesOfTheDocumentationAreValid(String page, @TempDir Path directory)
       throws IOException {

@@ -11,10 +11,10 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** docs/metrics.md lists exactly the published metrics. */
+/** docs/reference/metrics.md lists exactly the published metrics. */
 class MetricsPageTest {
   /** Path from the directory of this module. */
-  private static final Path PAGE = Path.of("../../docs/metrics.md");
+  private static final Path PAGE = Path.of("../../docs/reference/metrics.md");
 
   @Test
   void thePageListsAllMetrics() throws IOException {
@@ -23,7 +23,8 @@ class MetricsPageTest {
             .filter(line -> line.startsWith("| `"))
             .collect(Collectors.joining("\n"));
     String table = declared().stream().map(MetricsPageTest::row).collect(Collectors.joining("\n"));
-    assertEquals(table, page, "replace the table in docs/metrics.md with the expected one");
+    assertEquals(
+        table, page, "replace the table in docs/reference/metrics.md with the expected one");
   }
 
   /** The metrics of the agent and of all features. */

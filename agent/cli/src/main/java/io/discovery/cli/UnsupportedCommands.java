@@ -19,7 +19,8 @@ final class UnsupportedCommands {
           case "login", "logout" ->
               "there are no auth methods. Nodes are identified by their certificates,"
                   + " other clients by tokens: see \"discovery acl\".";
-          case "tls" -> "agents use Puppet's certificates, or those of any authority: docs/tls.md.";
+          case "tls" ->
+              "agents use Puppet's certificates, or those of any authority: docs/operate/tls.md.";
           case "debug" -> "use \"discovery info\", \"discovery monitor\" and \"discovery why\".";
           default -> null;
         };

@@ -69,7 +69,7 @@ class PackagedManualTest {
           .results()
           .forEach(page -> pages.add(page.group()));
     }
-    assertTrue(pages.contains("docs/tls.md"), pages::toString);
+    assertTrue(pages.contains("docs/operate/tls.md"), pages::toString);
     pages.removeIf(page -> Files.isRegularFile(manual.resolve(page)));
     assertEquals(Set.of(), pages);
   }
@@ -84,7 +84,7 @@ class PackagedManualTest {
             .forEach(link -> targets.add(page.resolveSibling(link.getPath()).normalize()));
       }
     }
-    assertTrue(targets.contains(manual.resolve("docs/web.png")), targets::toString);
+    assertTrue(targets.contains(manual.resolve("docs/operate/web.png")), targets::toString);
     targets.removeIf(file -> file.startsWith(manual) && Files.isRegularFile(file));
     assertEquals(Set.of(), targets);
   }

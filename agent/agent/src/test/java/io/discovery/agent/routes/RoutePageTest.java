@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * docs/routes.md is the table of routes. The acceptance tests try each of its rows without any
- * identity.
+ * docs/reference/routes.md is the table of routes. The acceptance tests try each of its rows
+ * without any identity.
  */
 class RoutePageTest {
-  private static final Path PAGE = Path.of("../../docs/routes.md");
+  private static final Path PAGE = Path.of("../../docs/reference/routes.md");
   private static final String RULE = "| --- | --- | --- | --- |\n";
 
   @Test

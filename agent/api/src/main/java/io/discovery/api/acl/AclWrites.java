@@ -63,7 +63,7 @@ public record AclWrites(CatalogAccess catalog) implements Endpoints {
         .absent(404, NO_LOGIN, "login", "logout", "auth-method", "auth-method/")
         .absent(404, NO_LOGIN, "binding-rule", "binding-rule/")
         .absent(404, NO_LEGACY, "create", "update", "destroy/", "info/", "clone/", "list", "rules/")
-        .absent(404, "no such ACL endpoint: see docs/acl.md", "");
+        .absent(404, "no such ACL endpoint: see docs/operate/acl.md", "");
   }
 
   private void bootstrap(HttpExchange exchange) {

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the table of routes. The methods of a pattern are named in the header {@code Allow} in
- * the order of their rows. Each row has a line in docs/routes.md, and an entry in its module's
- * {@code src/main/openapi}.
+ * the order of their rows. Each row has a line in docs/reference/routes.md, and an entry in its
+ * module's {@code src/main/openapi}.
  */
 public final class Routes {
   private final List<Route> rows;

@@ -20,13 +20,13 @@ import java.util.Map;
 final class AclKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
-          .describe("acl", "Access by Consul's ACL tokens: docs/acl.md.")
+          .describe("acl", "Access by Consul's ACL tokens: docs/operate/acl.md.")
           .absentIf("acl", value -> value.isBlank() && !(value instanceof Value.Obj))
           .absentIf("acl.tokens", Value::isBlank)
           .describe(
               "acl.tokens",
               "The agent's own tokens by purpose: agent, default, dns, agent_recovery and"
-                  + " initial_management; see docs/acl.md.");
+                  + " initial_management; see docs/operate/acl.md.");
 
   private static final ConfigKey<Boolean> ENABLED =
       SECTION

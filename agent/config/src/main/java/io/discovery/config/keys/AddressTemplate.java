@@ -53,7 +53,7 @@ final class AddressTemplate {
               + value
               + "\": "
               + e.getMessage()
-              + "; write an IP address, or a template of docs/configuration.md");
+              + "; write an IP address, or a template of docs/reference/configuration.md");
     }
   }
 

@@ -92,7 +92,7 @@ public final class DnsKeys {
               Optional.empty(),
               (fields, name, _) ->
                   Optional.ofNullable(fields.child(name)).map(ZoneTransferSection::read))
-          .doc("Secondary name servers that may copy the zone: docs/zone-transfer.md.");
+          .doc("Secondary name servers that may copy the zone: docs/integrate/zone-transfer.md.");
 
   private DnsKeys() {}
 

@@ -68,7 +68,9 @@ public final class NetworkKeys {
       SECTION
           .map("tagged_addresses", Fields::textMap)
           .also("advertise_addr_wan", NetworkKeys::wanAddress)
-          .doc("Further addresses of this node by role, such as wan or lan_ipv6: docs/dns.md.");
+          .doc(
+              "Further addresses of this node by role, such as wan or lan_ipv6:"
+                  + " docs/integrate/dns.md.");
 
   static {
     for (String role : List.of("lan_ipv4", "lan_ipv6", "wan_ipv4", "wan_ipv6")) {
@@ -82,7 +84,7 @@ public final class NetworkKeys {
       SECTION
           .bool("translate_wan_addrs", false)
           .doc(
-              "DNS answers for other datacenters have their WAN addresses: docs/dns.md."
+              "DNS answers for other datacenters have their WAN addresses: docs/integrate/dns.md."
                   + " Default: false.");
 
   private NetworkKeys() {}

@@ -34,7 +34,7 @@ public final class TlsKeys {
           .describe(
               "tls",
               "Settings such as ca_file and verify_incoming, for all ports or for one:"
-                  + " docs/tls.md.")
+                  + " docs/operate/tls.md.")
           .describe(
               "tls.defaults",
               "TLS settings of all ports, like the keys with the same names at the top level.")

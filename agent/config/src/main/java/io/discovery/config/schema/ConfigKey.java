@@ -52,8 +52,8 @@ public final class ConfigKey<T> {
   }
 
   /**
-   * Says what the key does, for docs/configuration.md and the usage. A sentence that begins with
-   * "Default:" may end the text.
+   * Says what the key does, for docs/reference/configuration.md and the usage. A sentence that
+   * begins with "Default:" may end the text.
    */
   public ConfigKey<T> doc(String text) {
     section.describe(path, text);

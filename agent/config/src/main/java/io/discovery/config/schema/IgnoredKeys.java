@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * The keys of Consul 1.8 to 2.1 that have no effect here, each with the reason and with what to do
- * about it. The log and docs/configuration.md both show these texts.
+ * about it. The log and docs/reference/configuration.md both show these texts.
  */
 public final class IgnoredKeys {
   /**
@@ -95,7 +95,7 @@ public final class IgnoredKeys {
           new Row(
               "serf_wan_allowed_cidrs",
               "servers of other datacenters are admitted by name or certificate, not by network",
-              "name only those that may connect: docs/datacenters.md"),
+              "name only those that may connect: docs/operate/datacenters.md"),
           new Row(
               "disable_http_unprintable_char_filter",
               "paths with unprintable characters are always refused",
@@ -190,7 +190,7 @@ public final class IgnoredKeys {
           new Row(
               "dns_config.soa.expire dns_config.soa.refresh dns_config.soa.retry",
               "these timers matter only to secondary name servers",
-              "see docs/zone-transfer.md"),
+              "see docs/integrate/zone-transfer.md"),
           // Checks
           new Row(
               "check_output_max_size discard_check_output",
@@ -212,7 +212,7 @@ public final class IgnoredKeys {
           new Row(
               "telemetry statsd_addr statsite_addr",
               "metrics are not sent anywhere",
-              "collect them from /v1/agent/metrics: docs/metrics.md"),
+              "collect them from /v1/agent/metrics: docs/reference/metrics.md"),
           new Row(
               "ui_content_path ui_config.content_path",
               "the web page is always at /ui/",
@@ -230,7 +230,7 @@ public final class IgnoredKeys {
           refused(
               "auto_encrypt",
               "servers issue no certificates, so write cert_file and key_file, or use Puppet's:"
-                  + " docs/tls.md"),
+                  + " docs/operate/tls.md"),
           refused("enable_acl_replication", "create tokens and policies in each datacenter"),
           refused(
               "enable_agent_tls_for_checks",

@@ -4,8 +4,8 @@ import io.discovery.acl.Permissions.BuiltIn;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines the identities behind a request into its permissions. docs/security.md has the same as a
- * table.
+ * Combines the identities behind a request into its permissions. docs/operate/security.md has the
+ * same as a table.
  */
 public final class Grants {
   private static final Identity LOCAL_USER = Identity.of(BuiltIn.READ_ONLY, BuiltIn.NONE);

@@ -29,7 +29,7 @@ final class ExternalKeys {
           .describe(
               "external_check_targets",
               "Networks and host names towards which servers run the checks that clients register"
-                  + " for consul-esm: docs/external.md.");
+                  + " for consul-esm: docs/integrate/external.md.");
 
   static final ConfigKey<List<String>> TARGETS =
       SECTION.list("external_check_targets", AllowedTargets::read);
@@ -37,7 +37,7 @@ final class ExternalKeys {
   static final FollowedKey<Entries<ExternalDeclaration>> SERVICES =
       SECTION.localEntries(
           "external_services",
-          "Services on machines without an agent, declared on servers: docs/external.md.",
+          "Services on machines without an agent, declared on servers: docs/integrate/external.md.",
           ExternalState.MAX_ENTRIES,
           ExternalKeys::service,
           (one, other) -> conflict(one.declared(), other.declared()));

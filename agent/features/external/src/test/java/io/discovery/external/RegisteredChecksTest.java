@@ -16,7 +16,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Which checks for consul-esm the servers take over, by docs/external.md. Nothing is run. */
+/**
+ * Which checks for consul-esm the servers take over, by docs/integrate/external.md. Nothing is run.
+ */
 @Timeout(120)
 class RegisteredChecksTest {
   @AutoClose private final RunningApi api = new RunningApi();

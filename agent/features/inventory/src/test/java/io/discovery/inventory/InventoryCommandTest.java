@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The inventory as docs/inventory.md describes it. The acceptance tests give it to Ansible. */
+/**
+ * The inventory as docs/integrate/inventory.md describes it. The acceptance tests give it to
+ * Ansible.
+ */
 @Timeout(120)
 class InventoryCommandTest {
   @AutoClose private final FeatureAgent agent;

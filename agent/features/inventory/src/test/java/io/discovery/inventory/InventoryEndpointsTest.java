@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The targets for Prometheus, as docs/prometheus.md describes them. */
+/** The targets for Prometheus, as docs/integrate/prometheus.md describes them. */
 @Timeout(120)
 class InventoryEndpointsTest {
   @AutoClose private final FeatureAgent agent;

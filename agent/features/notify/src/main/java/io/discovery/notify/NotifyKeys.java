@@ -33,7 +33,7 @@ public final class NotifyKeys {
   public static final FollowedKey<Entries<NotifySettings>> SETTINGS =
       SECTION.entries(
           "notify",
-          "Who is told when a service fails, read by servers: docs/notifications.md.",
+          "Who is told when a service fails, read by servers: docs/operate/notifications.md.",
           1,
           NotifyKeys::read,
           (_, _) -> "only one file may have this key; there is also");

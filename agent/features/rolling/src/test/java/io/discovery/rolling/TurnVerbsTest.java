@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 class TurnVerbsTest {
   private static final String GO = "discovery: the turn has come";
   private static final String REPORT =
-      "{'Outcome': '%s', 'Result': {'Services': ['web'], 'Resources': ['File[/a]'], 'Failure': '%s'}}";
+      "{'Outcome': '%s', 'Result': {'Services': ['web'], 'Resources': ['File[/a]'], 'Failure':"
+          + " '%s'}}";
 
   @AutoClose private final FeatureAgent agent;
   private final OtherMachines others;

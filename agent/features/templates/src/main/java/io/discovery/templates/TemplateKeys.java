@@ -58,7 +58,7 @@ final class TemplateKeys {
   static final FollowedKey<Entries<Template>> TEMPLATES =
       SECTION.localEntries(
           "templates",
-          "Files that follow the catalog: docs/templates.md.",
+          "Files that follow the catalog: docs/integrate/templates.md.",
           MAX_TEMPLATES,
           TemplateKeys::template,
           (one, other) -> one.path().equals(other.path()) ? "has the same path as" : "");

@@ -273,8 +273,9 @@ class TemplateLoopTest {
   void aTemplateWaitsForTheAnswersOfAllItsDatacenters() throws IOException {
     Template both =
         Declarations.template(
-            "'path': '/etc/both', 'service': 'web', 'content': '{{#instances}}{{node}}{{/instances}}"
-                + " {{#far}}{{node}}{{/far}}', 'data': {'far': {'service': 'db', 'datacenter': 'paris'}}");
+            "'path': '/etc/both', 'service': 'web', 'content':"
+                + " '{{#instances}}{{node}}{{/instances}} {{#far}}{{node}}{{/far}}', 'data':"
+                + " {'far': {'service': 'db', 'datacenter': 'paris'}}");
     declare(both);
     instances("web", "a");
     assertEquals(Optional.empty(), content(both));

@@ -30,7 +30,9 @@ public final class WatchKeys {
 
   public static final FollowedKey<Set<Watch>> WATCHES =
       SECTION.follow(
-          KEY, "Handlers that run when something changes: docs/watches.md.", _ -> new WatchFiles());
+          KEY,
+          "Handlers that run when something changes: docs/integrate/watches.md.",
+          _ -> new WatchFiles());
 
   /** As in Consul, for requests. */
   private static final Duration HTTP_TIMEOUT = Duration.ofSeconds(10);

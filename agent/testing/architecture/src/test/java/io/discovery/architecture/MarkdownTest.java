@@ -110,7 +110,7 @@ class MarkdownTest {
             .toList();
     List<String> parts =
         MESSAGE
-            .matcher(Project.read(Path.of("docs/troubleshooting.md")))
+            .matcher(Project.read(Path.of("docs/operate/troubleshooting.md")))
             .results()
             .flatMap(row -> Stream.of(row.group(1).split(" … ", -1)))
             .toList();

@@ -14,8 +14,8 @@ public enum ShellBug {
       Kind.REGISTERS,
       "server/consensus/RaftThread",
       "writer.persist(persist);",
-      "writer.persist(persist); if (BUG) pendingWrites.completed(new Input.Persisted(persist.term(),"
-          + " persist.index()));"),
+      "writer.persist(persist); if (BUG) pendingWrites.completed(new"
+          + " Input.Persisted(persist.term(), persist.index()));"),
 
   /** The log confirms the last request instead of the last write. */
   CONFIRMS_THE_LAST_REQUEST(

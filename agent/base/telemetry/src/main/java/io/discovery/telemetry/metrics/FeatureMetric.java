@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A metric that a feature declares in its own module.
  *
- * @param after the metric that it follows in the output and in docs/metrics.md
+ * @param after the metric that it follows in the output and in docs/reference/metrics.md
  */
 public record FeatureMetric(
     Metric after, String published, Metric.Kind kind, String help, List<String> labels)

@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * The metrics of the agent, except those that a feature declares as a {@link FeatureMetric}. A new
- * one needs a constant here and a line in docs/metrics.md.
+ * one needs a constant here and a line in docs/reference/metrics.md.
  */
 public enum Metric implements MetricFamily {
   INFO(

@@ -21,7 +21,10 @@ public sealed interface MetricFamily permits Metric, FeatureMetric {
   /** Returns the names of the labels; each value has all of them. */
   List<String> labels();
 
-  /** Returns all of {@link Metric} and these, in the order of the output and of docs/metrics.md. */
+  /**
+   * Returns all of {@link Metric} and these, in the order of the output and of
+   * docs/reference/metrics.md.
+   */
   static List<MetricFamily> allWith(Collection<FeatureMetric> ofFeatures) {
     List<MetricFamily> all = new ArrayList<>();
     for (Metric metric : Metric.values()) {

@@ -14,8 +14,8 @@
  * beans are loaded with the first request.
  *
  * <p>Names follow the conventions of Prometheus and never change their meaning. A test compares
- * docs/metrics.md with the declarations. Deliberately absent: pushing to statsd and similar
- * systems, for which there are exporters.
+ * docs/reference/metrics.md with the declarations. Deliberately absent: pushing to statsd and
+ * similar systems, for which there are exporters.
  */
 @NullMarked
 package io.discovery.telemetry.metrics;

@@ -67,7 +67,7 @@ final class AclImport {
     }
     // The list of policies would not tell: it is also answered while ACLs are off.
     if (run.ours.send("GET", "/v1/acl/roles").status() == 401) {
-      String why = ": ACLs are off here; set acl.enabled (docs/acl.md), and import again";
+      String why = ": ACLs are off here; set acl.enabled (docs/operate/acl.md), and import again";
       state.policies.forEach(each -> run.omitted("policies" + why, each.name()));
       state.roles.forEach(each -> run.omitted("roles" + why, each.name()));
       state.tokens.forEach(each -> run.omitted("tokens" + why, name(each)));

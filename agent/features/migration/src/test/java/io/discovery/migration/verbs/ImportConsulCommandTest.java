@@ -20,12 +20,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code import consul -from}: conflicts, refusals and weak tokens, by docs/consul.md. */
+/** {@code import consul -from}: conflicts, refusals and weak tokens, by docs/start/consul.md. */
 @Timeout(120)
 class ImportConsulCommandTest {
   private static final String AUTHORIZE = "/v1/internal/acl/authorize";
   private static final String QUERY =
-      "{'ID': '44444444-4444-4444-8444-44444444444%s', 'Name': '%s', 'Service': {'Service': 'db'}%s}";
+      "{'ID': '44444444-4444-4444-8444-44444444444%s', 'Name': '%s', 'Service': {'Service':"
+          + " 'db'}%s}";
 
   @AutoClose private final FeatureAgent ours;
   @AutoClose private final ScriptedConsul consul = new ScriptedConsul();
@@ -88,7 +89,8 @@ class ImportConsulCommandTest {
     consul.answer(
         "/v1/kv/",
         200,
-        "[{'Key': 'a', 'Value': 'MQ=='}, {'Key': ''}, {'Key': 'b\\ufffd'}, {'Key': 'c', 'Value': 'Mg=='}]");
+        "[{'Key': 'a', 'Value': 'MQ=='}, {'Key': ''}, {'Key': 'b\\ufffd'}, {'Key': 'c', 'Value':"
+            + " 'Mg=='}]");
     assertReports(copy("-only=keys"), 1, "keys 2 0 0 2", "not valid UTF-8");
     assertEquals(List.of("1", "2"), List.of(value("a"), value("c")));
   }
