@@ -42,13 +42,20 @@ class ReleasedTurnsTest {
   }
 
   private static void turns(Http http) {
-    Json failed = rollout(http, "web").get("Turns").where("Node", "nodea");
-    assertEquals("failed", failed.get("State").text());
+    // The directory is from another boot, after which a failed turn is checked once more.
+    Eventually.await(
+        "the turn has failed",
+        () -> read(http, "/v1/agent/rolling").where("ID", FAILED_TURN).get("Phase").text(),
+        "failed"::equals);
+    Json failed =
+        Eventually.await(
+            "the catalog has the failed turn",
+            () -> rollout(http, "web").get("Turns").where("Node", "nodea"),
+            turn -> turn.get("State").text().equals("failed"));
     assertEquals("ann", failed.get("Author").text());
     assertEquals("new release", failed.get("Reason").text());
     assertEquals("pending", rollout(http, "db").get("Turns").get(0).get("State").text());
     Json own = read(http, "/v1/agent/rolling");
-    assertEquals("failed", own.where("ID", FAILED_TURN).get("Phase").text());
     assertEquals("pending", own.where("ID", PENDING_TURN).get("Phase").text());
 
     Eventually.awaitTrue(
