@@ -28,9 +28,10 @@ public final class Sbom {
   private static final String OWN_GROUP = "io.discovery";
   private static final String IMAGE = "runtime/lib/modules";
 
-  /** Group, artifact and version in a line of {@code dependency:list}. */
+  /** Group, artifact, classifier if any, and version in a line of {@code dependency:list}. */
   private static final Pattern ARTIFACT =
-      Pattern.compile("([\\w.-]+):([\\w.-]+):jar:([\\w.+-]+):(?:compile|runtime|provided)");
+      Pattern.compile(
+          "([\\w.-]+):([\\w.-]+):jar:(?:([\\w-]+):)?([\\w.+-]+):(?:compile|runtime|provided)");
 
   private final Path list;
   private final List<MatchResult> artifacts;
@@ -123,8 +124,9 @@ public final class Sbom {
     String file = jar.getFileName().toString();
     for (MatchResult each : artifacts) {
       String name = each.group(2);
-      String version = each.group(3);
-      if (file.equals(name + "-" + version + ".jar") || file.equals(name + ".jar")) {
+      String version = each.group(4);
+      String end = each.group(3) == null ? ".jar" : "-" + each.group(3) + ".jar";
+      if (file.equals(name + "-" + version + end) || file.equals(name + end)) {
         return Component.jar(each.group(1), name, version, location, Fingerprint.of(jar));
       }
     }
