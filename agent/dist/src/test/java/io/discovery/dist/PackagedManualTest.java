@@ -19,6 +19,7 @@ import org.commonmark.node.Image;
 import org.commonmark.node.Link;
 import org.commonmark.parser.Parser;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The manual in the Debian package, from which the rpm takes its files. Headings are not changed on
  * the way, so MarkdownTest covers the anchors.
  */
+@Tag("tools")
 class PackagedManualTest {
   private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
   private static final Pattern PAGE = Pattern.compile("\\bdocs/[\\w/-]+\\.md");

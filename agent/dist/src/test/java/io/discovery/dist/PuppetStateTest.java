@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -261,6 +262,7 @@ class PuppetStateTest {
           {"disabled_message":"a\\x"}                 | (the reason is in agent_disabled.lock
           nonsense                                    | (the reason is in agent_disabled.lock
           """)
+  @Tag("tools")
   void aDisabledAgentIsReportedWhateverTheReason(String content, String expected) throws Exception {
     Files.writeString(debian.resolve(DISABLED), content);
     runScript();
