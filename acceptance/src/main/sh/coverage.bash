@@ -25,8 +25,8 @@ build_instrumented_copy() {
 # Writes a report for each shipped module, and prints the share of its lines that ran.
 report_coverage() {
     local module report
-    step report maven -Pcoverage jacoco:restore-instrumented-classes jacoco:report "-Djacoco.dataFile=$EXECUTIONS" ||
-        fail "JaCoCo could not write the reports."
+    step report maven -Pcoverage -pl agent/dist -am "-Djacoco.dataFile=$EXECUTIONS" \
+        jacoco:restore-instrumented-classes jacoco:report || fail "JaCoCo could not write the reports."
     for module in $(modules); do
         report=$module/target/site/jacoco
         if grep -qs io.discovery "$report/jacoco.csv"; then
