@@ -54,6 +54,9 @@ final class BootstrapLoop {
 
   private static final long STATUS_PAUSE_MILLIS = 300;
 
+  /** A step that takes longer waits for a disk that does not answer. */
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
   /** Receives the results. Called on the bootstrap thread. */
   interface Events {
     /** The server has a cluster, and this is durable. */
@@ -186,10 +189,11 @@ final class BootstrapLoop {
     var _ = post(() -> step(new Input.Discovered(addresses)));
   }
 
-  /** Stops the bootstrap. */
+  /** Stops the bootstrap, and waits for a step that may just be opening the log. */
   void close() {
     closed = true;
     loop.close();
+    boolean _ = loop.awaitEnd(CLOSE_TIMEOUT);
   }
 
   private interface Task {

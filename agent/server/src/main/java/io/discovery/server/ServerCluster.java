@@ -355,11 +355,11 @@ public final class ServerCluster
 
   @Override
   public void close() {
+    bootstrap.close();
     AutopilotLoop loop = autopilot;
     if (loop != null) {
       loop.close();
     }
-    bootstrap.close();
     RpcServer listening = server;
     if (listening != null) {
       stopListening(listening);

@@ -106,6 +106,10 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
   public Consensus<Command.Result> start(LogOpener open) throws IOException {
     Consensus<Command.Result> opened = open.open(stateMachine);
     consensus = opened;
+    if (retry.isOver()) {
+      // The cluster has formed during a shutdown, so close() may have found no log.
+      opened.close();
+    }
     return opened;
   }
 
