@@ -134,6 +134,7 @@ public final class Agent {
       return;
     }
     last.startup().close();
+    Logging.flush();
     if (last.exit().isRestart()) {
       SelfExec.begin();
     }

@@ -2,6 +2,7 @@ package io.discovery.telemetry.log;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -11,7 +12,6 @@ import java.util.logging.Level;
 import java.util.logging.LogManager;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
-import java.util.logging.StreamHandler;
 import org.jspecify.annotations.Nullable;
 
 /** Sets up the log of this process. */
@@ -19,11 +19,14 @@ public final class Logging {
   /** System property by which the JDK chooses its log manager. */
   private static final String MANAGER = "java.util.logging.manager";
 
+  /** How long the end of the process waits for the reader of the log. */
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
+
   /** Handlers besides standard error. There are few, and they change rarely. */
   private static final List<Listener> LISTENERS = new CopyOnWriteArrayList<>();
 
   private static volatile Level configured = Level.INFO;
-  private static volatile @Nullable Handler standardError;
+  private static volatile @Nullable QueuedHandler standardError;
 
   /** A strong reference, because the JDK holds loggers only weakly. Created with the first use. */
   private static final class ProjectLogger {
@@ -72,14 +75,8 @@ public final class Logging {
    */
   public static void toStandardError(String level, boolean json) {
     LogManager.getLogManager().reset();
-    Handler handler =
-        new StreamHandler(new FileOutputStream(FileDescriptor.err), format(json)) {
-          @Override
-          public synchronized void publish(LogRecord event) {
-            super.publish(event);
-            flush();
-          }
-        };
+    QueuedHandler handler =
+        new QueuedHandler(new FileOutputStream(FileDescriptor.err), format(json));
     standardError = handler;
     Logger root = Logger.getLogger("");
     root.addHandler(handler);
@@ -87,6 +84,20 @@ public final class Logging {
     ConnectionLoggers.lowerToDebug();
     change(level);
     ShutdownLogManager.keep();
+  }
+
+  /** Waits a moment for lines that are not written yet. For the end of the process. */
+  public static void flush() {
+    QueuedHandler handler = standardError;
+    if (handler != null) {
+      boolean _ = handler.awaitWritten(FLUSH_TIMEOUT);
+    }
+  }
+
+  /** Returns the number of lines that standard error has not taken. */
+  public static long dropped() {
+    QueuedHandler handler = standardError;
+    return handler == null ? 0 : handler.dropped();
   }
 
   /** Changes the level of the log. */

@@ -15,7 +15,7 @@ public final class ShutdownLogManager extends LogManager {
   /** Called by the JDK. */
   public ShutdownLogManager() {}
 
-  /** Keeps the handlers from now on. They write every event at once, so they need not be closed. */
+  /** Keeps the handlers from now on. They need not be closed; see {@link Logging#flush}. */
   static void keep() {
     kept = true;
   }

@@ -99,6 +99,10 @@ public enum Metric implements MetricFamily {
       Kind.COUNTER,
       "Events that could not be written to the audit log."),
 
+  LOGGING_DROPPED(
+      "discovery_logging_dropped_total",
+      Kind.COUNTER,
+      "Log lines that were dropped because nobody read them."),
   SNAPSHOT_AGE(
       "discovery_snapshot_age_seconds",
       Kind.GAUGE,

@@ -1,5 +1,6 @@
 package io.discovery.telemetry.metrics;
 
+import io.discovery.telemetry.log.Logging;
 import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -22,6 +23,7 @@ public final class ProcessMetrics implements MetricValues.Source {
 
   @Override
   public void collect(MetricValues values) {
+    values.add(Metric.LOGGING_DROPPED, Logging.dropped());
     ProcessHandle.Info process = ProcessHandle.current().info();
     process.totalCpuDuration().ifPresent(time -> values.add(Metric.CPU, time.toNanos() / NANOS));
     process

@@ -1,0 +1,69 @@
+package io.discovery.telemetry.log;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The log with a reader that stalls or is gone. */
+@Timeout(60)
+class QueuedHandlerTest {
+  private static final Duration LONG = Duration.ofSeconds(30);
+
+  private final CompletableFuture<Boolean> reading = new CompletableFuture<>();
+  private final ByteArrayOutputStream read = new ByteArrayOutputStream();
+  private final QueuedHandler handler =
+      new QueuedHandler(
+          new OutputStream() {
+            @Override
+            public void write(int b) throws IOException {
+              if (!reading.join()) {
+                throw new IOException("Broken pipe");
+              }
+              read.write(b);
+            }
+          },
+          new LogFormat());
+
+  private void log(String text) {
+    LogRecord event = new LogRecord(Level.INFO, text);
+    event.setLoggerName("io.discovery.test");
+    handler.publish(event);
+  }
+
+  @Test
+  void aStalledReaderBlocksNobodyAndLearnsHowManyLinesItHasMissed() {
+    int count = QueuedHandler.MAX_WAITING / 40;
+    for (int i = 0; i < count; i++) {
+      log("line " + i + " " + "x".repeat(100));
+    }
+    assertTrue(handler.dropped() > 0);
+    reading.complete(true);
+    assertTrue(handler.awaitWritten(LONG));
+
+    List<String> lines = read.toString(StandardCharsets.UTF_8).lines().toList();
+    assertTrue(lines.getFirst().contains("line 0 "));
+    assertEquals(
+        count - handler.dropped(), lines.stream().filter(it -> it.contains("xxx")).count());
+    assertTrue(lines.getLast().contains("log lines dropped count="), lines.getLast());
+  }
+
+  @Test
+  void linesForAClosedPipeAreCounted() {
+    reading.complete(false);
+    log("one");
+    log("two");
+    assertTrue(handler.awaitWritten(LONG));
+    assertEquals(2, handler.dropped());
+  }
+}
