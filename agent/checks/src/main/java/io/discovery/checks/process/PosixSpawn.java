@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * cases the program would not get its own session.
  *
  * <p>A program starts with an empty standard input, one descriptor for output and errors, no other
- * descriptors, and no signal ignored or blocked. Used by one thread.
+ * descriptors, and no signal ignored or blocked. Used by one thread at a time.
  *
  * <p>The JDK opens most descriptors without close-on-exec, so the child closes all but three. From
  * version 2.34 on, glibc has one action for that, which also works without close_range(2). An older
@@ -52,7 +52,7 @@ final class PosixSpawn {
   private final @Nullable CFunction closeFrom;
   private final DescriptorTable table;
 
-  // A process has one instance of this class.
+  // Instances are kept until the process ends.
   private final long attributes = attributes();
   private final long actions = Arena.global().allocate(ACTIONS_BYTES, Long.BYTES).address();
   private final long nothing = Arena.global().allocateFrom("/dev/null").address();

@@ -1,13 +1,13 @@
 package io.discovery.checks.process;
 
 import io.discovery.localstate.CheckOutput;
-import io.discovery.os.Failures;
 import io.discovery.runtime.SerialExecutor;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Starts all programs that the agent runs. The package documentation describes how.
  *
- * <p>One thread, created at the first use, starts programs, reads their output, kills and collects
- * them, and never blocks on any of this. The standard input of a program is empty. Its output and
- * errors go into one pipe that is read without blocking, so a grandchild that keeps the pipe open
- * delays no other program. The environment is {@link ProgramEnvironment#environment}.
+ * <p>{@link ProgramStarter} starts programs. One thread, created at the first use, reads their
+ * output, kills and collects them, and never blocks on any of this. The standard input of a program
+ * is empty. Its output and errors go into one pipe that is read without blocking, so a grandchild
+ * that keeps the pipe open delays no other program. The environment is {@link
+ * ProgramEnvironment#environment}.
  *
  * <p>If the agent itself is killed by SIGKILL, its programs continue until they end by themselves.
  */
@@ -48,11 +49,17 @@ public final class ProcessRunner {
   /** Successful reads in a row from which on a program is read again without the usual pause. */
   private static final int BUSY_READS = 4;
 
+  /** The least time for a start, because the first one loads native code. */
+  private static final Duration MIN_START = Duration.ofSeconds(5);
+
+  private static final String NOT_STARTED_IN_TIME =
+      "The program could not be started in time; check the file system on which it lies";
+
   private final SerialExecutor thread = new SerialExecutor("check-programs");
-  private final Supplier<PosixSpawn> newSpawn;
+  private final ProgramStarter starter;
   private volatile boolean used;
   private @Nullable Libc libc;
-  private @Nullable PosixSpawn spawn;
+
   private final Map<Long, RunningProgram> running = new HashMap<>();
 
   /** Killed groups whose members have not all been collected, with when to stop waiting (ns). */
@@ -72,7 +79,7 @@ public final class ProcessRunner {
   }
 
   ProcessRunner(Supplier<PosixSpawn> newSpawn) {
-    this.newSpawn = newSpawn;
+    starter = new ProgramStarter(thread, this::libc, newSpawn, this::started);
   }
 
   /**
@@ -97,17 +104,9 @@ public final class ProcessRunner {
     if (stopped) {
       return () -> {};
     }
-    CompletableFuture<@Nullable RunningProgram> started = new CompletableFuture<>();
-    thread.execute(() -> started.complete(start(args, timeout, maxOutput, done)));
-    return () -> {
-      var _ =
-          started.thenAccept(
-              program -> {
-                if (program != null) {
-                  thread.execute(() -> kill(program));
-                }
-              });
-    };
+    RunningProgram program = new RunningProgram(args, new OutputTail(maxOutput), timeout, done);
+    thread.execute(() -> start(program));
+    return () -> thread.execute(() -> kill(program));
   }
 
   /** Kills every program with its session. Completes when they have ended, or soon in any case. */
@@ -125,6 +124,7 @@ public final class ProcessRunner {
     }
     thread.execute(
         () -> {
+          starter.cancelAll();
           kill(running.keySet());
           awaitEnd(deadline);
         });
@@ -134,7 +134,7 @@ public final class ProcessRunner {
   private void awaitEnd(long deadline) {
     collect();
     boolean late = System.nanoTime() - deadline >= 0;
-    if (late || (running.isEmpty() && killed.isEmpty())) {
+    if (late || (running.isEmpty() && killed.isEmpty() && starter.isIdle())) {
       thread.close();
       stopResult.complete(null);
     } else {
@@ -146,43 +146,32 @@ public final class ProcessRunner {
     thread.after(Duration.ofMillis(millis), task);
   }
 
-  private @Nullable RunningProgram start(
-      List<String> args, Duration timeout, int maxOutput, Consumer<ProcessResult> done) {
-    if (stopped) {
-      return null;
+  private void start(RunningProgram program) {
+    if (!stopped) {
+      Duration patience = program.timeout.compareTo(MIN_START) > 0 ? program.timeout : MIN_START;
+      program.timeoutTask = thread.after(patience, () -> cancel(program, NOT_STARTED_IN_TIME));
+      starter.add(program);
     }
-    RunningProgram program;
-    try {
-      program = start(libc(), args, new OutputTail(maxOutput), timeout, done);
-    } catch (IOException e) {
-      done.accept(new ProcessResult.NotStarted(Failures.reason(e)));
-      return null;
-    } catch (RuntimeException | LinkageError e) {
-      // Without a result, the check would never run again, and nothing would say why.
-      String why = Failures.reason(Failures.rootCause(e));
-      done.accept(new ProcessResult.NotStarted("programs cannot be run on this host: " + why));
-      return null;
-    }
-    running.put(program.pid, program);
-    program.timeoutTask = thread.after(timeout, () -> onTimeout(program));
-    tickSoon();
-    return program;
   }
 
-  private RunningProgram start(
-      Libc c, List<String> args, OutputTail tail, Duration timeout, Consumer<ProcessResult> done)
-      throws IOException {
-    String file = ProgramEnvironment.find(args.getFirst());
-    Libc.Pipe pipe = c.pipe();
-    try {
-      long pid = spawn().start(file, args, ProgramEnvironment.environment(), pipe.writeEnd());
-      return new RunningProgram(pid, pipe.readEnd(), tail, timeout, done);
-    } catch (IOException | RuntimeException | LinkageError e) {
-      c.close(pipe.readEnd());
-      throw e;
-    } finally {
-      c.close(pipe.writeEnd());
+  private void started(RunningProgram program, OptionalInt exitCode) {
+    Objects.requireNonNull(program.timeoutTask).cancel();
+    if (exitCode.isPresent()) {
+      ended(libc(), program, exitCode);
+    } else {
+      running.put(program.pid, program);
+      if (program.cancelled) {
+        kill(program);
+      } else {
+        program.timeoutTask = thread.after(program.timeout, () -> onTimeout(program));
+      }
     }
+    tickSoon();
+  }
+
+  private static void cancel(RunningProgram program, String why) {
+    program.cancelled = true;
+    program.complete(new ProcessResult.NotStarted(why));
   }
 
   private Libc libc() {
@@ -193,15 +182,6 @@ public final class ProcessRunner {
     return libc;
   }
 
-  private PosixSpawn spawn() {
-    PosixSpawn made = spawn;
-    if (made == null) {
-      made = newSpawn.get();
-      spawn = made;
-    }
-    return made;
-  }
-
   private void onTimeout(RunningProgram program) {
     program.timedOut = true;
     kill(program);
@@ -209,7 +189,9 @@ public final class ProcessRunner {
   }
 
   private void kill(RunningProgram program) {
-    if (running.containsKey(program.pid)) {
+    if (program.pid == 0) {
+      cancel(program, "The program was cancelled before its start");
+    } else if (running.containsKey(program.pid)) {
       kill(Set.of(program.pid));
     }
   }
@@ -238,12 +220,16 @@ public final class ProcessRunner {
     }
   }
 
-  /** Handles the end of a program. Until it is collected, no other process gets its pid. */
-  private void ended(Libc c, RunningProgram program) {
+  /**
+   * Handles the end of a program. Until it is collected, no other process gets its pid.
+   *
+   * @param collected its exit code if it was collected before its start had returned
+   */
+  private void ended(Libc c, RunningProgram program, OptionalInt collected) {
     boolean _ = drain(c, program);
     c.close(program.output);
     boolean _ = c.killGroup(program.pid);
-    int code = c.collect(program.pid);
+    int code = collected.isPresent() ? collected.getAsInt() : c.collect(program.pid);
     if (c.groupExists(program.pid)) {
       long killDeadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(KILL_TIMEOUT);
       killed.put(program.pid, killDeadline);
@@ -308,9 +294,9 @@ public final class ProcessRunner {
     while (ended.isPresent() && ended.getAsLong() != 0) {
       RunningProgram program = running.remove(ended.getAsLong());
       if (program == null) {
-        int _ = c.collect(ended.getAsLong());
+        starter.collected(ended.getAsLong(), c.collect(ended.getAsLong()));
       } else {
-        ended(c, program);
+        ended(c, program, OptionalInt.empty());
       }
       ended = c.endedChild();
     }

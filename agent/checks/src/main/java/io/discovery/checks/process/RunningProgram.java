@@ -2,16 +2,23 @@ package io.discovery.checks.process;
 
 import io.discovery.runtime.Scheduler;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A running program. Used by the runner's thread only. */
+/** A program from the request to run it until its result. Used by the runner's thread only. */
 final class RunningProgram {
-  /** Also its process group and its session. */
-  final long pid;
+  /** The program's name and its arguments. */
+  final List<String> args;
+
+  /** Also its process group and its session; 0 until it is started. */
+  long pid;
 
   /** Read end of the pipe for the program's output. */
-  final int output;
+  int output;
+
+  /** Whether it was to be killed before it had a process. */
+  boolean cancelled;
 
   final OutputTail tail;
   final Duration timeout;
@@ -21,9 +28,8 @@ final class RunningProgram {
   private boolean reported;
 
   RunningProgram(
-      long pid, int output, OutputTail tail, Duration timeout, Consumer<ProcessResult> done) {
-    this.pid = pid;
-    this.output = output;
+      List<String> args, OutputTail tail, Duration timeout, Consumer<ProcessResult> done) {
+    this.args = args;
     this.tail = tail;
     this.timeout = timeout;
     this.done = done;
@@ -38,6 +44,12 @@ final class RunningProgram {
       }
       done.accept(ending);
     }
+  }
+
+  /** Cancels the start without a result. */
+  void abandon() {
+    cancelled = true;
+    reported = true;
   }
 
   ProcessResult.TimedOut onTimeout() {
