@@ -29,6 +29,9 @@ public record StateSizeLimit(long bytes, long heapBytes) {
    */
   private static final int RESERVE_SHARE = 8;
 
+  /** Beyond that reserve, a sixteenth of the limit is only for nodes, services and checks. */
+  private static final int REGISTRY_SHARE = 16;
+
   private static final int SMALL_BYTES = 1024;
 
   /** Longest output of a check that an agent or a runner reports, characters. */
@@ -50,7 +53,8 @@ public record StateSizeLimit(long bytes, long heapBytes) {
     long excess = size.total() - bytes;
     if (excess < 0
         || !grows(command, state)
-        || (excess < bytes / RESERVE_SHARE && mayUseReserve(command, state))) {
+        || (excess < bytes / RESERVE_SHARE && mayUseReserve(command, state))
+        || (command instanceof Command.Register && hasRoomForRegistry(size))) {
       return null;
     }
     return ("write refused: the state of the cluster takes %d MiB, and state_max_mb allows %d: keys"
@@ -65,6 +69,14 @@ public record StateSizeLimit(long bytes, long heapBytes) {
             size.registry() / MIB,
             size.sessions() / MIB,
             size.acls() / MIB);
+  }
+
+  /**
+   * A machine that boots must get back into DNS, even if keys or sessions have filled the state.
+   */
+  private boolean hasRoomForRegistry(StateSize size) {
+    return size.registry() < bytes
+        && size.total() - bytes < bytes / RESERVE_SHARE + bytes / REGISTRY_SHARE;
   }
 
   /**

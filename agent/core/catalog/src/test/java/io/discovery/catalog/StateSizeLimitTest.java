@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -86,6 +87,26 @@ class StateSizeLimitTest {
     assertNull(submit(History.release("k" + last, "s")), "a lock is released");
   }
 
+  @Test
+  void machinesRegisterWhenKeysAndSessionsHaveFilledTheState() {
+    assertNull(submit(register(0, "", "", "", "")));
+    int keys = 0;
+    while (submit(new Command.KvPut("k" + keys, new byte[10_000], 0, OptionalLong.empty()))
+        == null) {
+      keys++;
+    }
+    int sessions = 0;
+    while (submit(new Command.SessionCreate(History.session("s" + sessions, "n0"))) == null) {
+      sessions++;
+    }
+    int machines = 1;
+    while (submit(register(machines, "", "", "", "")) == null) {
+      machines++;
+    }
+    assertTrue(machines > 30, machines + " machines");
+    assertTrue(size.total() < LIMIT.bytes() * 6 / 5, size::toString);
+  }
+
   /** Why the leader refuses a further part when so much has arrived, or null. */
   private static @Nullable String restoreRefusal(long heap, long present, long arrived) {
     String digest = PendingRestore.initialDigest("r");
@@ -102,7 +123,7 @@ class StateSizeLimitTest {
   @ValueSource(ints = {240, 512, 1024, 8192})
   void aFullStateCanBeRestoredButNoneThatFillsTheHeap(int heapMib) {
     long heap = heapMib * MIB;
-    long withReserve = heap / 3 * 9 / 8;
+    long withReserve = heap / 3 * 19 / 16;
     assertNull(restoreRefusal(heap, 0, withReserve), "in a new cluster");
     assertNull(restoreRefusal(heap, withReserve, withReserve), "beside itself");
     assertNull(restoreRefusal(heap, heap, heap / 8), "to reduce the state");
