@@ -13,6 +13,7 @@ import io.discovery.telemetry.metrics.MetricsCollector;
 import io.discovery.tls.Tls;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,11 @@ interface AgentBackend extends AgentParts.Backend {
    * @param force leave even then
    */
   CompletionStage<?> leave(boolean force);
+
+  /** The event loops that only this backend has, by name. */
+  default Map<String, Watchdog.Probe> probes() {
+    return Map.of();
+  }
 
   /** Adds the metrics of the backend. */
   void addTo(MetricsCollector metrics);

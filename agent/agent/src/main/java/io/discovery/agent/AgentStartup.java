@@ -24,6 +24,7 @@ import io.discovery.os.HeapTrimmer;
 import io.discovery.os.PidFile;
 import io.discovery.os.PrivateFile;
 import io.discovery.os.TemporaryDirectory;
+import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
 import io.discovery.serf.Gossip;
 import io.discovery.telemetry.metrics.MetricsCollector;
@@ -34,7 +35,9 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -131,10 +134,21 @@ final class AgentStartup implements AutoCloseable {
     running.forEach(each -> each.start(serving));
     beforeReady.accept(control);
     status.serving(first.loaded());
+    status.startWatchdog(() -> probes(vertx, backend, members), parts);
     LOG.log(
         System.Logger.Level.INFO,
         "agent started node=%s datacenter=%s version=%s"
             .formatted(config.nodeName(), config.datacenter(), Version.CURRENT));
+  }
+
+  /** Loops that wait for a disk are left out: a restart would not help them, and would end DNS. */
+  private static Map<String, Watchdog.Probe> probes(
+      Vertx vertx, AgentBackend backend, Gossip members) {
+    Map<String, Watchdog.Probe> probes = new TreeMap<>(backend.probes());
+    probes.put("http", () -> EventLoops.probe(vertx));
+    probes.put("gossip", members::coordinate);
+    probes.put("timers", () -> Scheduler.SYSTEM.delay(Duration.ZERO));
+    return probes;
   }
 
   private void logConfigurationProblems() {

@@ -11,6 +11,8 @@ import io.vertx.core.internal.FutureInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.logging.JULLogDelegateFactory;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -38,6 +40,15 @@ final class EventLoops {
         CompletableFuture.supplyAsync(() -> create(1), Threads.SHARED);
     parts.started(() -> ShutdownStack.await(loading.join().close()));
     return loading::join;
+  }
+
+  /** Completes when each event loop of an instance has run a task. */
+  static CompletableFuture<?> probe(Vertx vertx) {
+    List<CompletableFuture<?>> tasks = new ArrayList<>();
+    ((VertxInternal) vertx)
+        .eventLoopGroup()
+        .forEach(loop -> tasks.add(CompletableFuture.runAsync(() -> {}, loop)));
+    return CompletableFuture.allOf(tasks.toArray(CompletableFuture[]::new));
   }
 
   private static Vertx create(int loops) {

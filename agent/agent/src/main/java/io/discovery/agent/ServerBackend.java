@@ -56,7 +56,9 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -261,6 +263,15 @@ final class ServerBackend implements AgentBackend {
   @Override
   public Renewals renewals() {
     return renewals;
+  }
+
+  @Override
+  public Map<String, Watchdog.Probe> probes() {
+    return Map.of(
+        "rpc",
+        () -> EventLoops.probe(cluster.rpcVertx()),
+        "raft",
+        () -> CompletableFuture.runAsync(() -> {}, cluster.connections().eventLoop()));
   }
 
   @Override

@@ -10,8 +10,14 @@ import io.discovery.config.AgentConfig;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.LocalView;
 import io.discovery.os.ServiceManager;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +54,18 @@ final class StatusReport {
                 notified.ready();
                 watch(notified);
               });
+    }
+  }
+
+  /** Starts the {@link Watchdog} if the service manager asks for one. */
+  void startWatchdog(Supplier<Map<String, Watchdog.Probe>> probes, ShutdownStack parts)
+      throws IOException {
+    Duration timeout = ServiceManager.watchdogTimeout(System.getenv()).orElse(null);
+    if (manager != null && timeout != null) {
+      Loop loop =
+          Scheduler.SYSTEM.loop("watchdog", new Watchdog(probes.get(), timeout, manager::alive));
+      parts.started(loop::close);
+      loop.wake();
     }
   }
 

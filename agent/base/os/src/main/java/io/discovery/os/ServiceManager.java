@@ -4,6 +4,9 @@ import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -73,6 +76,28 @@ public final class ServiceManager {
   public void ready() {
     ready = true;
     loop.wake();
+  }
+
+  /**
+   * Returns the time without {@link #alive} after which this process is ended; see
+   * sd_watchdog_enabled(3).
+   */
+  public static Optional<Duration> watchdogTimeout(Map<String, String> environment) {
+    String own = Long.toString(ProcessHandle.current().pid());
+    String micros = environment.getOrDefault("WATCHDOG_USEC", "");
+    return micros.matches("[1-9][0-9]{0,14}")
+            && environment.getOrDefault("WATCHDOG_PID", own).equals(own)
+        ? Optional.of(Duration.of(Long.parseLong(micros), ChronoUnit.MICROS))
+        : Optional.empty();
+  }
+
+  /** Resets the watchdog. A message that is not taken is not repeated. */
+  public void alive() {
+    try {
+      boolean _ = send("WATCHDOG=1");
+    } catch (IOException e) {
+      LOG.log(System.Logger.Level.DEBUG, "watchdog not reset: " + e.getMessage());
+    }
   }
 
   /** Signals that the status may have changed. */
