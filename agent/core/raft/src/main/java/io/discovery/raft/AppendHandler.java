@@ -16,7 +16,12 @@ final class AppendHandler {
       return;
     }
     if (m.prevIndex() > server.log.lastIndex() || server.log.term(m.prevIndex()) != m.prevTerm()) {
-      refuse(server, m);
+      Message.Heartbeat last = server.lastHeartbeat;
+      if (last != null && last.term() == m.term() && m.prevIndex() <= last.commit()) {
+        server.durable.lostEntries();
+      } else {
+        refuse(server, m);
+      }
       return;
     }
     List<Entry> entries = m.entries();
@@ -80,10 +85,16 @@ final class AppendHandler {
         new Message.HeartbeatReply(
             server.self, m.from(), server.term(), m.round(), server.settings.features());
     boolean finishing = server.snapshotReceiver.isFinishing();
-    if (!finishing) {
-      long commit = Math.min(m.commit(), server.log.lastIndex());
-      server.commit(commit);
-      server.durable.matchesLeaderUpTo(commit);
+    if (!finishing && m.commit() > server.log.lastIndex()) {
+      server.durable.lostEntries();
+      return;
+    }
+    server.lastHeartbeat = m;
+    // A reverted disk may hold entries that were replaced. Only an entry of this leader rules that
+    // out.
+    if (!finishing && server.log.lastTerm() == m.term()) {
+      server.commit(m.commit());
+      server.durable.matchesLeaderUpTo(m.commit());
     }
     if (server.durable.hasStoredState()) {
       server.send(reply);

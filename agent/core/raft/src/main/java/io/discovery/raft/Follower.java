@@ -25,7 +25,9 @@ final class Follower implements RoleHandler {
 
   @Override
   public void due() {
-    if (server.mayCampaign()) {
+    if (server.durable.stalled) {
+      postponeTimeout(server.now + server.electionTimeout());
+    } else if (server.mayCampaign()) {
       Candidate.startPreVote(server);
     } else {
       dueAt = Output.NEVER;

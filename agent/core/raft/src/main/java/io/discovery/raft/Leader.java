@@ -28,6 +28,7 @@ final class Leader implements RoleHandler {
   private final Membership membership;
   private final SnapshotSender snapshots;
   private final AppendSender appends;
+  private final StallDetector stalls;
   private @Nullable Transfer transfer;
 
   /**
@@ -38,6 +39,9 @@ final class Leader implements RoleHandler {
   private long heartbeatAt;
   private long quorumCheckAt;
 
+  /** Separate from {@link #heartbeatAt}, which a stream of reads postpones for ever. */
+  private long stallCheckAt;
+
   private Leader(ServerState server) {
     this.server = server;
     termStartIndex = server.log.lastIndex() + 1;
@@ -47,6 +51,7 @@ final class Leader implements RoleHandler {
     membership = new Membership(server, followers, termStartIndex);
     snapshots = new SnapshotSender(server);
     appends = new AppendSender(server, followers);
+    stalls = new StallDetector(server.settings.timing());
     heartbeatAt = server.now;
     quorumCheckAt = server.now + server.settings.timing().electionNanos();
   }
@@ -73,7 +78,13 @@ final class Leader implements RoleHandler {
 
   @Override
   public long dueAt() {
-    return followers.isEmpty() ? Output.NEVER : Math.min(heartbeatAt, quorumCheckAt);
+    if (followers.isEmpty()) {
+      return Output.NEVER;
+    }
+    long due = Math.min(heartbeatAt, quorumCheckAt);
+    return server.durable.index < server.log.lastIndex()
+        ? Math.min(due, Math.max(server.now, stallCheckAt))
+        : due;
   }
 
   @Override
@@ -86,9 +97,19 @@ final class Leader implements RoleHandler {
     if (current != null && server.now >= current.until()) {
       transfer = null;
     }
-    if (server.now >= heartbeatAt) {
+    if (server.now >= stallCheckAt && isStalled()) {
+      server.durable.stalled = true;
+      sendTimeoutNow(followers.mostComplete());
+      server.follow(server.term(), null);
+    } else if (server.now >= heartbeatAt) {
       heartbeat();
     }
+  }
+
+  private boolean isStalled() {
+    stallCheckAt = server.now + server.settings.timing().heartbeatNanos();
+    return stalls.isStalled(
+        server.log.lastIndex(), server.durable.index, followers.reached(0, Progress::match));
   }
 
   /**

@@ -36,6 +36,12 @@ final class PersistenceTracker {
   /** The log is durable up to this index. */
   long index;
 
+  /**
+   * Whether this server has stepped down because of its disk, which has not answered since. It does
+   * not run for election then: it could not store its vote.
+   */
+  boolean stalled;
+
   /** The hard state of the last request. */
   private HardState requestedHardState;
 
@@ -110,6 +116,7 @@ final class PersistenceTracker {
       return false;
     }
     stored = true;
+    stalled = false;
     index = Math.max(index, server.rules.isDurableTo(last.index, last.validUpTo));
     return true;
   }
@@ -117,6 +124,7 @@ final class PersistenceTracker {
   /** Discards all requests after a refusal; the hard state must be requested again. */
   void clearRequests() {
     outstanding.clear();
+    stalled = false;
     requestedHardState = HardState.INITIAL;
   }
 
@@ -150,6 +158,18 @@ final class PersistenceTracker {
       tailCompleteAt = Math.min(tailCompleteAt, committed);
       checkTailComplete();
     }
+  }
+
+  /**
+   * This server lacks entries that it has acknowledged, as after its disk was reverted. It goes on
+   * as after a cut tail: in a new term a leader counts its acknowledgements anew, and until it has
+   * caught up, its vote counts only if all members consent.
+   */
+  void lostEntries() {
+    server.follow(server.term() + 1, null);
+    server.hardState = new HardState(server.term(), null, true);
+    tailCompleteAt = Long.MAX_VALUE;
+    request(List.of());
   }
 
   /** Clears {@link HardState#tailCut} if the log is complete again. */

@@ -52,6 +52,9 @@ final class ServerState {
   /** Why the log cannot grow; null while it can. */
   @Nullable String storageFull;
 
+  /** The last heartbeat. This server has acknowledged the entries up to its commit index. */
+  Message.@Nullable Heartbeat lastHeartbeat;
+
   long commitIndex;
   long deliveredIndex;
   long appliedIndex;

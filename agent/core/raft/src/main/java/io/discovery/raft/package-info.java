@@ -79,6 +79,8 @@
  *       leader may hold a lease that depends on a heartbeat which this voter answered.
  *   <li>A server whose log cannot grow steps down and takes no part until it can. Writes that a
  *       leader had in progress are indeterminate then, because other servers have received them.
+ *   <li>A leader whose disk is far slower than those of a majority steps down ({@code
+ *       StallDetector}).
  *   <li>Heartbeats are separate messages, which never wait behind entries.
  *   <li>A new commit index is sent at once, one time for each step. If entries wait for a
  *       follower's acknowledgement of earlier ones, it is sent with them. A message that only
@@ -100,6 +102,10 @@
  * that it lacks may have made a learner a voter. If all servers lost the ends of their logs, the
  * most complete log wins. The price: where a majority needs such a server and a member is missing,
  * no leader is elected until the member returns or an operator recovers the cluster.
+ *
+ * <p><b>A reverted disk</b> looks whole. The server notices it when the leader counts on entries
+ * that it lacks, and then goes on as after a cut tail. If that leader has failed before, nothing
+ * shows the loss, and the server votes as if it had never had these entries.
  *
  * <p><b>Which members must consent.</b> Those of the newest configuration known to be committed,
  * and of every later one in the log. Otherwise a write could be lost: a leader that is cut off

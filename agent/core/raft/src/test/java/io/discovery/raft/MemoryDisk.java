@@ -41,6 +41,20 @@ final class MemoryDisk {
   /** The log is held after this index. */
   private long base;
 
+  /** Returns what reverts this disk to its present content. */
+  Runnable checkpoint() {
+    RestoredState saved = restored();
+    List<Entry> log = List.copyOf(saved.entries());
+    Image savedImage = image;
+    return () -> {
+      state = saved.hardState();
+      image = savedImage;
+      base = savedImage.index();
+      entries.clear();
+      entries.addAll(log);
+    };
+  }
+
   HardState state() {
     return state;
   }

@@ -42,6 +42,9 @@ final class Server {
   /** Whether the disk hangs. */
   boolean stuck;
 
+  /** The usual duration of a sync. */
+  long syncNanos = Cluster.MILLI / 5;
+
   /** Feature level that the program supports from the next start on. */
   int features;
 
@@ -312,7 +315,7 @@ final class Server {
     }
     syncing = true;
     boolean slow = cluster.chance(cluster.faults.slowDisk());
-    long takes = slow ? cluster.random.nextLong(80 * Cluster.MILLI) : Cluster.MILLI / 5;
+    long takes = slow ? cluster.random.nextLong(80 * Cluster.MILLI) : syncNanos;
     cluster.at(cluster.now + takes, inThisRun(this::synced));
   }
 

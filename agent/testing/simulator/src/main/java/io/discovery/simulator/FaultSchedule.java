@@ -57,6 +57,7 @@ final class FaultSchedule {
     FAIL_SYNC,
     FILL_DISK,
     SLOW_DISK,
+    STALL_DISK,
     FLIP_BIT,
     CLOCK_JUMP,
     BAD_NETWORK,
@@ -157,6 +158,7 @@ final class FaultSchedule {
       case FAIL_SYNC -> failSync(any);
       case FILL_DISK -> fill(any);
       case SLOW_DISK -> slow(any);
+      case STALL_DISK -> stall(random.oneIn(3) ? any : leaderOr(any));
       case FLIP_BIT -> any.flip(random.nextBoolean());
       case CLOCK_JUMP -> {
         cluster.coverage().add(Coverage.Counter.CLOCK_JUMPS);
@@ -219,6 +221,11 @@ final class FaultSchedule {
     cluster.coverage().add(Coverage.Counter.FULL_DISKS);
     long nanos = random.between(MAX_FULL_NANOS / 10, MAX_FULL_NANOS);
     server.machine().fill(server.disk(), freeBytes, nanos);
+  }
+
+  private void stall(Server server) {
+    server.log(() -> "disk stalls");
+    server.machine().block(random.between(MAX_SLOW_NANOS / 10, MAX_SLOW_NANOS));
   }
 
   private void slow(Server server) {
