@@ -186,6 +186,12 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
     if (status.getLeader().isEmpty() && hadNoLeader && servers.mayMove()) {
       // No mere election, which must not make all agents move. Another server may know the leader.
       servers.avoid(which);
+    } else if (status.getLagging() && servers.mayMove()) {
+      servers.avoid(which);
+      if (!changed) {
+        // Not after a move, or the agent would circle without a pause if all servers lagged.
+        search.askNow();
+      }
     }
     if (changed) {
       servers.suspend(server);

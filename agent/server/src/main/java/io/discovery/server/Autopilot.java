@@ -5,6 +5,7 @@ import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.raft.Status;
 import io.discovery.raft.persistent.Configuration;
 import io.discovery.raft.persistent.Member;
+import io.discovery.server.consensus.IndexLag;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +37,9 @@ final class Autopilot {
    */
   static final long GRACE_NANOS = STEP_NANOS;
 
+  /** A member that has not stored an entry after this time does not keep up, ns. */
+  static final long LAG_NANOS = 3_000_000_000L;
+
   /** A server that has left is removed only after this silence, ns: it may just have returned. */
   static final long LEFT_NANOS = 2_000_000_000L;
 
@@ -64,6 +68,7 @@ final class Autopilot {
    * What the server knows about the cluster.
    *
    * @param lastIndex index of the last entry that this server applied
+   * @param logIndex index of the last entry of its log, which may not be durable yet
    * @param matched index up to which each member has the log, all taken at the same moment; known
    *     to the leader only
    * @param lastContactNanos time since the last message of each member; without members that have
@@ -74,6 +79,7 @@ final class Autopilot {
   record Observation(
       Status status,
       long lastIndex,
+      long logIndex,
       Map<UUID, Long> matched,
       Map<UUID, Long> lastContactNanos,
       Map<String, UUID> serverAt,
@@ -120,6 +126,7 @@ final class Autopilot {
   private final String address;
   private final int expect;
   private final Map<UUID, State> states = new HashMap<>();
+  private final Map<UUID, IndexLag> lags = new HashMap<>();
   private long ledSince = -1;
 
   /**
@@ -173,6 +180,7 @@ final class Autopilot {
     if (!observation.status().leads()) {
       ledSince = -1;
       states.clear();
+      lags.clear();
       return List.of();
     }
     ledSince = ledSince < 0 ? now : ledSince;
@@ -181,6 +189,7 @@ final class Autopilot {
       healths.add(assess(each, now, observation));
     }
     states.keySet().removeIf(id -> observation.status().configuration().find(id) == null);
+    lags.keySet().retainAll(states.keySet());
     return healths;
   }
 
@@ -193,9 +202,13 @@ final class Autopilot {
     // Indexes are compared at the same moment: under load the log grows by thousands of entries
     // between two steps.
     long end = observation.matched().getOrDefault(self, observation.lastIndex());
+    // A quiet cluster would take days to leave a stalled member behind by so many entries.
+    IndexLag lag = lags.computeIfAbsent(member.id(), _ -> new IndexLag());
+    lag.update(now, own ? Math.max(index, end) : index, observation.logIndex());
     boolean inTime =
         silent <= observation.settings().lastContactThreshold().toNanos()
-            && end - index <= observation.settings().maxTrailingLogs();
+            && end - index <= observation.settings().maxTrailingLogs()
+            && lag.nanos(() -> now) <= LAG_NANOS;
     State before = states.get(member.id());
     State state = before == null ? new State(inTime, now, NEVER) : before.seen(inTime, now);
     states.put(member.id(), state);

@@ -132,6 +132,7 @@ final class AutopilotLoop {
     return new Autopilot.Observation(
         status,
         catalog.published().snapshot().index(),
+        log.indexes().last(),
         log.matched(),
         silent,
         serverAt,

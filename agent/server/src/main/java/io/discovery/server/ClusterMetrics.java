@@ -18,6 +18,8 @@ final class ClusterMetrics {
     values.add(Metric.RAFT_TERM, now.term());
     values.add(Metric.RAFT_VOTERS, now.configuration().voters().size());
     values.add(Metric.RAFT_CONTACT, now.leads() ? 0 : log.sinceLeaderContactNanos() / NANOS);
+    values.add(Metric.RAFT_LAG, log.lagNanos() / NANOS);
+    values.add(Metric.LOG_WAIT, log.diskWaitNanos() / NANOS);
     values.add(Metric.LOG_WRITE, log.writes());
     values.add(Metric.LOG_WRITABLE, now.writable());
   }

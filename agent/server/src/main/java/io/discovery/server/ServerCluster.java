@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -49,6 +50,9 @@ public final class ServerCluster
     implements BootstrapLoop.Events, MetricValues.Source, AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.cluster");
   private static final long CLOSE_TIMEOUT_MS = 800;
+
+  /** A server that is so far behind lags, ns. A busy one is behind by milliseconds. */
+  private static final long LAG_NANOS = 2_000_000_000L;
 
   /**
    * Highest feature level of this server. Tests of an upgrade set a lower one, so that this version
@@ -264,6 +268,20 @@ public final class ServerCluster
   public @Nullable Status status() {
     Consensus<Command.Result> opened = log;
     return opened == null ? null : opened.status();
+  }
+
+  /** Returns whether other servers have a state that this one should have had by now. */
+  public boolean isLagging() {
+    Consensus<?> opened = log;
+    return opened != null && opened.lagNanos() > LAG_NANOS;
+  }
+
+  /** Returns how long this server has waited for its disk, or has been behind the others. */
+  public Duration delay() {
+    Consensus<?> opened = log;
+    return opened == null
+        ? Duration.ZERO
+        : Duration.ofNanos(Math.max(opened.lagNanos(), opened.diskWaitNanos()));
   }
 
   /** Returns how far the log of this server reaches. */

@@ -38,6 +38,7 @@ public record ServerStatusReporter(
         .setCluster(Ids.encodeCluster(cluster.id()))
         .setIndex(published.snapshot().index())
         .setLeader(published.leader())
+        .setLagging(cluster.isLagging())
         .setContactMillis(catalog.lastContactMillis())
         .setNodes(published.snapshot().registry().nodes().size())
         .addAllServers(servers)

@@ -20,6 +20,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the membership decisions of a server, with simulated time. */
 class AutopilotTest {
@@ -39,6 +41,7 @@ class AutopilotTest {
   private Role role = Role.LEADER;
   private long now;
   private long applied = 100;
+  private long logIndex = 100;
 
   private void addMember(UUID id, Member.Suffrage memberStatus) {
     String address = id.getLeastSignificantBits() + ":1";
@@ -61,6 +64,7 @@ class AutopilotTest {
     return new Autopilot.Observation(
         new Status(7, role, role == Role.LEADER ? SELF : B, now, true),
         applied,
+        logIndex,
         matched,
         lastContact,
         serverAt,
@@ -202,5 +206,27 @@ class AutopilotTest {
     addMember(D, Member.Suffrage.LEARNER);
     applied = 5_000;
     assertEquals(new Autopilot.Action.Promote(member(D)), actionWithin(30));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aMemberThatAnswersButLacksOneEntryForSecondsIsUnhealthy(int number) {
+    UUID stalled = new UUID(0, number);
+    threeVoters();
+    logIndex = 101;
+    matched.replaceAll((id, index) -> id.equals(stalled) ? index : logIndex);
+    assertNull(actionWithin(2));
+    assertEquals(List.of(), unhealthy());
+    assertNull(actionWithin(4));
+    assertEquals(List.of(stalled), unhealthy());
+    matched.put(stalled, logIndex);
+    assertEquals(List.of(), unhealthy());
+  }
+
+  private List<UUID> unhealthy() {
+    return autopilot.assess(now, observation()).stream()
+        .filter(it -> !it.healthy())
+        .map(it -> it.member().id())
+        .toList();
   }
 }

@@ -300,6 +300,16 @@ public final class Consensus<R> implements AutoCloseable {
     return raft.holdsLease();
   }
 
+  /** Returns how long a committed entry has waited to be applied on this server, ns. */
+  public long lagNanos() {
+    return raft.lagNanos();
+  }
+
+  /** Returns how long the log has waited for its disk, ns. */
+  public long diskWaitNanos() {
+    return raft.writeNanos();
+  }
+
   /** Returns whether other servers may show entries that this one has not published yet. */
   public boolean isAnnouncing() {
     return raft.isAnnouncing();

@@ -38,6 +38,10 @@ final class PendingWrites {
     return durations;
   }
 
+  synchronized long waitingNanos() {
+    return latency.waitingNanos(clock.getAsLong());
+  }
+
   /** Records the write and the waiting messages of a step, before the writer gets that write. */
   void add(Output output) {
     Persist persist = output.persist();

@@ -11,6 +11,7 @@ import io.discovery.raft.UnsupportedFeatureLevel;
 import io.discovery.raft.log.LogWriter;
 import io.discovery.raft.persistent.Configuration;
 import io.discovery.raft.persistent.Entry;
+import io.discovery.raft.persistent.HardState;
 import io.discovery.raft.persistent.Persist;
 import io.discovery.runtime.Loop;
 import io.discovery.telemetry.metrics.DurationHistogram;
@@ -63,6 +64,13 @@ final class RaftThread<R> {
   /** Whether other servers may know of committed entries that are not published yet. */
   private volatile boolean announcing;
 
+  private final IndexLag applyLag = new IndexLag();
+
+  /** The highest commit index that a leader has named. This log may not reach it yet. */
+  private long knownCommit;
+
+  private long applied;
+
   private long wakeAt = Output.NEVER;
   private boolean closing;
   private boolean stopped;
@@ -93,6 +101,7 @@ final class RaftThread<R> {
    */
   void begin() {
     step(new Input.TimePassed());
+    applied = core.commitIndex();
   }
 
   /** Returns how far the log reaches. Any thread. */
@@ -122,6 +131,16 @@ final class RaftThread<R> {
    */
   long leaderContactAt() {
     return leaderContactAt;
+  }
+
+  /** Returns how long a committed entry has waited to be applied here, ns. Any thread. */
+  long lagNanos() {
+    return applyLag.nanos(clock);
+  }
+
+  /** Returns how long a write to the log has been in progress, ns. Any thread. */
+  long writeNanos() {
+    return pendingWrites.waitingNanos();
   }
 
   /** Returns whether other servers may show entries that are not published yet. Any thread. */
@@ -158,6 +177,7 @@ final class RaftThread<R> {
       }
       closing = taken.closing();
       handle(taken.inputs(), requestInputs);
+      applyLag.update(clock.getAsLong(), applied, Math.max(knownCommit, core.commitIndex()));
       stopped = closing && requests.isEmpty();
     } catch (UnsupportedFeatureLevel e) {
       observer.failed(e);
@@ -209,6 +229,11 @@ final class RaftThread<R> {
   private void recordLeaderContact(Message message) {
     if (message.from().equals(status.leader())) {
       leaderContactAt = clock.getAsLong();
+      if (message instanceof Message.Append m) {
+        knownCommit = Math.max(knownCommit, m.commit());
+      } else if (message instanceof Message.InstallSnapshot m) {
+        knownCommit = Math.max(knownCommit, m.index());
+      }
     }
   }
 
@@ -229,6 +254,7 @@ final class RaftThread<R> {
     Persist persist = output.persist();
     if (persist != null) {
       writer.persist(persist);
+      logLostEntries(persist.hardState(), input);
     }
     if (output.probeStorage()) {
       writer.probe();
@@ -254,6 +280,7 @@ final class RaftThread<R> {
     boolean replaced = output.restored() != Output.NOTHING_RESTORED;
     if (replaced) {
       stateMachine.installReceived(output.restored());
+      applied = output.restored();
     }
     List<R> results = apply(output.apply());
     if (statusChanged || replaced || !output.apply().isEmpty()) {
@@ -286,6 +313,7 @@ final class RaftThread<R> {
     List<R> results = new ArrayList<>(entries.size());
     for (Entry entry : entries) {
       results.add(apply(entry));
+      applied = entry.index();
     }
     return results;
   }
@@ -319,6 +347,20 @@ final class RaftThread<R> {
     var _ = requests.register(inputQueue.drain().requests());
     requests.failAll(
         new Outcome.Indeterminate("it is not known whether the write took place: " + why));
+  }
+
+  /** Nothing else makes a follower begin a term after its leader's. */
+  private static void logLostEntries(@Nullable HardState stored, Input input) {
+    if (stored != null
+        && stored.tailCut()
+        && stored.votedFor() == null
+        && input instanceof Input.Received(Message message)
+        && stored.term() > message.term()) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "this server lacks entries that it has acknowledged, as after its disk was reverted; it"
+              + " votes again when it has caught up; keep the other servers running until then");
+    }
   }
 
   private static void log(Status before, Status now, Input input) {

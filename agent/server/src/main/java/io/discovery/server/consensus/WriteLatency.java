@@ -14,6 +14,12 @@ final class WriteLatency {
   private @Nullable Persist measured;
   private long startedAt;
 
+  /** The last write, until it is durable. */
+  private @Nullable Persist last;
+
+  /** When the log last began to work, or completed a write. */
+  private long progressAt;
+
   /**
    * @param durations receives the measured times; may be read by other threads
    */
@@ -22,6 +28,8 @@ final class WriteLatency {
   }
 
   void started(Persist persist, long now) {
+    progressAt = last == null ? now : progressAt;
+    last = persist;
     if (measured == null) {
       measured = persist;
       startedAt = now;
@@ -30,16 +38,27 @@ final class WriteLatency {
 
   /** Writes become durable in order, so this also completes an earlier write. */
   void durable(Input.Persisted done, long now) {
-    Persist waiting = measured;
-    if (waiting != null
-        && (done.term() > waiting.term()
-            || (done.term() == waiting.term() && done.index() >= waiting.index()))) {
+    progressAt = now;
+    last = covers(done, last) ? null : last;
+    if (covers(done, measured)) {
       durations.add(now - startedAt);
       measured = null;
     }
   }
 
+  private static boolean covers(Input.Persisted done, @Nullable Persist write) {
+    return write != null
+        && (done.term() > write.term()
+            || (done.term() == write.term() && done.index() >= write.index()));
+  }
+
+  /** Returns for how long the log has had writes, and has completed none. */
+  long waitingNanos(long now) {
+    return last == null ? 0 : now - progressAt;
+  }
+
   void refused() {
+    last = null;
     measured = null;
   }
 }

@@ -33,6 +33,14 @@ public enum Metric implements MetricFamily {
       "discovery_raft_leader_contact_seconds",
       Kind.GAUGE,
       "Time since the last message from the leader; 0 on the leader."),
+  RAFT_LAG(
+      "discovery_raft_lag_seconds",
+      Kind.GAUGE,
+      "Time for which a committed entry has waited to be applied on this server."),
+  LOG_WAIT(
+      "discovery_log_wait_seconds",
+      Kind.GAUGE,
+      "Time for which the log has been waiting for its disk."),
   LOG_WRITE(
       "discovery_log_write_seconds",
       Kind.HISTOGRAM,
