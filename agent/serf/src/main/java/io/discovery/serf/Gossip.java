@@ -77,6 +77,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
     addresses = new JoinAddresses(settings, access, events, this::post);
     encryption = new GossipEncryption(settings, store, writer, events);
     joinRetry = new JoinRetry(settings.joins(), addresses, listener::fatal);
+    events.onChange(all -> joinRetry.changed(all, settings.node()));
   }
 
   /**
@@ -368,6 +369,7 @@ public final class Gossip implements MetricValues.Source, AutoCloseable {
   }
 
   private CompletionStage<@Nullable Void> end(Input input) {
+    joinRetry.close();
     return offer(input) ? events.left() : CompletableFuture.completedStage(null);
   }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,7 @@ final class GossipEvents implements GossipThread.Events {
   private final GossipSettings settings;
   private final Gossip.Listener listener;
   private final BackgroundWriter writer;
+  private volatile Consumer<List<Member>> onChange = _ -> {};
   private final MemberList members = new MemberList();
   private final KnownAddresses known = new KnownAddresses(System::currentTimeMillis);
   private final UserEvents userEvents = new UserEvents();
@@ -91,6 +93,11 @@ final class GossipEvents implements GossipThread.Events {
   /** Whether no other member is alive. */
   boolean isAlone() {
     return alive().stream().allMatch(settings.node()::equals);
+  }
+
+  /** Sets who gets the members after each change, besides the listener. */
+  void onChange(Consumer<List<Member>> receiver) {
+    onChange = receiver;
   }
 
   private List<String> alive() {
@@ -214,6 +221,7 @@ final class GossipEvents implements GossipThread.Events {
         writer.write(known.snapshot());
       }
       listener.changed(members.members());
+      onChange.accept(members.members());
     }
     long now = System.nanoTime();
     if (left.isDone()) {

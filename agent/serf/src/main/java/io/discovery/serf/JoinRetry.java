@@ -1,8 +1,12 @@
 package io.discovery.serf;
 
+import io.discovery.gossip.Member;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -12,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * Joins other members after the start, on a thread of its own that ends after the first success.
  * The first attempts follow each other soon, because members that start together do not find each
  * other at once. Later the pauses are as long as configured.
+ *
+ * <p>It begins again whenever no other server is among the members. Gossip itself retries only the
+ * addresses of failed members, but rebuilt servers may have other ones.
  */
 final class JoinRetry implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.gossip");
@@ -21,11 +28,17 @@ final class JoinRetry implements AutoCloseable {
   /** Number of addresses from the last run that are tried at a time; one answer is enough. */
   private static final int CONCURRENT_REJOINS = 3;
 
+  /** Servers that merely restart are back within this time, and their return costs no joins. */
+  private static final Duration BEFORE_REJOIN = Duration.ofSeconds(10);
+
   private final GossipSettings.Joins joins;
   private final JoinAddresses members;
   private final Consumer<String> fatal;
   private volatile @Nullable Thread thread;
   private int turn;
+  private final Loop rejoin = Scheduler.SYSTEM.loop("gossip-join", this::rejoin);
+  private volatile boolean joined;
+  private volatile boolean withoutServers;
 
   /**
    * @param fatal called when it gives up
@@ -66,6 +79,8 @@ final class JoinRetry implements AutoCloseable {
       for (List<String> now = addresses(before); !now.isEmpty(); now = addresses(before)) {
         String why = attempt(now);
         if (why.isEmpty()) {
+          joined = true;
+          scheduleRejoin();
           return;
         }
         if (isOver(Duration.ofNanos(System.nanoTime() - begun))) {
@@ -82,6 +97,40 @@ final class JoinRetry implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Takes all members after a change. Does not block. */
+  void changed(List<Member> all, String self) {
+    List<Member> alive = all.stream().filter(each -> each.status() == Member.Status.ALIVE).toList();
+    withoutServers =
+        alive.stream().anyMatch(each -> each.name().equals(self))
+            && alive.stream().noneMatch(each -> Tags.isServer(each) && !each.name().equals(self));
+    scheduleRejoin();
+  }
+
+  private void scheduleRejoin() {
+    if (joined && withoutServers && !joins.all().isEmpty()) {
+      rejoin.wakeWithin(spread(Collections.min(List.of(BEFORE_REJOIN, joins.retryInterval()))));
+    }
+  }
+
+  /** All agents lose their servers at the same moment. */
+  private static Duration spread(Duration pause) {
+    return pause.plusMillis(Scheduler.SYSTEM.random().nextLong(1 + pause.toMillis() / 2));
+  }
+
+  private Duration rejoin() {
+    if (!withoutServers) {
+      return Loop.UNTIL_WOKEN;
+    }
+    try {
+      int _ = members.join(joins.all());
+    } catch (GossipFailure e) {
+      LOG.log(System.Logger.Level.DEBUG, "no server joined: " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return spread(joins.retryInterval());
   }
 
   /** Returns why no member was joined, or an empty text after a success. */
@@ -102,6 +151,7 @@ final class JoinRetry implements AutoCloseable {
 
   @Override
   public void close() {
+    rejoin.close();
     Thread joining = thread;
     if (joining != null) {
       joining.interrupt();
