@@ -3,6 +3,7 @@ package io.discovery.agent;
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.info.PeerInfo;
 import io.discovery.agent.info.SelfInfo;
+import io.discovery.agent.members.GossipSample;
 import io.discovery.agent.members.KeyDistributor;
 import io.discovery.agent.members.KeyRotationLoop;
 import io.discovery.agent.members.Reconciler;
@@ -60,6 +61,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -95,6 +97,7 @@ final class ServerBackend implements AgentBackend {
   private volatile boolean firstReachable = true;
 
   private @Nullable KeyDistributor distributor;
+  private volatile BooleanSupplier gossipIsolated = () -> false;
 
   private ServerBackend(
       AgentConfig config,
@@ -325,6 +328,7 @@ final class ServerBackend implements AgentBackend {
             config.get(MemberKeys.RECONNECT_TIMEOUT),
             Scheduler.SYSTEM::nanos);
     parts.started(reconciler::close);
+    reconciler.verifyFailures(cluster.heard()::everywhere, () -> gossipIsolated.getAsBoolean());
     reconciler.start(peers);
     return members -> {
       List<ServerMember> servers = DatacenterMembership.servers(members, config.datacenter());
@@ -341,6 +345,7 @@ final class ServerBackend implements AgentBackend {
 
   @Override
   public void listen(HttpApi api, Gossip members) throws IOException {
+    gossipIsolated = () -> GossipSample.isIsolated(members, config.nodeName());
     ConnectedAgents agents = cluster.agents();
     agents.answerBy(api);
     ServerStatusReporter status =

@@ -77,7 +77,9 @@ public record Call(Method method, String token, int timeoutMillis, byte[] body) 
     /** Tells another server of the cluster to join or to forget a datacenter. */
     CHANGE_DATACENTERS(15, "change_datacenters"),
     /** Requests the content of a topic of this datacenter as soon as it has changed. */
-    POLL_LOCAL(16, "follow");
+    POLL_LOCAL(16, "follow"),
+    /** Asks another server which client agents have called it lately. */
+    HEARD_AGENTS(17, "heard_agents");
 
     final int code;
 

@@ -74,6 +74,7 @@ public final class ServerCluster
   private final JoinRequest joinRequest;
   private final ConnectedAgents agents;
   private final ServerMembers serverMembers = new ServerMembers();
+  private final HeardAgents heard = new HeardAgents(this);
   private volatile DatacenterService datacenters = DatacenterService.NONE;
   private volatile @Nullable Renewals renewals;
   private volatile @Nullable GossipAdmission admission;
@@ -211,6 +212,11 @@ public final class ServerCluster
   /** Returns the access to agents that are connected to this server or to another one. */
   public ConnectedAgents agents() {
     return agents;
+  }
+
+  /** Returns the agents that talk to the servers. */
+  public HeardAgents heard() {
+    return heard;
   }
 
   /** Sets what serves the other datacenters, before this server listens. */

@@ -7,6 +7,10 @@ import io.discovery.backend.clientrpc.ClientAuthorization;
 import io.discovery.backend.clientrpc.ClientRpcHandler;
 import io.discovery.backend.clientrpc.LeaderCalls;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Versioned;
+import io.discovery.catalog.leader.GossipOutage;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Registry;
 import io.discovery.os.SocketOwners;
 import io.discovery.raft.Message;
 import io.discovery.raft.bootstrap.PeerStatus;
@@ -62,7 +66,16 @@ final class ServerRpcHandler implements RpcHandler {
 
   @Override
   public boolean admits(InetAddress address) {
-    return policy.admits(address) || authorization.access().isTrusted(address);
+    return policy.admits(address) || authorization.access().isTrusted(address) || isKept(address);
+  }
+
+  /** A member that stays during a fault of gossip must be able to move to another server. */
+  private boolean isKept(InetAddress address) {
+    ReplicatedCatalog catalog = cluster.catalog();
+    Registry registry =
+        catalog == null ? Registry.EMPTY : catalog.published().snapshot().registry();
+    Versioned<Node> node = registry.nodeAt(address.getHostAddress());
+    return node != null && GossipOutage.isKept(registry.findNode(node.value().name()));
   }
 
   @Override
@@ -116,6 +129,7 @@ final class ServerRpcHandler implements RpcHandler {
 
   @Override
   public void disconnected(PeerIdentity other) {
+    cluster.heard().disconnected(other.principal());
     clients.disconnected(other);
   }
 
@@ -142,6 +156,9 @@ final class ServerRpcHandler implements RpcHandler {
     if (from.client() && !FOR_CLIENTS.contains(call.method())) {
       return Reply.refused("only servers may call this method").now();
     }
+    if (call.method() == Call.Method.SERVER_STATE && from.client()) {
+      cluster.heard().called(from.principal());
+    }
     return switch (call.method()) {
       case BOOTSTRAP_STATUS -> exchangeBootstrapStatus(call.body());
       case SUBMIT -> from.client() ? forClient(from, call) : submitted(from, call.body());
@@ -149,6 +166,7 @@ final class ServerRpcHandler implements RpcHandler {
           clients.called(from, call);
       case INTRODUCE, GOSSIP_KEYS -> gossipKeys(from, call);
       case POLL, ANNOUNCE, CHANGE_DATACENTERS -> cluster.datacenters().called(from, call);
+      case HEARD_AGENTS -> Reply.done(cluster.heard().here().toByteArray()).now();
       case JOIN -> cluster.leader().call(call);
       case RENEW -> SessionRenewals.renewed(cluster.renewals(), call.body());
       case OPERATE ->

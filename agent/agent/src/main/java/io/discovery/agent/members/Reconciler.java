@@ -9,17 +9,22 @@ import io.discovery.backend.TopicWakeup;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.leader.AbandonedRestore;
+import io.discovery.catalog.leader.GossipOutage;
 import io.discovery.catalog.leader.Reconciliation;
 import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Registry;
 import io.discovery.gossip.Member;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Runs {@link Reconciliation} whenever the members, the nodes or the leader change, and writes its
@@ -47,6 +52,9 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
   private final LeaderTask task;
   private final TopicWakeup nodes;
   private boolean failing;
+  private GossipOutage outage = new GossipOutage();
+  private volatile Supplier<Set<String>> heard = Set::of;
+  private volatile BooleanSupplier isolated = () -> false;
 
   /** Earliest time of the next run. */
   private long earliest;
@@ -86,6 +94,12 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
     task.wake();
   }
 
+  /** Sets the inputs of {@link GossipOutage}, which may block. */
+  public void verifyFailures(Supplier<Set<String>> heardAgents, BooleanSupplier gossipIsolated) {
+    heard = heardAgents;
+    isolated = gossipIsolated;
+  }
+
   /** Sets the members; does not block. */
   public void found(List<Member> members) {
     statuses.found(members);
@@ -100,7 +114,8 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
     }
     nodes.renew();
     Reconciliation.Input state = statuses.input(true, catalog.published().snapshot());
-    Reconciliation.Output output = reconciliation.step(now, state);
+    Reconciliation.Output output =
+        reconciliation.step(now, state, failed -> kept(now, state.snapshot().registry(), failed));
     List<Command> commands = new ArrayList<>(output.commands());
     Command.RestoreEnd end = abandoned.step(now, state.snapshot().restoring());
     if (end != null) {
@@ -115,13 +130,21 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
       return Duration.ZERO;
     }
     earliest = clock.getAsLong() + PAUSE_NANOS;
+    if (outage.isActive()) {
+      return Duration.ofNanos(GossipOutage.STEP_NANOS);
+    }
     return output.wakeAt() == Scheduler.NEVER
         ? Loop.UNTIL_WOKEN
         : Duration.ofNanos(output.wakeAt() - now);
   }
 
+  private Set<String> kept(long now, Registry registry, Set<String> failed) {
+    return outage.step(now, registry, failed, failed.isEmpty() ? Set.of() : heard.get(), isolated);
+  }
+
   @Override
   public void follow() {
+    outage = new GossipOutage();
     long now = clock.getAsLong();
     Reconciliation.Input state = statuses.input(false, catalog.published().snapshot());
     var _ = reconciliation.step(now, state);

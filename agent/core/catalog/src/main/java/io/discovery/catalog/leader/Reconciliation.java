@@ -13,9 +13,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +55,7 @@ public final class Reconciliation {
 
   private static final Check PASSING = health(CheckStatus.PASSING, "Agent alive and reachable");
 
+  private static final Check WITHOUT_GOSSIP = health(CheckStatus.PASSING, GossipOutage.OUTPUT);
   private static final Check CRITICAL =
       health(CheckStatus.CRITICAL, "Agent not live or unreachable");
 
@@ -130,7 +133,17 @@ public final class Reconciliation {
    * @param now by a monotonic clock, ns; never decreases
    */
   public Output step(long now, Input input) {
-    return new Comparison(now, input).output();
+    return step(now, input, _ -> Set.of());
+  }
+
+  /**
+   * The same with a second opinion on failed agents.
+   *
+   * @param keeps gets the folded names of all of them, and returns those that stay; see {@link
+   *     GossipOutage}
+   */
+  public Output step(long now, Input input, UnaryOperator<Set<String>> keeps) {
+    return new Comparison(now, input).output(keeps);
   }
 
   private static Check health(CheckStatus status, String output) {
@@ -138,7 +151,7 @@ public final class Reconciliation {
         Check.SERF_HEALTH, "Serf Health Status", status, "", output, "", "", List.of(), "", 0);
   }
 
-  private static @Nullable CheckStatus health(@Nullable NodeEntry node) {
+  static @Nullable CheckStatus health(@Nullable NodeEntry node) {
     Versioned<Check> check = node == null ? null : node.checks().get(Check.SERF_HEALTH);
     return check == null ? null : check.value().status();
   }
@@ -159,6 +172,7 @@ public final class Reconciliation {
     private final List<Command> departures = new ArrayList<>();
 
     private final List<Command> arrivals = new ArrayList<>();
+    private final Map<String, Node> failed = new LinkedHashMap<>();
     private long wakeAt;
 
     Comparison(long now, Input input) {
@@ -182,11 +196,13 @@ public final class Reconciliation {
       return one.memberStatus().compareTo(other.memberStatus()) <= 0 ? one : other;
     }
 
-    Output output() {
+    Output output(UnaryOperator<Set<String>> keeps) {
       agents.forEach(this::compare);
       if (input.all()) {
         registry.nodes().forEach(this::compareAbsent);
       }
+      Set<String> kept = keeps.apply(failed.keySet());
+      failed.forEach((name, node) -> judge(name, node, kept.contains(name)));
       seen.keySet()
           .removeIf(name -> !agents.containsKey(name) && !registry.nodes().containsKey(name));
       restartingSince.keySet().retainAll(agents.keySet());
@@ -194,6 +210,14 @@ public final class Reconciliation {
       int left = MAX_AT_ONCE - departures.size();
       departures.addAll(arrivals.subList(0, Math.min(left, arrivals.size())));
       return new Output(departures, wakeAt);
+    }
+
+    private void judge(String name, Node node, boolean kept) {
+      if (kept && !GossipOutage.isKept(registry.nodes().get(name))) {
+        propose(new Command.Register(node, true, List.of(), List.of(WITHOUT_GOSSIP)), arrivals);
+      } else if (!kept && health(name) != CheckStatus.CRITICAL) {
+        propose(new Command.Register(node, true, List.of(), List.of(CRITICAL)), departures);
+      }
     }
 
     private @Nullable CheckStatus health(String name) {
@@ -216,6 +240,8 @@ public final class Reconciliation {
             // keys for ever. They end when the check fails; only then is the new id recorded.
             seen.put(name, before);
             propose(register(agent, CRITICAL), departures);
+          } else if (GossipOutage.isKept(node)) {
+            propose(register(agent, PASSING), arrivals);
           }
         }
         case RESTARTING -> {
@@ -243,8 +269,8 @@ public final class Reconciliation {
     private void failed(String name, Agent agent, @Nullable NodeEntry node) {
       if (belongsToAgent(node) && isRenamed(agent)) {
         remove(agent.name());
-      } else if (belongsToAgent(node) && health(name) != CheckStatus.CRITICAL) {
-        propose(register(agent, CRITICAL), departures);
+      } else if (belongsToAgent(node)) {
+        failed.put(name, Node.ofAgent(agent.name(), agent.id(), agent.address()));
       }
     }
 
@@ -263,6 +289,11 @@ public final class Reconciliation {
         return;
       }
       Node known = node.node().value();
+      if (GossipOutage.isKept(node)) {
+        // Gossip forgets a member that has failed long ago.
+        failed.put(name, known);
+        return;
+      }
       if (seen.containsKey(name)) {
         if (belongsToAgent(node)) {
           remove(known.name());
@@ -278,12 +309,10 @@ public final class Reconciliation {
           Math.min(since + DISCOVERY_NANOS, Math.max(since, lastNewMember) + NO_NEW_MEMBER_NANOS);
       if (now - since >= reconnectNanos) {
         remove(known.name());
+      } else if (now >= certain) {
+        failed.put(name, known);
       } else if (health != CheckStatus.CRITICAL) {
-        if (now >= certain) {
-          propose(new Command.Register(known, true, List.of(), List.of(CRITICAL)), departures);
-        } else {
-          wakeAt = Math.min(wakeAt, certain);
-        }
+        wakeAt = Math.min(wakeAt, certain);
       }
     }
 

@@ -1,0 +1,130 @@
+package io.discovery.catalog.leader;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.catalog.Apply;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.leader.Reconciliation.Agent;
+import io.discovery.catalog.leader.Reconciliation.MemberStatus;
+import io.discovery.catalog.registry.CheckStatus;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Which agents stay when gossip gives them up, with the leader's reconciliation on a real catalog.
+ */
+class GossipOutageTest {
+  private static final List<String> ALL = List.of("a", "b", "c", "d");
+
+  private final Set<String> failed = new HashSet<>();
+  private final Set<String> heard = new HashSet<>(ALL);
+  private List<String> members = ALL;
+  private Reconciliation reconciliation = new Reconciliation(Duration.ofDays(3));
+  private GossipOutage outage = new GossipOutage();
+  private Snapshot state = Snapshot.EMPTY;
+  private boolean isolated;
+  private long now;
+
+  /** Returns the nodes that were critical at any of these steps. */
+  private Set<String> criticalWithin(int seconds) {
+    Set<String> critical = new HashSet<>();
+    for (int i = 0; i < seconds; i++) {
+      now += GossipOutage.STEP_NANOS;
+      List<Agent> agents =
+          members.stream()
+              .map(
+                  name ->
+                      new Agent(
+                          name,
+                          "",
+                          "192.0.2.1",
+                          failed.contains(name) ? MemberStatus.FAILED : MemberStatus.ALIVE))
+              .toList();
+      Reconciliation.Input input = new Reconciliation.Input(true, state, "d", agents, true);
+      for (Command each :
+          reconciliation
+              .step(
+                  now,
+                  input,
+                  given -> outage.step(now, state.registry(), given, heard, () -> isolated))
+              .commands()) {
+        state = Apply.apply(state, state.index() + 1, 0, each).next();
+      }
+      ALL.stream()
+          .filter(
+              name -> Reconciliation.health(state.registry().findNode(name)) != CheckStatus.PASSING)
+          .forEach(critical::add);
+    }
+    return critical;
+  }
+
+  @BeforeEach
+  void join() {
+    assertEquals(Set.of(), criticalWithin(1));
+  }
+
+  private void blockGossip() {
+    isolated = true;
+    for (String each : List.of("a", "b", "c")) {
+      failed.add(each);
+      assertEquals(Set.of(), criticalWithin(10));
+    }
+  }
+
+  @Test
+  void allStayFromTheFirstFailureToTheLastReturn() {
+    blockGossip();
+    isolated = false;
+    for (String each : ALL) {
+      failed.remove(each);
+      assertEquals(Set.of(), criticalWithin(10));
+    }
+    assertTrue(state.registry().nodes().values().stream().noneMatch(GossipOutage::isKept));
+    assertFalse(outage.isActive());
+  }
+
+  @Test
+  void oneUnreachableMachineLeavesAtOnceAndReturnsIfItWasTheFirstOfMany() {
+    failed.add("a");
+    assertEquals(Set.of("a"), criticalWithin(1));
+    assertEquals(Set.of("a"), criticalWithin(60));
+    failed.add("b");
+    assertEquals(Set.of(), criticalWithin(60));
+  }
+
+  @Test
+  void aDeadRackLeavesAtOnceAndIsNotBackBeforeItHasJoined() {
+    isolated = true;
+    failed.addAll(List.of("a", "b", "c"));
+    heard.removeAll(failed);
+    assertEquals(failed, criticalWithin(1));
+    heard.addAll(failed);
+    var _ = criticalWithin(10);
+    assertEquals(failed, criticalWithin(1));
+  }
+
+  @Test
+  void aMachineThatDiesMeanwhileLeavesButNoneThatChangesItsServer() {
+    blockGossip();
+    heard.removeAll(List.of("a", "b"));
+    assertEquals(Set.of(), criticalWithin(3));
+    heard.add("b");
+    assertEquals(Set.of("a"), criticalWithin(4));
+  }
+
+  @Test
+  void aRestartedLeaderWithoutMembersKeepsThem() {
+    blockGossip();
+    reconciliation = new Reconciliation(Duration.ofDays(3));
+    outage = new GossipOutage();
+    members = List.of("d");
+    assertEquals(Set.of(), criticalWithin(100));
+  }
+}

@@ -1,0 +1,97 @@
+package io.discovery.server;
+
+import io.discovery.catalog.FoldedNames;
+import io.discovery.raft.Status;
+import io.discovery.raft.persistent.Member;
+import io.discovery.rpc.Call;
+import io.discovery.rpc.Wire;
+import io.discovery.rpc.wire.HeardAgentsReply;
+import io.discovery.server.replica.ReplicatedCatalog;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** The agents that still talk to a server, whatever gossip says of them. Any thread. */
+public final class HeardAgents {
+  /** Timeout of the question to another server, ms. The removal of dead machines waits for it. */
+  private static final int CALL_MILLIS = 500;
+
+  /**
+   * A client agent calls every two seconds, or once in as many milliseconds as there are nodes.
+   * This is less than gossip takes to give up a silent machine.
+   */
+  private static final long RECENT_MILLIS = 3_500;
+
+  /** Twice the client agents that a server accepts. */
+  private static final int MAX_AGENTS = 10_000;
+
+  private final ServerCluster cluster;
+
+  /** The time of the last call by folded node name, ns; the oldest first. */
+  private final LinkedHashMap<String, Long> calledAt = new LinkedHashMap<>();
+
+  HeardAgents(ServerCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  synchronized void called(String node) {
+    calledAt.putLast(FoldedNames.fold(node), System.nanoTime());
+    if (calledAt.size() > MAX_AGENTS) {
+      calledAt.pollFirstEntry();
+    }
+  }
+
+  synchronized void disconnected(String node) {
+    calledAt.remove(FoldedNames.fold(node));
+  }
+
+  /** Returns this server and its agents. */
+  synchronized HeardAgentsReply here() {
+    ReplicatedCatalog catalog = cluster.catalog();
+    long nodes = catalog == null ? 0 : catalog.published().snapshot().registry().nodes().size();
+    long oldest =
+        System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(Math.max(RECENT_MILLIS, nodes * 3 / 2));
+    calledAt.values().removeIf(at -> at - oldest < 0);
+    return HeardAgentsReply.newBuilder()
+        .addNodes(FoldedNames.fold(cluster.identity().principal()))
+        .addAllNodes(calledAt.keySet())
+        .build();
+  }
+
+  /**
+   * Returns the folded names of the servers that answer, and of their agents. For the leader;
+   * blocks.
+   */
+  public Set<String> everywhere() {
+    Status status = cluster.status();
+    List<CompletableFuture<List<String>>> answers = new ArrayList<>();
+    for (Member each : status == null ? List.<Member>of() : status.configuration().members()) {
+      long silent = cluster.lastContactMillis(each.id());
+      if (!each.id().equals(cluster.self()) && silent >= 0 && silent < RECENT_MILLIS) {
+        answers.add(ask(each.address()));
+      }
+    }
+    Set<String> heard = new HashSet<>(here().getNodesList());
+    answers.forEach(each -> heard.addAll(each.join()));
+    return heard;
+  }
+
+  private CompletableFuture<List<String>> ask(String server) {
+    return cluster
+        .connections()
+        .call(server, new Call(Call.Method.HEARD_AGENTS, "", CALL_MILLIS, new byte[0]))
+        .toCompletableFuture()
+        .thenApply(
+            reply ->
+                reply.isDone()
+                    ? Wire.parse("heard agents", HeardAgentsReply::parseFrom, reply.body())
+                        .getNodesList()
+                    : List.<String>of())
+        .orTimeout(CALL_MILLIS, TimeUnit.MILLISECONDS)
+        .exceptionally(_ -> List.of());
+  }
+}
