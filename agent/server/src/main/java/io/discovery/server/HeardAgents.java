@@ -4,6 +4,7 @@ import io.discovery.catalog.FoldedNames;
 import io.discovery.raft.Status;
 import io.discovery.raft.persistent.Member;
 import io.discovery.rpc.Call;
+import io.discovery.rpc.PeerIdentity;
 import io.discovery.rpc.Wire;
 import io.discovery.rpc.wire.HeardAgentsReply;
 import io.discovery.server.replica.ReplicatedCatalog;
@@ -12,6 +13,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -31,22 +33,24 @@ public final class HeardAgents {
 
   private final ServerCluster cluster;
 
-  /** The time of the last call by folded node name, ns; the oldest first. */
-  private final LinkedHashMap<String, Long> calledAt = new LinkedHashMap<>();
+  private record LastCall(String name, long at) {}
+
+  /** By the id of the agent; the oldest first. */
+  private final LinkedHashMap<UUID, LastCall> calls = new LinkedHashMap<>();
 
   HeardAgents(ServerCluster cluster) {
     this.cluster = cluster;
   }
 
-  synchronized void called(String node) {
-    calledAt.putLast(FoldedNames.fold(node), System.nanoTime());
-    if (calledAt.size() > MAX_AGENTS) {
-      calledAt.pollFirstEntry();
+  synchronized void called(PeerIdentity agent) {
+    calls.putLast(agent.server(), new LastCall(agent.principal(), System.nanoTime()));
+    if (calls.size() > MAX_AGENTS) {
+      calls.pollFirstEntry();
     }
   }
 
-  synchronized void disconnected(String node) {
-    calledAt.remove(FoldedNames.fold(node));
+  synchronized void disconnected(PeerIdentity agent) {
+    calls.remove(agent.server());
   }
 
   /** Returns this server and its agents. */
@@ -55,16 +59,17 @@ public final class HeardAgents {
     long nodes = catalog == null ? 0 : catalog.published().snapshot().registry().nodes().size();
     long oldest =
         System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(Math.max(RECENT_MILLIS, nodes * 3 / 2));
-    calledAt.values().removeIf(at -> at - oldest < 0);
-    return HeardAgentsReply.newBuilder()
-        .addNodes(FoldedNames.fold(cluster.identity().principal()))
-        .addAllNodes(calledAt.keySet())
-        .build();
+    calls.values().removeIf(call -> call.at() - oldest < 0);
+    HeardAgentsReply.Builder reply =
+        HeardAgentsReply.newBuilder().addNodes(FoldedNames.fold(cluster.identity().principal()));
+    calls.forEach(
+        (id, call) -> reply.addNodes(id.toString()).addNodes(FoldedNames.fold(call.name())));
+    return reply.build();
   }
 
   /**
-   * Returns the folded names of the servers that answer, and of their agents. For the leader;
-   * blocks.
+   * Returns the ids and folded names of the servers that answer, and of their agents. Either may
+   * differ from the node's, by {@code node_id} or a certificate. For the leader; blocks.
    */
   public Set<String> everywhere() {
     Status status = cluster.status();

@@ -129,7 +129,7 @@ final class ServerRpcHandler implements RpcHandler {
 
   @Override
   public void disconnected(PeerIdentity other) {
-    cluster.heard().disconnected(other.principal());
+    cluster.heard().disconnected(other);
     clients.disconnected(other);
   }
 
@@ -157,7 +157,7 @@ final class ServerRpcHandler implements RpcHandler {
       return Reply.refused("only servers may call this method").now();
     }
     if (call.method() == Call.Method.SERVER_STATE && from.client()) {
-      cluster.heard().called(from.principal());
+      cluster.heard().called(from);
     }
     return switch (call.method()) {
       case BOOTSTRAP_STATUS -> exchangeBootstrapStatus(call.body());

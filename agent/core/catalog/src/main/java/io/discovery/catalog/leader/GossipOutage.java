@@ -49,7 +49,7 @@ public final class GossipOutage {
    * Returns the agents that stay. All names are folded.
    *
    * @param failed those that gossip has given up
-   * @param heard those that have called a server within the last seconds
+   * @param callers the names or ids of those that have called a server within the last seconds
    * @param isolated whether gossip reaches none of the other members either. Gossip gives them up
    *     one by one, so it is asked for the first
    */
@@ -57,9 +57,16 @@ public final class GossipOutage {
       long now,
       Registry registry,
       Set<String> failed,
-      Set<String> heard,
+      Set<String> callers,
       BooleanSupplier isolated) {
-    heardSince.keySet().removeIf(name -> !failed.contains(name) || !heard.contains(name));
+    Set<String> heard = new HashSet<>();
+    for (String name : failed) {
+      NodeEntry node = registry.findNode(name);
+      if (node != null && (callers.contains(name) || callers.contains(node.node().value().id()))) {
+        heard.add(name);
+      }
+    }
+    heardSince.keySet().retainAll(heard);
     silentSince
         .keySet()
         .removeIf(
