@@ -300,7 +300,8 @@ final class AgentStartup implements AutoCloseable {
         config.get(NodeKeys.SETTLE_NEW),
         config.get(NodeKeys.SETTLE_RUN),
         // Always the same, so that the checks of a node keep their offsets after a restart.
-        node.name().hashCode());
+        node.name().hashCode(),
+        config.get(NodeKeys.DISCARD_OUTPUT) ? 0 : config.get(NodeKeys.OUTPUT_MAX_SIZE));
   }
 
   private Feature.Serving listen(

@@ -133,7 +133,7 @@ final class ClientBackend implements AgentBackend {
 
       @Override
       public CompletionStage<?> fetch(Topic topic) {
-        return catalog.fetch(List.of(topic));
+        return catalog.fetchForDns(topic);
       }
     };
   }

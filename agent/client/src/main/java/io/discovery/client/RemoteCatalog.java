@@ -21,6 +21,7 @@ import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.federation.Reachability;
 import io.discovery.federation.Scope;
+import io.discovery.federation.TopicCache;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Ids;
@@ -256,15 +257,25 @@ public final class RemoteCatalog implements CatalogAccess, RequestForwarder, Aut
   }
 
   /**
-   * Returns a registry that contains the topic completely, or null if the topic is unknown or its
+   * Returns a registry with all that DNS needs of the topic, or null if the topic is unknown or its
    * data is too old.
    */
   public @Nullable Registry registry(Topic topic) {
-    Snapshot known = follower.view(topic);
+    Snapshot known = follower.viewForDns(topic);
     Contact last = contact;
     return known == null || (!last.reachable() && System.nanoTime() - last.at() > maxStaleNanos)
         ? null
         : known.registry();
+  }
+
+  /** Completes when {@link #registry} has the topic. */
+  public CompletionStage<?> fetchForDns(Topic topic) {
+    return follower.fetchForDns(topic);
+  }
+
+  /** Returns the topics that this agent follows. */
+  public TopicCache cache() {
+    return follower.cache();
   }
 
   @Override

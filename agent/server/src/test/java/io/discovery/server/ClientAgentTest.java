@@ -15,6 +15,8 @@ import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.forwarding.ResponsePart;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.catalog.registry.Service;
@@ -26,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +40,7 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -344,5 +348,48 @@ class ClientAgentTest {
       fleet.await("the agent has the new port", () -> List.of(81).equals(strict.web()));
       fleet.await("the agent has the new port", () -> List.of(81).equals(one.web()));
     }
+  }
+
+  @Test
+  void dnsFollowsAServiceWhoseOutputsAreTooLargeForASubscription() throws Exception {
+    try (Fleet fleet = new Fleet(root, 1, 1);
+        Client agent = new Client(fleet, "one")) {
+      fleet.start(0);
+      int nodes = 100;
+      for (int i = 0; i < nodes; i++) {
+        Command instances = instancesWithOutput("n" + i);
+        Object _ = Fleet.retry(() -> fleet.leader().catalog.submit(instances));
+      }
+      Object _ = Fleet.retry(() -> agent.catalog.fetchForDns(WEB));
+      assertEquals(nodes * 100, Objects.requireNonNull(agent.web()).size());
+      assertNull(agent.catalog.published(List.of(WEB)), "HTTP must not answer without outputs");
+
+      Object _ = Fleet.retry(() -> fleet.leader().catalog.submit(new Command.DeregisterNode("n0")));
+      fleet.await(
+          "the change arrives",
+          () -> Objects.requireNonNull(agent.web()).size() == (nodes - 1) * 100);
+    }
+  }
+
+  private static Command instancesWithOutput(String node) {
+    List<Service> services =
+        IntStream.range(0, 100).mapToObj(i -> Service.of("web" + i, "web", 1 + i)).toList();
+    List<Check> checks =
+        services.stream()
+            .map(
+                it ->
+                    new Check(
+                        it.id(),
+                        "page",
+                        CheckStatus.PASSING,
+                        "",
+                        "x".repeat(1_000),
+                        it.id(),
+                        "web",
+                        List.of(),
+                        "http",
+                        0))
+            .toList();
+    return new Command.Register(Node.ofAgent(node, "", "192.0.2.1"), false, services, checks);
   }
 }

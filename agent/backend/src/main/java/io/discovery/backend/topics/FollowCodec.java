@@ -39,6 +39,7 @@ public final class FollowCodec {
     switch (wanted.topic()) {
       case Topic.OfService t -> m.setService(t.name());
       case Topic.OfNode t -> m.setNode(t.name());
+      case Topic.OfBriefService t -> m.setService(t.name());
       case Topic.OfAddress t -> m.setAddress(t.address());
       case Topic.OfQuery t -> m.setQuery(t.name());
       case Topic.Nodes _ -> m.setNodes(true);

@@ -41,6 +41,7 @@ public final class PollCodec {
       request.addTopics(
           switch (each.topic()) {
             case Topic.OfService t -> m.setService(t.name());
+            case Topic.OfBriefService t -> m.setBriefService(t.name());
             case Topic.OfNode t -> m.setNode(t.name());
             case Topic.OfQuery t -> m.setQuery(t.name());
             case Topic.Nodes _ -> m.setNodes(true);
@@ -62,6 +63,7 @@ public final class PollCodec {
       Topic.Subscribable topic =
           switch (m.getTopicCase()) {
             case SERVICE -> new Topic.OfService(m.getService());
+            case BRIEF_SERVICE -> new Topic.OfBriefService(m.getBriefService());
             case NODE -> new Topic.OfNode(m.getNode());
             case QUERY -> new Topic.OfQuery(m.getQuery());
             case ADDRESS -> new Topic.OfAddress(m.getAddress());

@@ -101,6 +101,34 @@ public final class TopicFollower {
     return scope.covers(topic) && (tooLarge.isEmpty() || !tooLarge.contains(topic));
   }
 
+  private Topic forDns(Topic topic) {
+    if (!(topic instanceof Topic.OfService service)) {
+      return topic;
+    }
+    Topic brief = new Topic.OfBriefService(service.name());
+    return canHold(topic) && cache.find(brief) == null ? topic : brief;
+  }
+
+  /** Returns what DNS needs of a topic, or null. Any thread. */
+  public @Nullable Snapshot viewForDns(Topic topic) {
+    Snapshot whole = view(topic);
+    return whole != null ? whole : view(forDns(topic));
+  }
+
+  /** Completes when {@link #viewForDns} has the topic; otherwise like {@link #fetch}. */
+  public CompletableFuture<?> fetchForDns(Topic topic) {
+    Topic first = forDns(topic);
+    CompletableFuture<CachedTopic.Content> fetched = fetch((Topic.Subscribable) first);
+    CompletableFuture<?> result =
+        fetched.exceptionallyCompose(
+            failure ->
+                forDns(topic).equals(first)
+                    ? CompletableFuture.failedFuture(failure)
+                    : fetch((Topic.Subscribable) forDns(topic)));
+    var _ = result.whenComplete((_, _) -> fetched.cancel(false));
+    return result;
+  }
+
   /** Forgets which topics were too large, because they may have become smaller. */
   public void forgetSizes() {
     tooLarge.clear();

@@ -4,6 +4,7 @@ import io.discovery.config.schema.ConfigException;
 import io.discovery.config.schema.ConfigKey;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.document.Fields;
+import io.discovery.localstate.CheckOutput;
 import io.discovery.localstate.Settings;
 import java.time.Duration;
 import java.util.Locale;
@@ -73,6 +74,16 @@ public final class NodeKeys {
               "Directory in which the agent finds the summary and the lock of Puppet's runs."
                   + " Default: /run/discovery/puppet.");
 
+  public static final ConfigKey<Integer> OUTPUT_MAX_SIZE =
+      SECTION
+          .integer("check_output_max_size", CheckOutput.MAX_BYTES, 0, Integer.MAX_VALUE)
+          .doc("How many bytes of a check's output the catalog gets. Default, and the most: 4096.");
+  public static final ConfigKey<Boolean> DISCARD_OUTPUT =
+      SECTION
+          .bool("discard_check_output", false)
+          .doc(
+              "Whether the outputs of checks stay on this agent, so that only a change of"
+                  + " status is written to the catalog. Default: false.");
   public static final ConfigKey<Duration> SETTLE_NEW =
       SECTION
           .duration("settle_new", Duration.ZERO)

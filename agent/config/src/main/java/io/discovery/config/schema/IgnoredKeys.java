@@ -193,10 +193,6 @@ public final class IgnoredKeys {
               "see docs/integrate/zone-transfer.md"),
           // Checks
           new Row(
-              "check_output_max_size discard_check_output",
-              "4096 bytes of a check's output are kept",
-              "write output_max_size in checks whose output must be shorter"),
-          new Row(
               "check_update_interval",
               "a changed output is written at most every 30 seconds",
               HARMLESS),

@@ -199,6 +199,7 @@ public record Snapshot(
           case Topic.Checks _ -> registry.checksIndex();
           case Topic.OfNode t -> registry.indexOfNode(t.name());
           case Topic.OfService t -> registry.indexOfService(t.name());
+          case Topic.OfBriefService t -> registry.indexOfService(t.name());
           case Topic.OfAddress _ -> registry.indexOfAddresses();
           case Topic.Key t -> kv.indexOf(t.key());
           case Topic.KeyPrefix t -> kv.indexOfPrefix(t.prefix());

@@ -36,6 +36,13 @@ public sealed interface Topic {
     }
   }
 
+  /** A service without the outputs and notes of its checks, for DNS if the whole is too large. */
+  record OfBriefService(String name) implements Subscribable {
+    public OfBriefService {
+      name = FoldedNames.fold(name);
+    }
+  }
+
   /** The owner of an IP address. */
   record OfAddress(String address) implements Subscribable {
     public OfAddress {

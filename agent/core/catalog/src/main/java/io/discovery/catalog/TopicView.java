@@ -36,6 +36,9 @@ public final class TopicView {
    * nodes, because any node may have a name below that of the missing one.
    */
   public static Topic changesWith(Snapshot snapshot, Topic topic) {
+    if (topic instanceof Topic.OfBriefService brief) {
+      return new Topic.OfService(brief.name());
+    }
     return topic instanceof Topic.OfNode node && snapshot.registry().findNode(node.name()) == null
         ? new Topic.Nodes()
         : topic;
@@ -53,6 +56,19 @@ public final class TopicView {
     return Math.max(snapshot.indexOf(topic), snapshot.indexOf(changesWith(snapshot, topic)));
   }
 
+  /** Whether the view of a topic is about something that exists. */
+  public static boolean exists(Snapshot view, Topic.Subscribable topic) {
+    Registry registry = view.registry();
+    return switch (topic) {
+      case Topic.OfService service -> registry.services().containsKey(service.name());
+      case Topic.OfBriefService service -> registry.services().containsKey(service.name());
+      case Topic.OfQuery _ -> !view.queries().byId().isEmpty();
+      case Topic.OfNode node -> registry.nodes().containsKey(node.name());
+      case Topic.OfAddress _ -> !registry.nodes().isEmpty();
+      case Topic.Nodes _, Topic.Services _ -> true;
+    };
+  }
+
   /** Returns the view of a topic; fails if it has none. */
   public static Snapshot of(Snapshot snapshot, Topic topic) {
     Registry whole = snapshot.registry();
@@ -66,6 +82,9 @@ public final class TopicView {
         ServiceEntry entry = whole.services().get(t.name());
         nodes = entry == null ? TreePMap.empty() : nodesOf(whole, entry);
         services = entry == null ? services : services.plus(t.name(), entry);
+      }
+      case Topic.OfBriefService t -> {
+        return withoutOutputs(of(snapshot, new Topic.OfService(t.name())));
       }
       case Topic.OfQuery t -> {
         return QueryView.of(snapshot, t);
@@ -89,6 +108,34 @@ public final class TopicView {
             whole.checksIndex(),
             whole.nodeFloor(),
             whole.serviceFloor()));
+  }
+
+  /** The same view without the outputs and notes of its checks. */
+  public static Snapshot withoutOutputs(Snapshot view) {
+    Registry r = view.registry();
+    PSortedMap<String, NodeEntry> nodes = r.nodes();
+    for (Map.Entry<String, NodeEntry> each : r.nodes().entrySet()) {
+      NodeEntry node = each.getValue();
+      PSortedMap<String, Versioned<Check>> checks = TreePMap.empty();
+      for (Versioned<Check> check : node.checks().values()) {
+        checks =
+            checks.plus(
+                check.value().id(),
+                new Versioned<>(
+                    check.value().withoutTexts(), check.createIndex(), check.modifyIndex()));
+      }
+      nodes = nodes.plus(each.getKey(), partialEntry(node, node.services(), checks));
+    }
+    return view.with(
+        new Registry(
+            nodes,
+            r.services(),
+            r.addresses(),
+            r.nodesIndex(),
+            r.servicesIndex(),
+            r.checksIndex(),
+            r.nodeFloor(),
+            r.serviceFloor()));
   }
 
   /** The same view at a later index, at which it is still valid. */

@@ -2,7 +2,7 @@ package io.discovery.federation;
 
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
-import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.TopicView;
 import org.jspecify.annotations.Nullable;
 
 /** A topic in a {@link TopicCache}. Its public methods may be called by any thread. */
@@ -54,16 +54,6 @@ public final class CachedTopic {
   /** Whether the topic is about something that exists. Clients can invent any number of names. */
   boolean exists() {
     Content now = content;
-    if (now == null) {
-      return false;
-    }
-    Registry registry = now.view().registry();
-    return switch (topic) {
-      case Topic.OfService service -> registry.services().containsKey(service.name());
-      case Topic.OfQuery _ -> !now.view().queries().byId().isEmpty();
-      case Topic.OfNode node -> registry.nodes().containsKey(node.name());
-      case Topic.OfAddress _ -> !registry.nodes().isEmpty();
-      case Topic.Nodes _, Topic.Services _ -> true;
-    };
+    return now != null && TopicView.exists(now.view(), topic);
   }
 }

@@ -44,7 +44,8 @@ public enum Scope {
   /** Returns whether the topic may be followed. */
   public boolean covers(Topic topic) {
     return topic instanceof Topic.Subscribable
-        && (this == LOCAL || !(topic instanceof Topic.OfAddress));
+        && (this == LOCAL
+            || !(topic instanceof Topic.OfAddress || topic instanceof Topic.OfBriefService));
   }
 
   /** Returns the reason for which a topic is not followed if it has outgrown an answer. */

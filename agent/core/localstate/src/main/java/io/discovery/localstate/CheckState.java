@@ -1,5 +1,6 @@
 package io.discovery.localstate;
 
+import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
@@ -116,6 +117,18 @@ final class CheckState {
   /** The check as it should be in the catalog. */
   Check shown(@Nullable Service service) {
     return record(service, shownOutput);
+  }
+
+  /** The same with at most so many bytes of output, unless notifications are made from it. */
+  Check shown(@Nullable Service service, int outputBytes) {
+    Check whole = shown(service);
+    if (outputBytes >= CheckOutput.MAX_BYTES
+        || whole.type().equals(Check.PUPPET)
+        || whole.serviceId().equals(Risk.SERVICE)) {
+      return whole;
+    }
+    return whole.withResult(
+        status, outputBytes == 0 ? "" : CheckOutput.head(whole.output(), outputBytes));
   }
 
   /** Whether the check keeps its worst status for now, because it is flapping. */

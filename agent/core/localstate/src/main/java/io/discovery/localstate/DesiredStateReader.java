@@ -16,6 +16,7 @@ final class DesiredStateReader implements DesiredState {
   private final Announcements announcements;
   private final Interventions interventions;
   private final BooleanSupplier complete;
+  private final int outputBytes;
 
   /**
    * @param complete whether all sources of declarations have been read
@@ -25,7 +26,9 @@ final class DesiredStateReader implements DesiredState {
       Checks checks,
       Announcements announcements,
       Interventions interventions,
-      BooleanSupplier complete) {
+      BooleanSupplier complete,
+      int outputBytes) {
+    this.outputBytes = outputBytes;
     this.services = services;
     this.checks = checks;
     this.announcements = announcements;
@@ -54,7 +57,7 @@ final class DesiredStateReader implements DesiredState {
     }
     String serviceId = state.definition.serviceId();
     Service service = services.settled(serviceId);
-    return serviceId.isEmpty() || service != null ? state.shown(service) : null;
+    return serviceId.isEmpty() || service != null ? state.shown(service, outputBytes) : null;
   }
 
   @Override

@@ -48,7 +48,12 @@ public final class LocalState {
     this.announcements = new Announcements(settings.settleRun(), timers, this::announcementChanged);
     this.desired =
         new DesiredStateReader(
-            services, checks, announcements, interventions, () -> filesRead && storeRead);
+            services,
+            checks,
+            announcements,
+            interventions,
+            () -> filesRead && storeRead,
+            settings.outputBytes());
     this.antiEntropy =
         new AntiEntropy(settings.node(), desired, timers, settings.seed(), ownership::source);
     this.reporter = new ServiceReporter(ownership, services, checks, antiEntropy);

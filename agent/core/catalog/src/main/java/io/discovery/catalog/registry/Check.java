@@ -97,6 +97,12 @@ public record Check(
         externalDefinition);
   }
 
+  /** The same check with only what decides on the health of an instance. */
+  public Check withoutTexts() {
+    return new Check(
+        id, "", status, "", "", serviceId, serviceName, List.of(), type, NO_DEFINITION);
+  }
+
   /** The same check with this {@link #externalDefinition}. */
   public Check withExternalDefinition(String json) {
     return new Check(
