@@ -1,6 +1,7 @@
 package io.discovery.agent;
 
 import io.discovery.agent.dns.DnsCatalog;
+import io.discovery.agent.dns.LastKnown;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
@@ -25,6 +26,9 @@ interface AgentBackend extends AgentParts.Backend {
 
   /** The catalog in which DNS looks up names. */
   DnsCatalog names();
+
+  /** What DNS can answer without a leader; null if nothing. Blocks. */
+  @Nullable LastKnown lastKnown();
 
   /** UUID of this agent, kept in its data directory. */
   String id();

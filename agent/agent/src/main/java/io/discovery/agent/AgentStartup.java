@@ -125,7 +125,7 @@ final class AgentStartup implements AutoCloseable {
     metrics.add(api);
     // The first response must contain the services that were registered before the restart.
     restored.join();
-    Feature.Serving serving = listen(vertx, backend, api, tls, members);
+    Feature.Serving serving = listen(vertx, new DnsHost(backend, node, local), api, tls, members);
     first.listening();
     // A second agent fails to bind the ports above, and so leaves the first one's file unchanged.
     pid.write();
@@ -305,15 +305,14 @@ final class AgentStartup implements AutoCloseable {
   }
 
   private Feature.Serving listen(
-      Vertx vertx, AgentBackend backend, HttpApi api, ListenerTls tls, Gossip members)
-      throws IOException {
+      Vertx vertx, DnsHost host, HttpApi api, ListenerTls tls, Gossip members) throws IOException {
     ClientListeners.http(api, config, tls.https());
-    DnsServer dns = ClientListeners.dns(vertx, backend, config, members);
+    DnsServer dns = ClientListeners.dns(vertx, host, config, members, metrics);
     if (dns != null) {
       parts.started(dns::close);
       metrics.add(dns);
     }
-    backend.listen(api, members);
+    host.backend().listen(api, members);
     return new Feature.Serving(api, api.loop(), api::reads, dns == null ? _ -> {} : dns);
   }
 

@@ -1,6 +1,8 @@
 package io.discovery.agent;
 
+import io.discovery.agent.dns.DnsCache;
 import io.discovery.agent.dns.DnsCatalog;
+import io.discovery.agent.dns.LastKnown;
 import io.discovery.agent.info.RemoteServerInfo;
 import io.discovery.agent.members.KeyFollower;
 import io.discovery.api.HttpApi;
@@ -64,6 +66,7 @@ final class ClientBackend implements AgentBackend {
   private final KnownServers directory;
   private final AccessControl access;
   private final ClientDatacenters datacenters;
+  private final DnsCache dnsCache;
   private boolean warnedOfSections;
 
   /** Opens the data directory and starts to connect to servers. */
@@ -92,6 +95,11 @@ final class ClientBackend implements AgentBackend {
     node = config.nodeName();
     servers = new RemoteServerInfo(catalog);
     access = files.control(catalog.identities());
+    dnsCache = new DnsCache(data, config.datacenter(), config.get(DnsKeys.KEEP_SERVICES), catalog);
+    if (config.get(DnsKeys.PORT) >= 0) {
+      parts.started(dnsCache::close);
+      dnsCache.start();
+    }
   }
 
   private static UUID id(Path file) throws IOException {
@@ -136,6 +144,11 @@ final class ClientBackend implements AgentBackend {
         return catalog.fetchForDns(topic);
       }
     };
+  }
+
+  @Override
+  public @Nullable LastKnown lastKnown() {
+    return dnsCache.lastKnown();
   }
 
   @Override

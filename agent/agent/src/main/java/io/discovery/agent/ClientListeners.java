@@ -3,6 +3,7 @@ package io.discovery.agent;
 import io.discovery.agent.dns.AllDatacentersCatalog;
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.dns.DnsServer;
+import io.discovery.agent.dns.FallbackDnsCatalog;
 import io.discovery.agent.dns.NodeDistances;
 import io.discovery.agent.dns.QueryDnsCatalog;
 import io.discovery.agent.dns.ZoneTransfers;
@@ -26,8 +27,11 @@ import io.discovery.dns.transfer.TransferSettings;
 import io.discovery.os.FileFailure;
 import io.discovery.os.HostPort;
 import io.discovery.os.PortHolder;
+import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.Threads;
 import io.discovery.serf.Gossip;
 import io.discovery.server.ServerCluster;
+import io.discovery.telemetry.metrics.MetricsCollector;
 import io.discovery.tls.Tls;
 import io.discovery.tls.TlsSettings;
 import io.vertx.core.Future;
@@ -63,6 +67,9 @@ final class ClientListeners {
   private static final long BIND_TIMEOUT_S = 10;
 
   static final String UNIX = "unix://";
+
+  /** Most queries that wait for stored data. Further ones fail at their timeout. */
+  private static final int MAX_FALLBACKS = 2_048;
 
   private ClientListeners() {}
 
@@ -191,23 +198,15 @@ final class ClientListeners {
 
   /** Listens for DNS; returns null if DNS is turned off. */
   static @Nullable DnsServer dns(
-      Vertx vertx, AgentBackend backend, AgentConfig config, Gossip members) throws IOException {
+      Vertx vertx, DnsHost host, AgentConfig config, Gossip members, MetricsCollector metrics)
+      throws IOException {
     if (config.get(DnsKeys.PORT) < 0) {
       return null;
     }
+    AgentBackend backend = host.backend();
     List<InetAddress> addresses = new ArrayList<>();
     config.get(DnsKeys.ADDRESSES).forEach(address -> addresses.add(InetAddress.ofLiteral(address)));
-    DnsSettings settings =
-        new DnsSettings(
-            config.datacenter(),
-            config.get(DnsKeys.DOMAIN),
-            config.get(DnsKeys.ALT_DOMAIN),
-            config.get(ServerKeys.SERVICE),
-            config.get(DnsKeys.ONLY_PASSING),
-            ttls(config.get(DnsKeys.SERVICE_TTLS)),
-            seconds(config.get(DnsKeys.NODE_TTL)),
-            seconds(config.get(DnsKeys.NEGATIVE_TTL)),
-            config.get(NetworkKeys.TRANSLATE_WAN));
+    DnsSettings settings = dnsSettings(config);
     DnsCatalog catalog =
         new QueryDnsCatalog(
             new AllDatacentersCatalog(backend.names(), backend.datacenters()),
@@ -215,12 +214,20 @@ final class ClientListeners {
             backend.datacenters(),
             backend.access().identities(),
             new NodeDistances(config.nodeName(), members::coordinates));
+    FallbackDnsCatalog answers =
+        new FallbackDnsCatalog(
+            catalog,
+            host,
+            config.get(DnsKeys.MAX_STALE),
+            Scheduler.SYSTEM,
+            Threads.droppingPool("dns-fallback", MAX_FALLBACKS));
+    metrics.add(answers);
     DnsServer server =
         new DnsServer(
             vertx,
             addresses,
             config.get(DnsKeys.PORT),
-            catalog,
+            answers,
             settings,
             config.get(DnsKeys.RECURSORS));
     TransferSettings transfers = config.get(DnsKeys.TRANSFERS).orElse(null);
@@ -310,5 +317,18 @@ final class ClientListeners {
       }
     }
     return new IOException(message, failure);
+  }
+
+  private static DnsSettings dnsSettings(AgentConfig config) {
+    return new DnsSettings(
+        config.datacenter(),
+        config.get(DnsKeys.DOMAIN),
+        config.get(DnsKeys.ALT_DOMAIN),
+        config.get(ServerKeys.SERVICE),
+        config.get(DnsKeys.ONLY_PASSING),
+        ttls(config.get(DnsKeys.SERVICE_TTLS)),
+        seconds(config.get(DnsKeys.NODE_TTL)),
+        seconds(config.get(DnsKeys.NEGATIVE_TTL)),
+        config.get(NetworkKeys.TRANSLATE_WAN));
   }
 }

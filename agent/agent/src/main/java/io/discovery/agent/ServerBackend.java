@@ -1,6 +1,7 @@
 package io.discovery.agent;
 
 import io.discovery.agent.dns.DnsCatalog;
+import io.discovery.agent.dns.LastKnown;
 import io.discovery.agent.info.PeerInfo;
 import io.discovery.agent.info.SelfInfo;
 import io.discovery.agent.members.GossipSample;
@@ -22,7 +23,9 @@ import io.discovery.backend.clientrpc.ClientRpcHandler;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.sessions.Renewals;
 import io.discovery.backend.sessions.SessionKeeper;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateSizeLimit;
+import io.discovery.catalog.TopicView;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
@@ -240,7 +243,19 @@ final class ServerBackend implements AgentBackend {
 
   @Override
   public DnsCatalog names() {
-    return new ServerDnsSource(catalog);
+    return new ServerDnsSource(catalog, cluster);
+  }
+
+  @Override
+  public LastKnown lastKnown() {
+    Snapshot state = catalog.unconfirmed();
+    // The cluster's time stands still without writes, so the age is rather too high.
+    long confirmed =
+        catalog.hasCaughtUp()
+            ? System.currentTimeMillis() - catalog.lastContactMillis()
+            : state.clusterTime();
+    return new LastKnown(
+        topic -> TopicView.of(state, topic), authorization.identities().dnsIn(state), confirmed);
   }
 
   @Override

@@ -6,7 +6,6 @@ import io.discovery.backend.topics.FollowCodec;
 import io.discovery.backend.topics.PollCodec;
 import io.discovery.backend.topics.TopicFollower;
 import io.discovery.federation.Poll;
-import io.discovery.federation.Scope;
 import io.discovery.federation.Update;
 import io.discovery.federation.Version;
 import io.discovery.os.Failures;
@@ -15,7 +14,6 @@ import io.discovery.rpc.Reply;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the polls for topics of this datacenter to a server. Any thread. */
@@ -69,7 +67,10 @@ final class PollSender implements TopicFollower.Sender {
                     return result;
                   }
                   return LeaderCalls.done(answer.reply())
-                      .thenCompose(reply -> whole(decode(reply, asFollow), answer.server()));
+                      .thenCompose(
+                          reply ->
+                              decode(reply, asFollow)
+                                  .whole(ticket -> servers.rest(answer.server(), ticket)));
                 })
             .whenComplete(
                 (updates, failure) -> {
@@ -90,14 +91,5 @@ final class PollSender implements TopicFollower.Sender {
     FollowCodec.Decoded decoded = FollowCodec.decodeAnswer(reply.body());
     cluster = decoded.cluster();
     return decoded.answer();
-  }
-
-  /** Fetches the remaining parts of a long content. */
-  private CompletionStage<List<Update>> whole(PollCodec.Answer answer, String server) {
-    return answer.rest() != 0 && answer.updates().getFirst() instanceof Update.Changed first
-        ? new ResponsePart(first.content(), servers.rest(server, answer.rest()))
-            .whole(Scope.LOCAL.maxAnswerBytes)
-            .thenApply(content -> List.of(first.with(content)))
-        : CompletableFuture.completedStage(answer.updates());
   }
 }

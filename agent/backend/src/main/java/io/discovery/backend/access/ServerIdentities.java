@@ -94,6 +94,15 @@ public final class ServerIdentities implements IdentitySource {
     return resolve(new Credential.Token(tokens.forDns()));
   }
 
+  /** Returns what DNS may read by the tokens and policies of another state. */
+  public Permissions dnsIn(Snapshot state) {
+    return configured.acls()
+        ? resolver
+            .resolve(new Credential.Token(tokens.forDns()), state.acl(), System.currentTimeMillis())
+            .withAcls()
+        : Permissions.BuiltIn.ALL;
+  }
+
   /** Returns the identity by the published state. */
   public Identity resolve(Credential credential) {
     return cached(credential, (state, now) -> resolver.resolve(credential, state, now));

@@ -1,6 +1,7 @@
 package io.discovery.backend.topics;
 
 import com.google.protobuf.UnsafeByteOperations;
+import io.discovery.backend.forwarding.ResponsePart;
 import io.discovery.catalog.Topic;
 import io.discovery.federation.Poll;
 import io.discovery.federation.Scope;
@@ -13,6 +14,9 @@ import io.discovery.rpc.wire.TopicChange;
 import io.discovery.rpc.wire.WantedTopic;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongFunction;
 
 /** Encodes polls and their answers. Decoding throws {@link IllegalArgumentException}. */
 public final class PollCodec {
@@ -27,7 +31,16 @@ public final class PollCodec {
    *
    * @param rest 0, or the number for NEXT_PART if the answer has only the beginning of its content
    */
-  public record Answer(List<Update> updates, long rest) {}
+  public record Answer(List<Update> updates, long rest) {
+    /** Fetches the remaining parts of a long content. */
+    public CompletionStage<List<Update>> whole(LongFunction<ResponsePart.Continuation> parts) {
+      return rest != 0 && updates.getFirst() instanceof Update.Changed first
+          ? new ResponsePart(first.content(), parts.apply(rest))
+              .whole(Scope.LOCAL.maxAnswerBytes)
+              .thenApply(content -> List.of(first.with(content)))
+          : CompletableFuture.completedStage(updates);
+    }
+  }
 
   private PollCodec() {}
 

@@ -60,6 +60,13 @@ public final class DnsKeys {
               "Age up to which DNS answers from the last known data while no server can be"
                   + " reached. Default: ten years.");
 
+  public static final ConfigKey<List<String>> KEEP_SERVICES =
+      SECTION
+          .texts("dns_config.keep_services")
+          .doc(
+              "Services that a client agent always follows and stores, so that it answers them"
+                  + " without servers even if nobody has asked before. Default: none.");
+
   /** By service name, by prefix with a star, and the default under a star alone. */
   public static final ConfigKey<Map<String, Duration>> SERVICE_TTLS =
       SECTION

@@ -156,7 +156,8 @@ public final class TopicCache {
     }
   }
 
-  private static Snapshot decode(byte[] content) {
+  /** The inverse of {@link Publisher#encode}; throws {@link IllegalArgumentException}. */
+  public static Snapshot decode(byte[] content) {
     StateStream.Decoder decoder = new StateStream.Decoder();
     decoder.accept(content, 0, content.length);
     return decoder.finish();

@@ -157,6 +157,7 @@ public final class Consensus<R> implements AutoCloseable {
     RaftCore core;
     try {
       restore(store.snapshot(), stateMachine);
+      stateMachine.found(restored.entries());
       core = new RaftCore(initialState.settings(identity.server()), restored);
     } catch (IOException | RuntimeException e) {
       store.close();

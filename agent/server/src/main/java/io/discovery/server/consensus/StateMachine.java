@@ -1,9 +1,11 @@
 package io.discovery.server.consensus;
 
 import io.discovery.raft.Status;
+import io.discovery.raft.persistent.Entry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.List;
 
 /**
  * The state to which the entries of the log are applied. Except {@link #receive}, no methods are
@@ -78,4 +80,7 @@ public interface StateMachine<R> {
      */
     boolean writePart(OutputStream out) throws IOException;
   }
+
+  /** Gets the entries that a start has found after the snapshot. They may not all be committed. */
+  default void found(List<Entry> entries) {}
 }

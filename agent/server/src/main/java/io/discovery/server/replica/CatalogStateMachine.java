@@ -6,10 +6,12 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateSize;
 import io.discovery.catalog.Topic;
 import io.discovery.raft.Status;
+import io.discovery.raft.persistent.Entry;
 import io.discovery.server.consensus.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,7 @@ final class CatalogStateMachine implements StateMachine<Command.Result> {
   private long appliedTerm;
   private boolean replaced;
   private volatile @Nullable Received received;
+  private volatile @Nullable StoredState stored;
 
   CatalogStateMachine(Applier applier, Publisher publisher) {
     this.applier = applier;
@@ -64,6 +67,16 @@ final class CatalogStateMachine implements StateMachine<Command.Result> {
     snapshot = CatalogSnapshots.read(in);
     size = StateSize.of(snapshot);
     appliedTerm = term;
+  }
+
+  @Override
+  public void found(List<Entry> entries) {
+    stored = new StoredState(snapshot, entries);
+  }
+
+  /** Returns the state on the disk at the start, until the applied one is as new. Any thread. */
+  @Nullable StoredState stored() {
+    return stored;
   }
 
   @Override
@@ -109,6 +122,10 @@ final class CatalogStateMachine implements StateMachine<Command.Result> {
 
   @Override
   public void publish(Status status) {
+    StoredState old = stored;
+    if (old != null && snapshot.index() >= old.lastIndex()) {
+      stored = null;
+    }
     publisher.publish(snapshot, appliedTerm, status, changed, replaced);
     changed.clear();
     replaced = false;

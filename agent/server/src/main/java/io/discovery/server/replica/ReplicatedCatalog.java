@@ -124,6 +124,14 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
     return published;
   }
 
+  /**
+   * Returns the newest state that this server can compute alone; see {@link StoredState}. Blocks.
+   */
+  public Snapshot unconfirmed() {
+    StoredState stored = hasCaughtUp() ? null : stateMachine.stored();
+    return stored == null ? published.snapshot() : stored.snapshot();
+  }
+
   @Override
   public long lastContactMillis() {
     Consensus<Command.Result> log = consensus;

@@ -200,6 +200,10 @@ public enum Metric implements MetricFamily {
 
   DNS_ANSWERS(
       "discovery_dns_answers_total", Kind.COUNTER, "Answers to DNS queries.", "transport", "code"),
+  DNS_STORED_AGE(
+      "discovery_dns_stored_age_seconds",
+      Kind.GAUGE,
+      "Age of the stored data from which DNS answers without a leader; else 0."),
   DNS_DROPPED(
       "discovery_dns_dropped_total",
       Kind.COUNTER,

@@ -1,0 +1,172 @@
+package io.discovery.agent.dns;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.acl.Permissions;
+import io.discovery.backend.CommandFailure;
+import io.discovery.catalog.Apply;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Topic;
+import io.discovery.catalog.TopicView;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Registry;
+import io.discovery.catalog.registry.Service;
+import io.discovery.localstate.LocalView;
+import io.discovery.runtime.Scheduler;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** DNS of an agent that has started without servers, from a file as it is really stored. */
+class FallbackDnsCatalogTest implements FallbackDnsCatalog.Host {
+  private static final Topic.OfService WEB = new Topic.OfService("web");
+  private static final Service SERVICE = Service.of("web", "web", 80);
+  private static final long HOUR = 3_600_000;
+
+  private boolean leader;
+  private Permissions permissions = Permissions.BuiltIn.ALL;
+  private long confirmed = System.currentTimeMillis() - HOUR;
+  private LocalView local = new LocalView(new TreeMap<>(), new TreeMap<>());
+  private final FallbackDnsCatalog catalog =
+      new FallbackDnsCatalog(
+          new DnsCatalog() {
+            @Override
+            public @Nullable Registry registry(Topic topic) {
+              return null;
+            }
+
+            @Override
+            public CompletionStage<?> fetch(Topic topic) {
+              return CompletableFuture.failedFuture(CommandFailure.noLeader());
+            }
+          },
+          this,
+          Duration.ofHours(2),
+          Scheduler.SYSTEM,
+          Runnable::run);
+
+  @Override
+  public boolean hasLeader() {
+    return leader;
+  }
+
+  @Override
+  public Node node() {
+    return Node.ofAgent("self", "", "192.0.2.9");
+  }
+
+  @Override
+  public LocalView local() {
+    return local;
+  }
+
+  @Override
+  public LastKnown lastKnown() {
+    try {
+      return DnsCacheFile.decode(new ByteArrayInputStream(file())).lastKnown();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Check check(CheckStatus status) {
+    return new Check("c", "c", status, "", "output", "web", "web", List.of(), "tcp", 0);
+  }
+
+  private byte[] file() throws IOException {
+    Snapshot state = Snapshot.EMPTY;
+    for (String name : List.of("up", "down")) {
+      Check check = check(name.equals("up") ? CheckStatus.PASSING : CheckStatus.CRITICAL);
+      state =
+          Apply.apply(
+                  state,
+                  state.index() + 1,
+                  0,
+                  new Command.Register(
+                      Node.ofAgent(name, "", "192.0.2.1"), false, List.of(SERVICE), List.of(check)))
+              .next();
+    }
+    return new DnsCacheFile("home", confirmed, permissions, Map.of(WEB, TopicView.of(state, WEB)))
+        .encode();
+  }
+
+  private boolean answers(Topic topic) {
+    return !catalog.fetch(topic).toCompletableFuture().isCompletedExceptionally();
+  }
+
+  private List<String> healthy() {
+    return Objects.requireNonNull(catalog.registry(WEB)).instances("web").stream()
+        .filter(it -> it.status() == CheckStatus.PASSING)
+        .map(it -> it.node().value().name())
+        .toList();
+  }
+
+  private void runOwn(CheckStatus status) {
+    local =
+        new LocalView(
+            new TreeMap<>(Map.of("web", SERVICE)), new TreeMap<>(Map.of("c", check(status))));
+  }
+
+  @Test
+  void storedInstancesAndTheirNodesAreAnsweredUntilThereIsALeader() {
+    assertNull(catalog.registry(WEB), "the servers are asked first");
+    assertTrue(answers(WEB));
+    assertEquals(List.of("up"), healthy());
+    assertTrue(answers(new Topic.OfNode("up")));
+    assertFalse(answers(new Topic.OfService("other")), "it may exist");
+    leader = true;
+    assertNull(catalog.registry(WEB));
+    assertFalse(answers(WEB));
+  }
+
+  @Test
+  void theOwnInstanceFollowsItsChecks() {
+    runOwn(CheckStatus.PASSING);
+    assertTrue(answers(WEB));
+    assertEquals(List.of("self", "up"), healthy());
+    runOwn(CheckStatus.CRITICAL);
+    assertEquals(List.of("up"), healthy());
+  }
+
+  @Test
+  void theStoredPermissionsAlsoHideTheOwnInstance() {
+    permissions = Permissions.BuiltIn.NONE;
+    runOwn(CheckStatus.PASSING);
+    assertFalse(answers(WEB));
+    assertFalse(answers(new Topic.OfNode("self")));
+  }
+
+  @Test
+  void dataBeyondMaxStaleIsNotAnswered() {
+    confirmed -= 2 * HOUR;
+    assertFalse(answers(WEB));
+  }
+
+  @Test
+  void aCutOrDamagedFileIsRefused() throws IOException {
+    byte[] whole = file();
+    for (int length = 0; length < whole.length; length++) {
+      InputStream cut = new ByteArrayInputStream(whole, 0, length);
+      assertThrows(IOException.class, () -> DnsCacheFile.decode(cut));
+    }
+    whole[whole.length / 2] ^= 1;
+    assertThrows(IOException.class, () -> DnsCacheFile.decode(new ByteArrayInputStream(whole)));
+  }
+}
