@@ -2,9 +2,11 @@ package io.discovery.agent;
 
 import io.discovery.agent.dns.DnsCatalog;
 import io.discovery.agent.dns.LastKnown;
+import io.discovery.agent.risks.RiskMonitor;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
+import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.Node;
 import io.discovery.config.schema.FollowedValues;
 import io.discovery.localstate.definition.Declaration;
@@ -16,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +46,11 @@ interface AgentBackend extends AgentParts.Backend {
 
   /** The event loops that only this backend has, by name. */
   default Map<String, Watchdog.Probe> probes() {
+    return Map.of();
+  }
+
+  /** The risks that only this backend sees; see {@link RiskMonitor}. */
+  default Map<Risk, Supplier<String>> risks() {
     return Map.of();
   }
 

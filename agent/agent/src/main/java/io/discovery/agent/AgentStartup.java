@@ -2,9 +2,12 @@ package io.discovery.agent;
 
 import io.discovery.agent.dns.DnsServer;
 import io.discovery.agent.info.SelfInfo;
+import io.discovery.agent.risks.CertificateRisk;
+import io.discovery.agent.risks.RiskMonitor;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
+import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.Node;
 import io.discovery.checks.CheckRunners;
 import io.discovery.config.AgentConfig;
@@ -24,6 +27,7 @@ import io.discovery.os.HeapTrimmer;
 import io.discovery.os.PidFile;
 import io.discovery.os.PrivateFile;
 import io.discovery.os.TemporaryDirectory;
+import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
 import io.discovery.serf.Gossip;
@@ -36,12 +40,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +59,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class AgentStartup implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.agent");
+
+  /** Time between two looks for risks. A client agent has only its certificates to watch. */
+  private static final Duration RISKS_ON_SERVER = Duration.ofSeconds(5);
+
+  private static final Duration RISKS_ON_CLIENT = Duration.ofMinutes(1);
 
   private final AgentConfig config;
   private final ConfigReload reloading;
@@ -132,6 +143,7 @@ final class AgentStartup implements AutoCloseable {
     DatacenterMembership.join(members, config);
     followKeysAndRevocations(backend, members, tls.servers(), revocations, data);
     running.forEach(each -> each.start(serving));
+    monitorRisks(backend, tls, local);
     beforeReady.accept(control);
     status.serving(first.loaded());
     status.startWatchdog(() -> probes(vertx, backend, members), parts);
@@ -149,6 +161,22 @@ final class AgentStartup implements AutoCloseable {
     probes.put("gossip", members::coordinate);
     probes.put("timers", () -> Scheduler.SYSTEM.delay(Duration.ZERO));
     return probes;
+  }
+
+  private void monitorRisks(AgentBackend backend, ListenerTls tls, LocalLoop local)
+      throws IOException {
+    Map<Risk, Supplier<String>> sources = new TreeMap<>(backend.risks());
+    if (tls.watch() != null) {
+      CertificateRisk certificates = new CertificateRisk(tls::expiries, InstantSource.system());
+      sources.put(Risk.CERTIFICATES, certificates);
+      metrics.add(certificates);
+    }
+    RiskMonitor monitor =
+        new RiskMonitor(sources, local, config.server() ? RISKS_ON_SERVER : RISKS_ON_CLIENT);
+    metrics.add(monitor);
+    Loop loop = Scheduler.SYSTEM.loop("risks", monitor);
+    parts.started(loop::close);
+    loop.wakeWithin(RISKS_ON_SERVER);
   }
 
   private void logConfigurationProblems() {

@@ -3,6 +3,7 @@ package io.discovery.agent;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.TlsKeys;
 import io.discovery.tls.CertificateWatch;
+import io.discovery.tls.Expiry;
 import io.discovery.tls.ProtectedKey;
 import io.discovery.tls.RevocationPoller;
 import io.discovery.tls.Tls;
@@ -74,6 +75,15 @@ record ListenerTls(@Nullable Tls servers, @Nullable Tls https, @Nullable Certifi
             .filter(each -> !each.settings().revocationsUrls().isEmpty())
             .toList();
     return ports.isEmpty() ? null : new RevocationPoller(ports, data);
+  }
+
+  /** Returns what expires on any port. */
+  List<Expiry> expiries() {
+    return Stream.of(servers, https)
+        .filter(Objects::nonNull)
+        .flatMap(each -> each.expiries().stream())
+        .distinct()
+        .toList();
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.discovery.agent.members.GossipSample;
 import io.discovery.agent.members.KeyDistributor;
 import io.discovery.agent.members.KeyRotationLoop;
 import io.discovery.agent.members.Reconciler;
+import io.discovery.agent.risks.ServerRisks;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.Feature;
 import io.discovery.api.parts.ServerView;
@@ -26,6 +27,7 @@ import io.discovery.backend.sessions.SessionKeeper;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateSizeLimit;
 import io.discovery.catalog.TopicView;
+import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Service;
@@ -290,6 +292,25 @@ final class ServerBackend implements AgentBackend {
         () -> EventLoops.probe(cluster.rpcVertx()),
         "raft",
         () -> CompletableFuture.runAsync(() -> {}, cluster.connections().eventLoop()));
+  }
+
+  @Override
+  public Map<Risk, Supplier<String>> risks() {
+    long limit = stateLimit(config).bytes();
+    return Map.of(
+        Risk.LAG,
+        () -> ServerRisks.lag(cluster.delay(), config.dataDirectory()),
+        Risk.GOSSIP,
+        () ->
+            ServerRisks.gossip(
+                catalog.published().snapshot().registry(), config.get(NetworkKeys.GOSSIP_PORT)),
+        Risk.QUOTA,
+        () ->
+            ServerRisks.quota(
+                catalog.published().snapshot().kv(),
+                catalog.size(),
+                limit,
+                !config.access().acl().enabled()));
   }
 
   @Override

@@ -15,6 +15,8 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -28,6 +30,7 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
+import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -338,6 +341,39 @@ public final class Credentials {
 
   List<X509Certificate> authorities() {
     return authorities;
+  }
+
+  /** The own certificate, the authorities above it, and their newest revocation lists. */
+  List<Expiry> expiries() {
+    List<Expiry> found = new ArrayList<>();
+    Set<X500Principal> issuers = new HashSet<>();
+    X509Certificate next = own.isEmpty() ? null : own.getFirst();
+    while (next != null) {
+      found.add(Expiry.of(found.isEmpty() ? Expiry.Kind.CERTIFICATE : Expiry.Kind.AUTHORITY, next));
+      X500Principal issuer = next.getIssuerX500Principal();
+      if (!issuers.add(issuer)) {
+        break;
+      }
+      revocations.stream()
+          .filter(
+              list -> list.getIssuerX500Principal().equals(issuer) && list.getNextUpdate() != null)
+          .map(
+              list ->
+                  new Expiry(
+                      Expiry.Kind.REVOCATION_LIST,
+                      issuer.getName(),
+                      list.getThisUpdate().toInstant(),
+                      list.getNextUpdate().toInstant()))
+          .max(Comparator.comparing(Expiry::until))
+          .ifPresent(found::add);
+      // A renewed authority may be listed beside the old one.
+      next =
+          Stream.concat(own.stream().skip(1), authorities.stream())
+              .filter(each -> each.getSubjectX500Principal().equals(issuer))
+              .max(Comparator.comparing(each -> each.getNotAfter().toInstant()))
+              .orElse(null);
+    }
+    return found;
   }
 
   List<X509CRL> listsInFile() {

@@ -17,6 +17,7 @@ import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.PKIXReason;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -260,6 +261,11 @@ public final class Tls {
     downloaded = lists;
     open.forEach(this::verifyAgain);
     revokedDigest = inEffect.revokedDigest();
+  }
+
+  /** Returns when the own certificate, its authorities and their revocation lists end. */
+  public List<Expiry> expiries() {
+    return inEffect.expiries();
   }
 
   Credentials inEffect() {

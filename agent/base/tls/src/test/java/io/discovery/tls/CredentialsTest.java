@@ -1,6 +1,7 @@
 package io.discovery.tls;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,12 +9,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CredentialsTest {
   @TempDir private Path directory;
@@ -104,5 +109,24 @@ class CredentialsTest {
     authority.write("crl.pem", Files.readString(impostor.directory().resolve("crl.pem")));
     String why = refusal(files);
     assertTrue(why.contains("contains no valid revocation lists of the authorities"), why);
+  }
+
+  @Test
+  void theExpiriesAreThoseOfTheWholeChain() throws IOException {
+    List<Expiry> found = Credentials.read(settings(authority.issue("a.example.test"))).expiries();
+    assertEquals("a.example.test", found.getFirst().name());
+    assertEquals(2, found.stream().filter(it -> it.kind() == Expiry.Kind.AUTHORITY).count());
+    assertTrue(found.stream().anyMatch(it -> it.kind() == Expiry.Kind.REVOCATION_LIST));
+    assertTrue(found.stream().noneMatch(it -> it.isNear(Instant.now())), found::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1825, 31, false", "1825, 29, true", "90, 29, false", "90, 14, true", "90, -1, true"})
+  void anExpiryIsNearInItsLastMonthUnlessPuppetWillRenewIt(int days, int left, boolean near) {
+    Instant until = Instant.EPOCH.plus(Duration.ofDays(days));
+    assertEquals(
+        near,
+        new Expiry(Expiry.Kind.CERTIFICATE, "a", Instant.EPOCH, until)
+            .isNear(until.minus(Duration.ofDays(left))));
   }
 }

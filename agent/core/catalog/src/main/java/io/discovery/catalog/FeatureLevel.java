@@ -30,7 +30,8 @@ public final class FeatureLevel {
    * Operation.Expected.PresenceOrEmpty}, or with more than {@link
    * Command.Transaction#BATCH_OPERATIONS} operations; 10: rolling restarts ({@link
    * Command.Rolling}); 11: external services ({@link Command.External}); 12: a restore may repeat a
-   * part, and exceed 256 MiB; the budget for guarded changes ({@link RestartBudget}).
+   * part, and exceed 256 MiB; the budget for guarded changes ({@link RestartBudget}); incidents for
+   * risks.
    */
   public static final int SUPPORTED = 12;
 
@@ -63,6 +64,9 @@ public final class FeatureLevel {
 
   /** The first level with {@link BudgetState}, {@link Turn.Run} and {@link Turn.Admission}. */
   public static final int GUARDED_CHANGES = 12;
+
+  /** The first level with incidents for risks. */
+  public static final int RISKS = 12;
 
   private FeatureLevel() {}
 

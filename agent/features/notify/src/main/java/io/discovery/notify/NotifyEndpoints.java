@@ -75,7 +75,9 @@ record NotifyEndpoints(AgentParts agent, @Nullable Notifications notifications)
         Phrases.time(of.sinceMillis()),
         Phrases.time(of.last().timeMillis()),
         of.services(),
-        of.kind() == Incident.Kind.SERVICE ? List.of() : of.members(),
+        of.kind() == Incident.Kind.SERVICE || of.kind() == Incident.Kind.RISK
+            ? List.of()
+            : of.members(),
         of.contacts(),
         given == null
             ? null

@@ -132,6 +132,11 @@ public final class ReplicatedCatalog implements CatalogAccess, MetricValues.Sour
     return stored == null ? published.snapshot() : stored.snapshot();
   }
 
+  /** Returns the size of the applied state. */
+  public StateSize size() {
+    return stateMachine.size();
+  }
+
   @Override
   public long lastContactMillis() {
     Consensus<Command.Result> log = consensus;

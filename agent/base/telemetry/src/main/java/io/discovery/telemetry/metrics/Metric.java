@@ -86,6 +86,16 @@ public enum Metric implements MetricFamily {
       Kind.GAUGE,
       "On client agents: time since a server last confirmed the local data."),
 
+  RISK(
+      "discovery_risk",
+      Kind.GAUGE,
+      "1 while this agent sees a fault that may make DNS wrong.",
+      "kind"),
+  TLS_EXPIRY(
+      "discovery_tls_expiry_seconds",
+      Kind.GAUGE,
+      "Time until the own certificate, an authority above it or a revocation list expires.",
+      "kind"),
   ACCESS_ENFORCING(
       "discovery_access_enforcing",
       Kind.GAUGE,

@@ -37,7 +37,9 @@ public record Incident(
     /** Machines that lack services which Puppet has declared on them. */
     MISSING,
     /** Machines whose turns for one service have failed, or have been held for long. */
-    ROLLOUT
+    ROLLOUT,
+    /** A {@link Risk} on any number of machines; its label is the only member. */
+    RISK
   }
 
   /**

@@ -150,7 +150,9 @@ public record MessageText(String subject, String body) {
       return "";
     }
     boolean ofService =
-        incident.kind() == Incident.Kind.SERVICE || incident.kind() == Incident.Kind.ROLLOUT;
+        incident.kind() == Incident.Kind.SERVICE
+            || incident.kind() == Incident.Kind.ROLLOUT
+            || incident.kind() == Incident.Kind.RISK;
     String name = line(ofService ? incident.services().getFirst() : incident.members().getFirst());
     return "Look further:  %s\nAcknowledge:   %s\n"
         .formatted(

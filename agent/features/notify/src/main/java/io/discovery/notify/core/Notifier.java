@@ -10,6 +10,7 @@ import java.util.List;
 public final class Notifier {
   private final Signals signals = new Signals();
   private final MissingServices missing = new MissingServices();
+  private final RiskIncidents risks = new RiskIncidents();
   private boolean started;
   private long startedAt;
   private long leadingSince;
@@ -39,6 +40,7 @@ public final class Notifier {
       new ServiceIncidents(out, signals).decide();
       missing.decide(out);
       new RolloutIncidents(out).decide();
+      risks.decide(out);
     }
     unreported =
         out.notifications().stream()

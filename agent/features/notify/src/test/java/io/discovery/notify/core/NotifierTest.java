@@ -9,6 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.catalog.AlertCommands;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.alerts.Risk;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.rolling.Turn;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -288,5 +293,38 @@ class NotifierTest {
     Notification recovery = first.step(631_000, true, true, Site.TIMING, Site.CONTACTS);
     assertNotNull(recovery);
     assertEquals(problem.incident().id(), recovery.incident().id());
+  }
+
+  @Test
+  void aRiskOfTheWholeFleetIsOneIncident() {
+    Check check =
+        new Check(
+            Risk.CERTIFICATES.checkId(),
+            "",
+            CheckStatus.WARNING,
+            "",
+            "Renew the CA.",
+            Risk.SERVICE,
+            Risk.SERVICE,
+            List.of(),
+            "ttl",
+            0);
+    for (String node : MASTERS) {
+      site.apply(
+          new Command.Register(
+              Node.ofAgent(node, "", "192.0.2.1"),
+              true,
+              List.of(Service.of(Risk.SERVICE, Risk.SERVICE, 0)),
+              List.of(check)));
+    }
+    assertEquals(
+        List.of("[WARNING] discovery: certificates expire, reported by a, b, c"), site.pass(HOUR));
+    assertTrue(site.messages.getFirst().toString().contains("c: Renew the CA."));
+    for (String node : MASTERS) {
+      assertEquals(NOTHING, site.pass(100));
+      site.apply(new Command.DeregisterService(node, Risk.SERVICE));
+    }
+    assertEquals(1, site.pass(HOUR).size());
+    assertTrue(site.state.alerts().incidents().isEmpty());
   }
 }

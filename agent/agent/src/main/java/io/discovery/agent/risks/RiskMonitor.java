@@ -1,0 +1,116 @@
+package io.discovery.agent.risks;
+
+import io.discovery.catalog.alerts.Risk;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.local.LocalAgent;
+import io.discovery.localstate.LocalView;
+import io.discovery.localstate.definition.ServiceDefinition;
+import io.discovery.localstate.parser.DefinitionParser;
+import io.discovery.localstate.parser.ParseResult;
+import io.discovery.runtime.Loop;
+import io.discovery.telemetry.metrics.Metric;
+import io.discovery.telemetry.metrics.MetricValues;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Looks for each {@link Risk} regularly. An agent without one has no check for them. */
+public final class RiskMonitor implements Loop.Step, MetricValues.Source {
+  private static final System.Logger LOG = System.getLogger("io.discovery.agent");
+
+  /** The service must not hold up the reboots of other machines. */
+  private static final String SERVICE =
+      """
+      {"Name": "%s", "Meta": {"max_unavailable": "100%%"}, "Checks": [%s]}
+      """;
+
+  private static final String CHECK =
+      """
+      {"CheckID": "%s", "Name": "%s", "TTL": "24h", "Status": "warning"}
+      """;
+
+  /** An unchanged result is reported again after this time, well within its TTL. */
+  private static final Duration REPEAT = Duration.ofHours(1);
+
+  private final Map<Risk, Supplier<String>> sources;
+  private final LocalAgent local;
+  private final Duration interval;
+  private volatile Map<Risk, String> found = Map.of();
+  private Duration unchanged = Duration.ZERO;
+
+  /**
+   * @param sources each returns cause and remedy, or an empty text. The text must not change with
+   *     the mere passing of time
+   */
+  public RiskMonitor(Map<Risk, Supplier<String>> sources, LocalAgent local, Duration interval) {
+    this.sources = sources;
+    this.local = local;
+    this.interval = interval;
+  }
+
+  @Override
+  public Duration run() {
+    Map<Risk, String> now = new EnumMap<>(Risk.class);
+    sources.forEach(
+        (risk, source) -> {
+          String text = source.get();
+          if (!text.isEmpty()) {
+            now.put(risk, text);
+          }
+          if (text.isEmpty() == found.containsKey(risk)) {
+            LOG.log(
+                text.isEmpty() ? System.Logger.Level.INFO : System.Logger.Level.WARNING,
+                text.isEmpty()
+                    ? "risk is over kind=" + risk.label()
+                    : risk.summary() + ": " + text);
+          }
+        });
+    boolean registered = register(now.keySet());
+    unchanged = unchanged.plus(interval);
+    if (registered || !now.equals(found) || unchanged.compareTo(REPEAT) >= 0) {
+      unchanged = Duration.ZERO;
+      now.forEach(
+          (risk, text) -> {
+            var _ = local.report(risk.checkId(), CheckStatus.WARNING, text);
+          });
+    }
+    found = now;
+    return sources.isEmpty() ? Loop.UNTIL_WOKEN : interval;
+  }
+
+  /** Does not wait, because the disk may hang. Returns whether the checks were others. */
+  private boolean register(Set<Risk> risks) {
+    LocalView view = local.view();
+    if (Stream.of(Risk.values())
+        .allMatch(each -> risks.contains(each) == view.checks().containsKey(each.checkId()))) {
+      return false;
+    }
+    if (risks.isEmpty()) {
+      var _ = local.deregisterService(Risk.SERVICE);
+      return true;
+    }
+    String checks =
+        risks.stream()
+            .map(each -> CHECK.formatted(each.checkId(), each.summary()))
+            .collect(Collectors.joining(","));
+    byte[] json = SERVICE.formatted(Risk.SERVICE, checks).getBytes(StandardCharsets.UTF_8);
+    if (DefinitionParser.service(Risk.SERVICE, json, false)
+        instanceof ParseResult.Accepted<ServiceDefinition> parsed) {
+      var _ = local.register(parsed.value(), true);
+    }
+    return true;
+  }
+
+  @Override
+  public void collect(MetricValues values) {
+    Map<Risk, String> now = found;
+    sources
+        .keySet()
+        .forEach(each -> values.add(Metric.RISK, now.containsKey(each) ? 1 : 0, each.label()));
+  }
+}

@@ -1,0 +1,89 @@
+package io.discovery.notify.core;
+
+import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.Versioned;
+import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.alerts.Risk;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Instance;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** One incident for each {@link Risk}, however many agents report it. Belongs to one thread. */
+final class RiskIncidents {
+  private static final int NAMED = 3;
+  private static final int TEXTS = 10;
+
+  private final Map<Risk, Signal> signals = new EnumMap<>(Risk.class);
+
+  void decide(Decisions out) {
+    // Older servers cannot read an incident of this kind.
+    if (out.state.featureLevel() >= FeatureLevel.RISKS) {
+      List<Instance> reporters = out.state.registry().instances(Risk.SERVICE);
+      for (Risk each : Risk.values()) {
+        decide(out, each, nodesByText(each, reporters));
+      }
+    }
+  }
+
+  private void decide(Decisions out, Risk risk, Map<String, List<String>> found) {
+    Signal signal = signals.computeIfAbsent(risk, _ -> new Signal());
+    signal.set(out.now, !found.isEmpty(), out.timing);
+    Incident open =
+        out.incidents(Incident.Kind.RISK).stream()
+            .filter(each -> each.members().contains(risk.label()))
+            .findAny()
+            .orElse(null);
+    if (open == null) {
+      if (signal.isSteady(out.now, out.timing)) {
+        out.begin(
+            Incident.Kind.RISK, List.of(risk.label()), signal.changedAt(), report(risk, found));
+      }
+    } else if (signal.isClear(out.now, out.timing)) {
+      out.end(
+          open,
+          "discovery: \"%s\" is over after %s"
+              .formatted(risk.summary(), Phrases.duration(out.now - open.sinceMillis())),
+          List.of());
+    } else if (signal.isFailing() && out.isReminderDue(open)) {
+      out.report(open, Notification.Event.REMINDER, report(risk, found));
+    }
+  }
+
+  /** A machine that is down cannot withdraw its report, and has an incident of its own. */
+  private static Map<String, List<String>> nodesByText(Risk risk, List<Instance> reporters) {
+    Map<String, List<String>> found = new TreeMap<>();
+    for (Instance each : reporters) {
+      List<Check> checks = each.checks().stream().map(Versioned::value).toList();
+      if (checks.stream()
+          .noneMatch(
+              it -> it.id().equals(Check.SERF_HEALTH) && it.status() == CheckStatus.CRITICAL)) {
+        checks.stream()
+            .filter(it -> it.id().equals(risk.checkId()))
+            .forEach(
+                it ->
+                    found
+                        .computeIfAbsent(it.output(), _ -> new ArrayList<>())
+                        .add(each.node().value().name()));
+      }
+    }
+    return found;
+  }
+
+  private static Decisions.Report report(Risk risk, Map<String, List<String>> found) {
+    List<String> nodes = found.values().stream().flatMap(List::stream).sorted().toList();
+    return new Decisions.Report(
+        "discovery: %s, reported by %s".formatted(risk.summary(), Phrases.list(nodes, NAMED)),
+        false,
+        List.of(Risk.SERVICE),
+        List.of(),
+        found.entrySet().stream()
+            .limit(TEXTS)
+            .map(each -> Phrases.list(each.getValue(), NAMED) + ": " + each.getKey())
+            .toList());
+  }
+}
