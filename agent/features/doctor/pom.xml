@@ -14,6 +14,10 @@
   <dependencies>
     <dependency>
       <groupId>io.discovery</groupId>
+      <artifactId>discovery-snapshots</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
       <artifactId>discovery-api</artifactId>
     </dependency>
     <dependency>

@@ -37,6 +37,8 @@ operations:
       loglevel: enum<trace debug info warn err error>; The lowest level. The default is `info`.
       logjson: boolean; Writes each line as JSON.
     200: text/plain; Lines of the log, until the client disconnects.
+  GET /v1/agent/threads:
+    200: text/plain; Name, state and stack of each thread.
   PUT /v1/agent/token/{kind}:
     path: enum<default agent dns agent_recovery>; What the agent uses the token for.
     body: AgentTokenRequest

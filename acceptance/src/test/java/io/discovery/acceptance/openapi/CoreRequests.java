@@ -60,6 +60,7 @@ record CoreRequests(CheckedClient api) {
     api.get("/", "status/leader", "status/peers", "agent/self?pretty", "agent/version");
     api.get("agent/openapi", "agent/host", "agent/members", "agent/members?wan");
     api.get("agent/restart", "agent/cluster", "agent/puppet", "agent/monitor?loglevel=warn");
+    api.get("agent/threads");
     api.get("agent/metrics", "agent/metrics?format=prometheus");
     api.put("agent/token/dns", "{'Token': ''}");
     api.agent().drop("broken.json", "{\"service\": {\"port\": 1}}");

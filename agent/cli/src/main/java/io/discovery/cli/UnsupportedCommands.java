@@ -21,7 +21,6 @@ final class UnsupportedCommands {
                   + " other clients by tokens: see \"discovery acl\".";
           case "tls" ->
               "agents use Puppet's certificates, or those of any authority: docs/operate/tls.md.";
-          case "debug" -> "use \"discovery info\", \"discovery monitor\" and \"discovery why\".";
           default -> null;
         };
     return why == null ? null : "There is no command \"" + name + "\": " + why;

@@ -35,6 +35,7 @@ class UsageTest {
       strings = {
         "ack",
         "compare",
+        "debug",
         "doctor",
         "external",
         "git",

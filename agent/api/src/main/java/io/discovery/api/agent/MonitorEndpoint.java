@@ -12,12 +12,16 @@ import io.discovery.telemetry.log.Logging;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** {@code /v1/agent/monitor}: streams the log until the client disconnects. */
+/** What the process is doing: its log, until the client disconnects, and its threads. */
 public final class MonitorEndpoint implements Endpoints {
   /** Consul's names. */
   private static final Set<String> LEVELS =
@@ -35,7 +39,27 @@ public final class MonitorEndpoint implements Endpoints {
   public void addTo(Routes routes) {
     routes
         .at("/v1/agent/", Route.Scope.AGENT)
-        .get("monitor", Permission.DIAGNOSTICS, this::monitor, "Streams this agent's log.");
+        .get("monitor", Permission.DIAGNOSTICS, this::monitor, "Streams this agent's log.")
+        .get(
+            "threads",
+            Permission.DIAGNOSTICS,
+            MonitorEndpoint::threads,
+            "The stacks of this agent's threads.");
+  }
+
+  private static void threads(HttpExchange exchange) {
+    List<String> stacks = new ArrayList<>();
+    Thread.getAllStackTraces()
+        .forEach(
+            (thread, frames) ->
+                stacks.add(
+                    Stream.of(frames)
+                        .map(frame -> "  at " + frame + "\n")
+                        .collect(
+                            Collectors.joining(
+                                "", thread.getName() + " " + thread.getState() + "\n", ""))));
+    exchange.answer(
+        ResponseContent.text(200, stacks.stream().sorted().collect(Collectors.joining("\n"))));
   }
 
   private void monitor(HttpExchange exchange) {

@@ -72,22 +72,10 @@ public final class DoctorCommand extends ApiVerb implements AgentProgram.Receive
     AgentProgram installed = Objects.requireNonNull(program);
     // A probe takes up to three steps that can wait, one after the other.
     Machine machine = Machine.local(timeout.dividedBy(3));
-    Map<String, List<Finding>> findings = probes(machine, installed).findings();
+    Map<String, List<Finding>> findings =
+        probes(machine, installed, paths, client(), namesAddress(), timeout).findings();
     machine.processes().stop().join();
-
-    List<FindingJson> lines = new ArrayList<>();
-    findings.forEach(
-        (probe, all) ->
-            all.forEach(
-                each ->
-                    lines.add(
-                        new FindingJson(
-                            probe,
-                            each.status().name().toLowerCase(Locale.ROOT),
-                            each.text(),
-                            each.remedy()))));
-    String time = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-    ReportJson report = new ReportJson(installed.version(), time, lines);
+    ReportJson report = report(installed, findings);
     Map<Status, Long> counts =
         findings.values().stream()
             .flatMap(List::stream)
@@ -101,10 +89,34 @@ public final class DoctorCommand extends ApiVerb implements AgentProgram.Receive
     failIf(strict && (counts.containsKey(Status.WARNING) || counts.containsKey(Status.UNKNOWN)));
   }
 
-  private Probes probes(Machine machine, AgentProgram installed) {
+  static ReportJson report(AgentProgram installed, Map<String, List<Finding>> findings) {
+    List<FindingJson> lines = new ArrayList<>();
+    findings.forEach(
+        (probe, all) ->
+            all.forEach(
+                each ->
+                    lines.add(
+                        new FindingJson(
+                            probe,
+                            each.status().name().toLowerCase(Locale.ROOT),
+                            each.text(),
+                            each.remedy()))));
+    String time = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+    return new ReportJson(installed.version(), time, lines);
+  }
+
+  /**
+   * @param named whether the user has named the address of the agent
+   */
+  static Probes probes(
+      Machine machine,
+      AgentProgram installed,
+      List<String> paths,
+      ApiClient api,
+      boolean named,
+      Duration timeout) {
     List<String> arguments = paths.stream().map(each -> "-config-file=" + each).toList();
-    ApiClient client = client().withReadTimeout(machine.timeout());
-    boolean named = namesAddress();
+    ApiClient client = api.withReadTimeout(machine.timeout());
     Probes probes = new Probes(timeout);
     Future<LocalInstallation> agent =
         Probes.start(() -> LocalInstallation.find(machine, installed, arguments, client, named));

@@ -1,10 +1,16 @@
 package io.discovery.snapshots.archive;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Map;
 
-/** Headers of a tar archive (POSIX.1-1988 ustar), limited to what three regular files need. */
-final class Tar {
+/**
+ * Headers of a tar archive (POSIX.1-1988 ustar), limited to what regular files with short names
+ * need.
+ */
+public final class Tar {
   static final int BLOCK = 512;
 
   private static final int NAME = 100;
@@ -35,6 +41,17 @@ final class Tar {
    * @param size bytes, at most 8 GiB
    */
   record Header(String name, long size) {}
+
+  /** Writes a whole archive of files, by their ASCII names. */
+  public static void write(OutputStream out, Map<String, byte[]> files, long timeSeconds)
+      throws IOException {
+    for (Map.Entry<String, byte[]> each : files.entrySet()) {
+      out.write(encode(each.getKey(), each.getValue().length, timeSeconds));
+      out.write(each.getValue());
+      out.write(new byte[padding(each.getValue().length)]);
+    }
+    out.write(new byte[2 * BLOCK]);
+  }
 
   /** Encodes the header of a regular file. */
   static byte[] encode(String name, long size, long timeSeconds) {
