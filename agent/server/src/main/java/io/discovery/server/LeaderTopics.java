@@ -67,7 +67,7 @@ public final class LeaderTopics implements AutoCloseable {
         .thenCompose(
             reply ->
                 PollCodec.decodeAnswer(reply.body())
-                    .whole(ticket -> new RemoteResponse(server::apply, CALL_MILLIS, ticket)));
+                    .whole(ticket -> new RemoteResponse(server, CALL_MILLIS, ticket)));
   }
 
   @Override

@@ -23,17 +23,6 @@ import java.util.stream.Stream;
 public final class RiskMonitor implements Loop.Step, MetricValues.Source {
   private static final System.Logger LOG = System.getLogger("io.discovery.agent");
 
-  /** The service must not hold up the reboots of other machines. */
-  private static final String SERVICE =
-      """
-      {"Name": "%s", "Meta": {"max_unavailable": "100%%"}, "Checks": [%s]}
-      """;
-
-  private static final String CHECK =
-      """
-      {"CheckID": "%s", "Name": "%s", "TTL": "24h", "Status": "warning"}
-      """;
-
   /** An unchanged result is reported again after this time, well within its TTL. */
   private static final Duration REPEAT = Duration.ofHours(1);
 
@@ -96,9 +85,20 @@ public final class RiskMonitor implements Loop.Step, MetricValues.Source {
     }
     String checks =
         risks.stream()
-            .map(each -> CHECK.formatted(each.checkId(), each.summary()))
+            .map(
+                each ->
+                    """
+                    {"CheckID": "%s", "Name": "%s", "TTL": "24h", "Status": "warning"}
+                    """
+                        .formatted(each.checkId(), each.summary()))
             .collect(Collectors.joining(","));
-    byte[] json = SERVICE.formatted(Risk.SERVICE, checks).getBytes(StandardCharsets.UTF_8);
+    // The service must not hold up the reboots of other machines.
+    byte[] json =
+        """
+        {"Name": "%s", "Meta": {"max_unavailable": "100%%"}, "Checks": [%s]}
+        """
+            .formatted(Risk.SERVICE, checks)
+            .getBytes(StandardCharsets.UTF_8);
     if (DefinitionParser.service(Risk.SERVICE, json, false)
         instanceof ParseResult.Accepted<ServiceDefinition> parsed) {
       var _ = local.register(parsed.value(), true);

@@ -1,6 +1,7 @@
 package io.discovery.agent.risks;
 
 import io.discovery.catalog.StateSize;
+import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.kv.KvStore;
 import io.discovery.catalog.leader.GossipOutage;
 import io.discovery.catalog.registry.Registry;
@@ -22,6 +23,8 @@ public final class ServerRisks {
   private ServerRisks() {}
 
   /**
+   * See {@link Risk#LAG}.
+   *
    * @param delay for how long this server has waited for its disk, or has been behind the others
    */
   public static String lag(Duration delay, Path data) {
@@ -32,6 +35,8 @@ public final class ServerRisks {
   }
 
   /**
+   * See {@link Risk#GOSSIP}.
+   *
    * @param port of gossip
    */
   public static String gossip(Registry registry, int port) {
@@ -43,7 +48,7 @@ public final class ServerRisks {
     return kept.isEmpty()
         ? ""
         : ("Gossip does not reach %d of %d machines, such as %s. They still call the servers, so"
-               + " they stay in DNS. Open port %d for UDP and TCP between all machines.")
+                + " they stay in DNS. Open port %d for UDP and TCP between all machines.")
             .formatted(
                 kept.size(),
                 registry.nodes().size(),
@@ -52,6 +57,8 @@ public final class ServerRisks {
   }
 
   /**
+   * See {@link Risk#QUOTA}.
+   *
    * @param namesKeys whether those who read checks may also list all keys
    */
   public static String quota(KvStore keys, StateSize size, long limit, boolean namesKeys) {
@@ -59,7 +66,7 @@ public final class ServerRisks {
       return "";
     }
     return ("The state takes %d %% of state_max_mb. Keys take %d %%%s; nodes, services and checks"
-                + " take %d %%. Delete unused entries, or raise state_max_mb on all servers.")
+            + " take %d %%. Delete unused entries, or raise state_max_mb on all servers.")
         .formatted(
             percent(size.total(), limit),
             percent(size.keys(), limit),
