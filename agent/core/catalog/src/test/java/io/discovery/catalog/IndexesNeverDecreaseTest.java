@@ -133,6 +133,7 @@ class IndexesNeverDecreaseTest {
       case Topic.Checks _ ->
           r.nodes().values().stream().flatMap(n -> n.checks().values().stream()).toList();
       case Topic.OfNode t -> r.node(t.name()).map(n -> List.of(n.node(), n.services(), n.checks()));
+      case Topic.OfBriefService t -> TopicView.of(s, t).registry().instances(t.name());
       case Topic.OfService t -> r.instances(t.name());
       case Topic.OfAddress t -> holders(r, t.address());
       case Topic.Key t -> s.kv().get(t.key());
