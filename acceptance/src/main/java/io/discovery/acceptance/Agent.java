@@ -244,7 +244,7 @@ public final class Agent implements AutoCloseable {
     builder.directory(directory.toFile());
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
     // In production an unusable cache only slows the start; here it fails the test.
-    builder.environment().put("DISCOVERY_JAVA_OPTS", "-XX:AOTMode=on");
+    builder.environment().merge("DISCOVERY_JAVA_OPTS", " -XX:AOTMode=on", String::concat);
     builder.environment().putAll(environment);
     try {
       return builder.start();
