@@ -2,6 +2,7 @@ package io.discovery.agent;
 
 import io.discovery.agent.dns.FallbackDnsCatalog;
 import io.discovery.agent.dns.LastKnown;
+import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.Node;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.LocalView;
@@ -23,5 +24,11 @@ record DnsHost(AgentBackend backend, Node node, LocalAgent agent)
   @Override
   public LocalView local() {
     return agent.view();
+  }
+
+  @Override
+  public boolean isBuiltIn(Topic topic) {
+    return backend.ownServices().services().stream()
+        .anyMatch(each -> topic.equals(new Topic.OfService(each.service().name())));
   }
 }

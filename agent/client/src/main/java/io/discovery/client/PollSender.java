@@ -5,6 +5,7 @@ import io.discovery.backend.forwarding.ResponsePart;
 import io.discovery.backend.topics.FollowCodec;
 import io.discovery.backend.topics.PollCodec;
 import io.discovery.backend.topics.TopicFollower;
+import io.discovery.catalog.Topic;
 import io.discovery.federation.Poll;
 import io.discovery.federation.Update;
 import io.discovery.federation.Version;
@@ -65,6 +66,11 @@ final class PollSender implements TopicFollower.Sender {
                     older = true;
                     send(poll, true, result);
                     return result;
+                  }
+                  if (answer.reply().status() == Reply.Status.REFUSED
+                      && poll.topics().getFirst().topic() instanceof Topic.OfBriefService) {
+                    // An older server would never update the content.
+                    return CompletableFuture.completedStage(List.<Update>of(new Update.TooLarge()));
                   }
                   return LeaderCalls.done(answer.reply())
                       .thenCompose(

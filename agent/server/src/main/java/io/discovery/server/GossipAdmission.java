@@ -15,4 +15,7 @@ public interface GossipAdmission {
 
   /** Answers INTRODUCE or GOSSIP_KEYS of an agent with a verified certificate. */
   CompletionStage<Reply> keys(Call call);
+
+  /** Whether the address is that of a member, also of a failed one. */
+  boolean knows(InetAddress address);
 }

@@ -22,6 +22,9 @@ public final class HeardAgents {
   /** Timeout of the question to another server, ms. The removal of dead machines waits for it. */
   private static final int CALL_MILLIS = 500;
 
+  /** The same for a server that answers heartbeats, and so is busy at most. */
+  private static final int BUSY_CALL_MILLIS = 2_000;
+
   /**
    * A client agent calls every two seconds, or once in as many milliseconds as there are nodes.
    * This is less than gossip takes to give up a silent machine.
@@ -77,7 +80,7 @@ public final class HeardAgents {
     for (Member each : status == null ? List.<Member>of() : status.configuration().members()) {
       long silent = cluster.lastContactMillis(each.id());
       if (!each.id().equals(cluster.self()) && silent >= 0 && silent < RECENT_MILLIS) {
-        answers.add(ask(each.address()));
+        answers.add(ask(each.address(), silent < CALL_MILLIS ? BUSY_CALL_MILLIS : CALL_MILLIS));
       }
     }
     Set<String> heard = new HashSet<>(here().getNodesList());
@@ -85,10 +88,10 @@ public final class HeardAgents {
     return heard;
   }
 
-  private CompletableFuture<List<String>> ask(String server) {
+  private CompletableFuture<List<String>> ask(String server, int millis) {
     return cluster
         .connections()
-        .call(server, new Call(Call.Method.HEARD_AGENTS, "", CALL_MILLIS, new byte[0]))
+        .call(server, new Call(Call.Method.HEARD_AGENTS, "", millis, new byte[0]))
         .toCompletableFuture()
         .thenApply(
             reply ->
@@ -96,7 +99,7 @@ public final class HeardAgents {
                     ? Wire.parse("heard agents", HeardAgentsReply::parseFrom, reply.body())
                         .getNodesList()
                     : List.<String>of())
-        .orTimeout(CALL_MILLIS, TimeUnit.MILLISECONDS)
+        .orTimeout(millis, TimeUnit.MILLISECONDS)
         .exceptionally(_ -> List.of());
   }
 }

@@ -279,7 +279,10 @@ public final class ServerCluster
   /** Returns whether other servers have a state that this one should have had by now. */
   public boolean isLagging() {
     Consensus<?> opened = log;
-    return opened != null && opened.lagNanos() > LAG_NANOS;
+    // With a full disk it does not even learn what the others commit.
+    return opened != null
+        && (opened.lagNanos() > LAG_NANOS
+            || !(opened.status().writable() || opened.status().soleVoter()));
   }
 
   /** Returns how long this server has waited for its disk, or has been behind the others. */

@@ -75,7 +75,12 @@ final class ServerRpcHandler implements RpcHandler {
     Registry registry =
         catalog == null ? Registry.EMPTY : catalog.published().snapshot().registry();
     Versioned<Node> node = registry.nodeAt(address.getHostAddress());
-    return node != null && GossipOutage.isKept(registry.findNode(node.value().name()));
+    GossipAdmission admission = cluster.admission();
+    // Whoever may write a node can write its address and its check.
+    return admission != null
+        && admission.knows(address)
+        && node != null
+        && GossipOutage.isKept(registry.findNode(node.value().name()));
   }
 
   @Override

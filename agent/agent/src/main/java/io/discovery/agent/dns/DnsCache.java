@@ -38,6 +38,9 @@ public final class DnsCache implements AutoCloseable {
   /** An unchanged file is written this often, ms, so that its age is known after a crash. */
   private static final long UNCHANGED_MILLIS = 600_000;
 
+  /** Servers that have just started may refuse a name for a while; the file stays so long. */
+  private static final int MAX_ATTEMPTS = 60;
+
   private static final long FETCH_SECONDS = 30;
   private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
 
@@ -58,6 +61,7 @@ public final class DnsCache implements AutoCloseable {
   private @Nullable Permissions writtenPermissions;
   private long writtenAt;
   private boolean failing;
+  private int attempts;
 
   /**
    * @param kept services that are followed even if nobody asks for them
@@ -144,17 +148,21 @@ public final class DnsCache implements AutoCloseable {
       topics.addAll(old.views().keySet());
     }
     // One at a time: a cache takes only few topics without content, and a fleet boots together.
+    boolean complete = true;
     for (Topic each : topics) {
-      var _ =
+      complete &=
           catalog
               .fetchForDns(each)
               .toCompletableFuture()
               .orTimeout(FETCH_SECONDS, TimeUnit.SECONDS)
-              .handle((_, _) -> true)
+              .handle((_, failure) -> failure == null)
               .join();
       if (!catalog.published().knownLeader()) {
         return;
       }
+    }
+    if (old == null || (!complete && ++attempts < MAX_ATTEMPTS)) {
+      return;
     }
     synchronized (this) {
       restored = null;

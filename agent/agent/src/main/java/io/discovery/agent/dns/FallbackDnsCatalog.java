@@ -6,6 +6,8 @@ import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
 import io.discovery.catalog.queries.QueryState;
+import io.discovery.catalog.registry.Instance;
+import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.dns.Distances;
@@ -51,6 +53,9 @@ public final class FallbackDnsCatalog implements DnsCatalog, MetricValues.Source
     @Nullable LastKnown lastKnown();
 
     Node node();
+
+    /** Whether the agent registers this service by itself, so that {@link #local} lacks it. */
+    boolean isBuiltIn(Topic topic);
 
     /** Returns the same object until it changes. */
     LocalView local();
@@ -117,12 +122,16 @@ public final class FallbackDnsCatalog implements DnsCatalog, MetricValues.Source
     Snapshot stored = Objects.requireNonNullElse(known.views().apply(topic), Snapshot.EMPTY);
     Snapshot view =
         Visibility.of(
-                OwnServices.added(stored, topic, host.node(), local), topic, known.permissions())
+                host.isBuiltIn(topic)
+                    ? stored
+                    : OwnServices.added(stored, topic, host.node(), local),
+                topic,
+                known.permissions())
             .snapshot();
     // The token of a query may read other instances than that of DNS.
     boolean hasToken =
         view.queries().byId().values().stream().anyMatch(it -> it.value().hasToken());
-    if (!TopicView.exists(view, topic) || (hasToken && !known.permissions().readsRegistry())) {
+    if (!hasAnswer(view, topic) || (hasToken && !known.permissions().readsRegistry())) {
       shown.remove(topic);
       return null;
     }
@@ -131,6 +140,15 @@ public final class FallbackDnsCatalog implements DnsCatalog, MetricValues.Source
     }
     shown.put(topic, new Shown(known, local, view));
     return view;
+  }
+
+  /** A service without a healthy instance would get NXDOMAIN, but may have others by now. */
+  private static boolean hasAnswer(Snapshot view, Topic.Subscribable topic) {
+    if (!(topic instanceof Topic.OfService service)) {
+      return TopicView.exists(view, topic);
+    }
+    List<Instance> all = view.registry().instances(service.name());
+    return all.stream().anyMatch(InstanceSelection.of(all, /* onlyPassing= */ false)::selects);
   }
 
   @Override

@@ -27,7 +27,8 @@ final class OwnServices {
         local.services().values().stream()
             .filter(each -> topic.equals(new Topic.OfService(each.name())))
             .toList();
-    if (services.isEmpty()) {
+    if (!(topic instanceof Topic.OfService)
+        || (services.isEmpty() && view.registry().findNode(own) == null)) {
       return view;
     }
     List<Check> checks =

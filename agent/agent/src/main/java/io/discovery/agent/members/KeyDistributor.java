@@ -100,4 +100,9 @@ public final class KeyDistributor implements GossipAdmission {
   private static Reply reply(GossipKeys keys) {
     return Reply.done(keys.encode());
   }
+
+  @Override
+  public boolean knows(InetAddress address) {
+    return gossip.known().contains(address);
+  }
 }

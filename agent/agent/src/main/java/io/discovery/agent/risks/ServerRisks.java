@@ -7,7 +7,6 @@ import io.discovery.catalog.leader.GossipOutage;
 import io.discovery.catalog.registry.Registry;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -40,20 +39,13 @@ public final class ServerRisks {
    * @param port of gossip
    */
   public static String gossip(Registry registry, int port) {
-    List<String> kept =
-        registry.nodes().values().stream()
-            .filter(GossipOutage::isKept)
-            .map(each -> each.node().value().name())
-            .toList();
-    return kept.isEmpty()
+    long kept = registry.nodes().values().stream().filter(GossipOutage::isKept).count();
+    return kept == 0
         ? ""
-        : ("Gossip does not reach %d of %d machines, such as %s. They still call the servers, so"
-                + " they stay in DNS. Open port %d for UDP and TCP between all machines.")
-            .formatted(
-                kept.size(),
-                registry.nodes().size(),
-                String.join(", ", kept.subList(0, Math.min(NAMED, kept.size()))),
-                port);
+        : ("Gossip does not reach %d of the machines. They still call the servers, so they stay in"
+               + " DNS. Open port %d for UDP and TCP between all machines; \"discovery members\" on"
+               + " the leader shows them as failed.")
+            .formatted(kept, port);
   }
 
   /**

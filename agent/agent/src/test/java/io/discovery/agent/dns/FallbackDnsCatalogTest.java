@@ -41,6 +41,7 @@ class FallbackDnsCatalogTest implements FallbackDnsCatalog.Host {
   private static final long HOUR = 3_600_000;
 
   private boolean leader;
+  private String self = "self";
   private Permissions permissions = Permissions.BuiltIn.ALL;
   private long confirmed = System.currentTimeMillis() - HOUR;
   private LocalView local = new LocalView(new TreeMap<>(), new TreeMap<>());
@@ -69,7 +70,12 @@ class FallbackDnsCatalogTest implements FallbackDnsCatalog.Host {
 
   @Override
   public Node node() {
-    return Node.ofAgent("self", "", "192.0.2.9");
+    return Node.ofAgent(self, "", "192.0.2.9");
+  }
+
+  @Override
+  public boolean isBuiltIn(Topic topic) {
+    return false;
   }
 
   @Override
@@ -168,5 +174,13 @@ class FallbackDnsCatalogTest implements FallbackDnsCatalog.Host {
     }
     whole[whole.length / 2] ^= 1;
     assertThrows(IOException.class, () -> DnsCacheFile.decode(new ByteArrayInputStream(whole)));
+  }
+
+  @Test
+  void aRemovedOrFailedOwnInstanceIsNeitherAnsweredNorDenied() {
+    self = "up";
+    assertFalse(answers(WEB));
+    runOwn(CheckStatus.CRITICAL);
+    assertFalse(answers(WEB));
   }
 }

@@ -31,12 +31,15 @@ public final class GossipOutage {
   /** An agent that stays has this long to find another server, ns. */
   static final long SILENCE_NANOS = Duration.ofSeconds(5).toNanos();
 
+  /** It has this much longer for each node, because all agents of a server move at once, ns. */
+  private static final long HANDSHAKE_NANOS = Duration.ofMillis(10).toNanos();
+
   /** An agent that was out of DNS counts after this time, ns. One that boots has joined by then. */
   static final long RETURN_NANOS = Duration.ofSeconds(15).toNanos();
 
   private static final int MANY = 2;
 
-  private final Map<String, Long> heardSince = new HashMap<>();
+  private final Map<String, Long> countsFrom = new HashMap<>();
   private final Map<String, Long> silentSince = new HashMap<>();
 
   /** Whether a node stays although gossip does not reach its agent. */
@@ -66,7 +69,7 @@ public final class GossipOutage {
         heard.add(name);
       }
     }
-    heardSince.keySet().retainAll(heard);
+    countsFrom.keySet().retainAll(heard);
     silentSince
         .keySet()
         .removeIf(
@@ -80,8 +83,10 @@ public final class GossipOutage {
       boolean passing = Reconciliation.health(node) == CheckStatus.PASSING;
       boolean runs =
           heard.contains(name)
-              ? now - heardSince.computeIfAbsent(name, _ -> now) >= RETURN_NANOS || passing
-              : isKept(node) && now - silentSince.computeIfAbsent(name, _ -> now) < SILENCE_NANOS;
+              ? now >= countsFrom.computeIfAbsent(name, _ -> passing ? now : now + RETURN_NANOS)
+              : isKept(node)
+                  && now - silentSince.computeIfAbsent(name, _ -> now)
+                      < SILENCE_NANOS + registry.nodes().size() * HANDSHAKE_NANOS;
       if (runs) {
         running.add(name);
         known |= isKept(node);
@@ -96,6 +101,6 @@ public final class GossipOutage {
 
   /** Whether the result may change without a change of the members. */
   public boolean isActive() {
-    return !heardSince.isEmpty() || !silentSince.isEmpty();
+    return !countsFrom.isEmpty() || !silentSince.isEmpty();
   }
 }

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Which agents stay when gossip gives them up, with the leader's reconciliation on a real catalog.
@@ -90,11 +92,12 @@ class GossipOutageTest {
     assertFalse(outage.isActive());
   }
 
-  @Test
-  void oneUnreachableMachineLeavesAtOnceAndReturnsIfItWasTheFirstOfMany() {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 60})
+  void oneUnreachableMachineLeavesAtOnceAndReturnsIfItWasTheFirstOfMany(int seconds) {
     failed.add("a");
     assertEquals(Set.of("a"), criticalWithin(1));
-    assertEquals(Set.of("a"), criticalWithin(60));
+    assertEquals(Set.of("a"), criticalWithin(seconds));
     failed.add("b");
     assertEquals(Set.of(), criticalWithin(60));
   }

@@ -1,6 +1,7 @@
 package io.discovery.notify.core;
 
 import io.discovery.catalog.alerts.Incident;
+import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.notify.core.Decisions.Report;
@@ -166,6 +167,7 @@ final class MachineIncidents {
         flapping &= !signal.isSteady(now, timing);
       }
     }
+    services.remove(Risk.SERVICE);
     List<String> unanswered = new ArrayList<>();
     List<String> others = new ArrayList<>();
     for (String service : services) {
