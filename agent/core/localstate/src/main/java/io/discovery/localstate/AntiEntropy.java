@@ -68,6 +68,12 @@ final class AntiEntropy {
   /** Items that must be sent in a command of their own, because a shared command was refused. */
   private final Set<SyncItem> separate = new HashSet<>();
 
+  /**
+   * Items whose last write the view of the catalog lacks, with its index, as on a server whose disk
+   * hangs. That view cannot show that they are as desired.
+   */
+  private final Map<SyncItem, Long> unseenWrites = new HashMap<>();
+
   private final SyncBackoff backoff = new SyncBackoff();
   private final StaleCatalogEntries staleEntries;
   private final WriteConflicts conflicts = new WriteConflicts();
@@ -154,6 +160,7 @@ final class AntiEntropy {
   void update(long index, @Nullable NodeEntry entry) {
     long created = catalog.createdAt();
     catalog.update(index, entry, this::differs);
+    unseenWrites.values().removeIf(written -> written <= catalog.index());
     if (catalog.createdAt() != created) {
       // Entries that were created with the node were not written later by another client.
       undeclared.compared(catalog.createdAt());
@@ -244,6 +251,10 @@ final class AntiEntropy {
     InFlightCommand flight = inFlightCommands.get(command);
     if (flight != null) {
       undeclared.unknown(flight.subjects(), step.now);
+      unseenWrites.keySet().removeIf(each -> !desired.has(each));
+      if (flight.appliedAt() > catalog.index()) {
+        flight.subjects().forEach(each -> unseenWrites.put(each, flight.appliedAt()));
+      }
     }
     complete(command);
     lastFailure = why;
@@ -360,7 +371,8 @@ final class AntiEntropy {
    */
   boolean isSynced(SyncItem subject) {
     boolean known = undeclared.begun() || !(subject instanceof SyncItem.OfNode);
-    return known && catalog.isSynced(subject, node, desired);
+    boolean unseen = unseenWrites.containsKey(subject) && desired.has(subject);
+    return known && !unseen && catalog.isSynced(subject, node, desired);
   }
 
   /** Handles an item that is in the catalog as desired and has no command in flight. */

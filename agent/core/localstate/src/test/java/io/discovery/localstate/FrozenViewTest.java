@@ -1,0 +1,39 @@
+package io.discovery.localstate;
+
+import static io.discovery.localstate.SimulatedMachine.SECOND;
+import static io.discovery.localstate.SimulatedMachine.declares;
+import static io.discovery.localstate.SimulatedMachine.service;
+import static io.discovery.localstate.SimulatedMachine.tcp;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.discovery.catalog.registry.CheckStatus;
+import org.junit.jupiter.api.Test;
+
+/** A server whose disk hangs: its writes reach the leader, but it never sees them. */
+class FrozenViewTest {
+  private final SimulatedMachine m = SimulatedMachine.ready();
+
+  private CheckStatus inCatalogAfterResults(CheckStatus status) {
+    for (int i = 0; i < 30; i++) {
+      m.pass(SECOND);
+      if (!m.running.isEmpty()) {
+        m.ends("web_tcp", status, "output");
+      }
+      while (!m.submitted.isEmpty()) {
+        Output.Submission next = m.submitted.remove();
+        m.take(new Input.Settled(next.number(), m.outcome(m.apply(next.command()))));
+      }
+    }
+    return m.catalog.registry().instances("web").getFirst().status();
+  }
+
+  @Test
+  void aReturnToTheStatusOfTheViewIsWritten() {
+    m.file("web.json", declares(service("web", tcp("web_tcp", "web"))));
+    m.commit();
+    m.finds("web_tcp", CheckStatus.PASSING, "output");
+    m.commit();
+    assertEquals(CheckStatus.CRITICAL, inCatalogAfterResults(CheckStatus.CRITICAL));
+    assertEquals(CheckStatus.PASSING, inCatalogAfterResults(CheckStatus.PASSING));
+  }
+}
