@@ -8,6 +8,7 @@ import io.discovery.raft.RaftCore;
 import io.discovery.raft.Role;
 import io.discovery.raft.Status;
 import io.discovery.raft.UnsupportedFeatureLevel;
+import io.discovery.raft.persistent.HardState;
 import io.discovery.raft.persistent.Persist;
 import io.discovery.server.consensus.ConsensusObserver;
 import io.discovery.server.consensus.Transport;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the steps, writes and messages of one process to the checkers. */
@@ -80,6 +82,12 @@ final class ProcessChecker implements ConsensusObserver, Transport {
     }
     Persist persist = output.persist();
     if (persist != null) {
+      Violation.unless(
+          !(input instanceof Input.Received(Message.Heartbeat beat))
+              || persist.term() <= beat.term()
+              || !Objects.requireNonNullElse(persist.hardState(), HardState.INITIAL).tailCut()
+              || status.role() != Role.FOLLOWER,
+          () -> "s%d lacks entries on which its leader counts".formatted(server.slot()));
       server.checker().logModel().requested(persist, status.leads(), catalog.index());
     }
     Output.ChunkToStore chunk = output.store();
