@@ -8,6 +8,7 @@ import io.discovery.local.LocalLoop;
 import io.discovery.local.puppet.PuppetRuns;
 import io.discovery.os.ServiceManager;
 import io.discovery.runtime.Scheduler;
+import io.discovery.runtime.Threads;
 import io.discovery.serf.Gossip;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +78,11 @@ final class AgentControl implements Lifecycle {
   private CompletionStage<Reloaded> reloadDefinitions() {
     return definitions
         .rescan()
-        .thenCompose(quarantined -> local.reloaded().thenApply(_ -> describe(quarantined)));
+        .thenCompose(
+            quarantined ->
+                local
+                    .reloaded()
+                    .thenApplyAsync(_ -> describe(quarantined), Threads.perTask("reload")));
   }
 
   /** An empty file is named but is no failure, as in Consul: tools create it and fill it later. */

@@ -104,9 +104,8 @@ final class ResolverRunner implements CheckRun {
 
   /** Files may block, and the thread that reports the end of programs must not. */
   private void withFiles(Function<ResolverDiagnosis, CheckResult> verdict) {
-    Threads.startVirtual(
-        "check-resolver",
-        () -> done.accept(verdict.apply(new ResolverDiagnosis(kind, RESOLV_CONF))));
+    Threads.forFiles("check-resolver")
+        .execute(() -> done.accept(verdict.apply(new ResolverDiagnosis(kind, RESOLV_CONF))));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.discovery.serf;
 
+import io.discovery.catalog.GossipKeys;
 import io.discovery.gossip.GossipSnapshot;
 import io.discovery.gossip.keys.Keyring;
 import io.discovery.os.FileFailure;
@@ -34,6 +35,7 @@ final class BackgroundWriter {
   private final Loop loop = Scheduler.SYSTEM.loop(NAME, this::step);
   private final AtomicReference<@Nullable GossipSnapshot> snapshot = new AtomicReference<>();
   private final AtomicReference<@Nullable Keyring> keyring = new AtomicReference<>();
+  private final AtomicReference<@Nullable GossipKeys> managed = new AtomicReference<>();
   private final AtomicReference<@Nullable Map<InetAddress, Long>> addresses =
       new AtomicReference<>();
 
@@ -56,6 +58,12 @@ final class BackgroundWriter {
   /** Writes the keys at once. */
   void write(Keyring now) {
     keyring.set(now);
+    loop.wake();
+  }
+
+  /** Writes the keys of the servers at once. */
+  void write(GossipKeys now) {
+    managed.set(now);
     loop.wake();
   }
 
@@ -114,6 +122,7 @@ final class BackgroundWriter {
     synchronized (store) {
       try {
         flush(keyring, store::store);
+        flush(managed, store::store);
         flush(snapshot, store::store);
         flush(addresses, store::store);
         return null;

@@ -6,7 +6,6 @@ import io.discovery.gossip.Member;
 import io.discovery.gossip.keys.Key;
 import io.discovery.gossip.keys.Keyring;
 import io.discovery.gossip.message.Endpoint;
-import io.discovery.os.FileFailure;
 import io.discovery.serf.GossipAccess.KeyManagement;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -107,7 +106,7 @@ public final class GossipEncryption {
     return keys;
   }
 
-  /** Uses and stores keys of the servers if they are newer than those in use. Blocks. */
+  /** Uses and stores keys of the servers if they are newer than those in use. */
   public synchronized void offer(GossipKeys offered) {
     if (offered.version() > keys.version()) {
       replace(keys, offered);
@@ -116,7 +115,7 @@ public final class GossipEncryption {
 
   /**
    * Uses and stores keys of the servers if the expected ones are still in use. They may be older,
-   * after the cluster was rebuilt. Blocks.
+   * after the cluster was rebuilt.
    */
   public synchronized void replace(GossipKeys expected, GossipKeys next) {
     GossipThread running = thread;
@@ -132,16 +131,8 @@ public final class GossipEncryption {
     if (!expected.accepts(next.primary())) {
       rejoin(running);
     }
-    try {
-      if (settings.encryption().kept()) {
-        synchronized (store) {
-          store.store(next);
-        }
-      }
-    } catch (IOException e) {
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "gossip keys not stored: " + FileFailure.why(e) + "; the next start fetches them again");
+    if (settings.encryption().kept()) {
+      writer.write(next);
     }
   }
 

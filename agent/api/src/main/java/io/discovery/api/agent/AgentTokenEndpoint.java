@@ -54,7 +54,7 @@ public record AgentTokenEndpoint() implements Endpoints {
           AgentTokens tokens = exchange.access().tokens();
           exchange.answerAfter(
               CompletableFuture.runAsync(
-                  () -> store(tokens, kind, secret), Threads.virtual("agent-token")));
+                  () -> store(tokens, kind, secret), Threads.forFiles("agent-token")));
         });
   }
 

@@ -77,7 +77,7 @@ final class HostInfo {
   static void answer(HttpExchange exchange) {
     // Not on the event loop, because a file system may hang.
     exchange.after(
-        CompletableFuture.supplyAsync(new HostInfo()::report, Threads.virtual("host-info")),
+        CompletableFuture.supplyAsync(new HostInfo()::report, Threads.forFiles("host-info")),
         exchange::json);
   }
 

@@ -34,7 +34,7 @@ public record PuppetRunEndpoint(AgentParts agent) implements Endpoints {
     exchange.after(
         CompletableFuture.supplyAsync(
             () -> Optional.ofNullable(LastPuppetRun.in(stateDirectory)),
-            Threads.virtual("puppet-run")),
+            Threads.forFiles("puppet-run")),
         found -> {
           LastPuppetRun run =
               found.orElseThrow(

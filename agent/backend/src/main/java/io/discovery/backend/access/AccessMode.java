@@ -47,7 +47,7 @@ public final class AccessMode {
   public void adopt(boolean enforcing) {
     if (enforcing != ofCluster) {
       ofCluster = enforcing;
-      Threads.startVirtual(FILE, this::store);
+      Threads.forFiles(FILE).execute(this::store);
     }
   }
 

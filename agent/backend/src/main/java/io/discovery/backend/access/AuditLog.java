@@ -78,7 +78,8 @@ public final class AuditLog implements MetricValues.Source, AutoCloseable {
     }
     if (pending.isEmpty()) {
       Scheduler.SYSTEM.after(
-          Duration.ofMillis(BATCH_MILLIS), () -> Threads.startVirtual("audit-log", this::flush));
+          Duration.ofMillis(BATCH_MILLIS),
+          () -> Threads.forFiles("audit-log").execute(this::flush));
     }
     pending.add(event);
     pendingBytes += EVENT_BYTES + event.characters();
@@ -131,7 +132,8 @@ public final class AuditLog implements MetricValues.Source, AutoCloseable {
           new CommandFailure(
               CommandFailure.Kind.BUSY, "other clients are searching the audit log"));
     }
-    return CompletableFuture.supplyAsync(() -> search(key, index), Threads.virtual("audit-search"));
+    return CompletableFuture.supplyAsync(
+        () -> search(key, index), Threads.forFiles("audit-search"));
   }
 
   private Optional<AuditEvent> search(String key, long index) {

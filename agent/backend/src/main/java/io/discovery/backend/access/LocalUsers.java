@@ -7,8 +7,10 @@ import io.discovery.runtime.Threads;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.nio.NioChannelOption;
 import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -28,6 +30,12 @@ public final class LocalUsers {
 
   /** The user database may be on the network, so no event loop asks it. */
   private static final Executor LOOKUPS = Threads.droppingPool("users", MAX_WAITING);
+
+  /** The last entry of each user. It holds while the database hangs, or TTL checks would expire. */
+  private static final Map<Long, UserDatabase.User> LAST_FOUND = new ConcurrentHashMap<>();
+
+  /** How long a user with such an entry waits for the database, s. */
+  private static final long KNOWN_SECONDS = 1;
 
   private LocalUsers() {}
 
@@ -73,7 +81,7 @@ public final class LocalUsers {
       Caller.LocalUser known = byId(id);
       return known.privileged() || id == SocketOwners.UNKNOWN
           ? CompletableFuture.completedFuture(known)
-          : lookUp(() -> caller(UserDatabase.byId(id), trusted));
+          : byIdInDatabase(id, trusted);
     }
     return lookUp(
         () -> {
@@ -81,6 +89,24 @@ public final class LocalUsers {
               channel.config().getOption(NioChannelOption.of(ExtendedSocketOptions.SO_PEERCRED));
           return caller(peer == null ? null : UserDatabase.byName(peer.user().getName()), trusted);
         });
+  }
+
+  private static CompletableFuture<Caller.LocalUser> byIdInDatabase(long id, Set<String> trusted) {
+    UserDatabase.User last = LAST_FOUND.get(id);
+    CompletableFuture<Caller.LocalUser> found =
+        lookUp(
+            () -> {
+              UserDatabase.User user = UserDatabase.byId(id);
+              if (user == null || LAST_FOUND.size() >= MAX_WAITING) {
+                LAST_FOUND.remove(id);
+              } else {
+                LAST_FOUND.put(id, user);
+              }
+              return caller(user, trusted);
+            });
+    return last == null
+        ? found
+        : found.completeOnTimeout(caller(last, trusted), KNOWN_SECONDS, TimeUnit.SECONDS);
   }
 
   private static CompletableFuture<Caller.LocalUser> lookUp(Supplier<Caller.LocalUser> lookup) {

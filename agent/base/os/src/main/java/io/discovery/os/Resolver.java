@@ -7,37 +7,50 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
+import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Stream;
 
 /**
  * Resolves host names with the system's resolver (hosts file, name service switch), which blocks.
- * The look-ups run on a few threads of their own, so that an unreachable name server delays only
- * look-ups. Any thread.
+ * Each name has one look-up at a time, on a thread of its own, so a name that hangs delays no
+ * other. Any thread.
  */
 public final class Resolver {
-  /** Maximum number of concurrent look-ups. */
-  private static final int THREADS = 4;
-
   /**
-   * Maximum number of waiting look-ups: as many as network checks run at once, and more than there
-   * are servers.
+   * Most names at a time, and most callers that wait for one: as many as network checks run at
+   * once.
    */
   private static final int MAX_WAITING = 256;
 
   /** Maximum number of addresses returned for one name. */
   private static final int MAX_ADDRESSES = 8;
 
-  private final ExecutorService threads;
+  /** The system's resolver. */
+  interface Lookup {
+    InetAddress[] of(String host) throws UnknownHostException;
+  }
+
+  private record Waiter(Context context, Promise<List<InetAddress>> promise) {}
+
+  private final String name;
+  private final Lookup lookup;
+  private final Map<String, List<Waiter>> waiting = new HashMap<>();
+  private boolean closed;
 
   /**
-   * Starts its threads with the first look-up.
-   *
    * @param name name of the threads
    */
   public Resolver(String name) {
-    threads = Threads.pool(name, THREADS, MAX_WAITING);
+    this(name, InetAddress::getAllByName);
+  }
+
+  Resolver(String name, Lookup lookup) {
+    this.name = name;
+    this.lookup = lookup;
   }
 
   /**
@@ -56,25 +69,43 @@ public final class Resolver {
       if (literal != null) {
         return Future.succeededFuture(List.of(InetAddress.getByAddress(literal)));
       }
-      threads.execute(() -> lookUp(host, context, promise));
+      add(host, new Waiter(context, promise));
     } catch (UnknownHostException | RejectedExecutionException e) {
       promise.fail(e);
     }
     return promise.future();
   }
 
-  private static void lookUp(String host, Context context, Promise<List<InetAddress>> promise) {
+  private synchronized void add(String host, Waiter waiter) {
+    List<Waiter> others = waiting.get(host);
+    if (closed || (others == null ? waiting.size() : others.size()) >= MAX_WAITING) {
+      throw new RejectedExecutionException("too many look-ups wait for the system's resolver");
+    }
+    if (others == null) {
+      Threads.start(name, () -> lookUp(host));
+    }
+    waiting.computeIfAbsent(host, _ -> new ArrayList<>()).add(waiter);
+  }
+
+  private void lookUp(String host) {
     try {
-      List<InetAddress> all = List.of(InetAddress.getAllByName(host));
-      List<InetAddress> some = all.subList(0, Math.min(all.size(), MAX_ADDRESSES));
-      context.runOnContext(_ -> promise.complete(some));
-    } catch (UnknownHostException e) {
-      context.runOnContext(_ -> promise.fail(e));
+      complete(
+          host, Future.succeededFuture(Stream.of(lookup.of(host)).limit(MAX_ADDRESSES).toList()));
+    } catch (UnknownHostException | IllegalArgumentException e) {
+      complete(host, Future.failedFuture(e));
     }
   }
 
-  /** Stops the threads without waiting for their look-ups. */
-  public void close() {
-    var _ = threads.shutdownNow();
+  private synchronized void complete(String host, Future<List<InetAddress>> result) {
+    List<Waiter> waiters = waiting.remove(host);
+    if (waiters != null) {
+      waiters.forEach(each -> each.context().runOnContext(_ -> each.promise().handle(result)));
+    }
+  }
+
+  /** Drops the results of the look-ups in progress. */
+  public synchronized void close() {
+    closed = true;
+    waiting.clear();
   }
 }

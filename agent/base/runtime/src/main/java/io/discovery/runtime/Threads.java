@@ -1,5 +1,7 @@
 package io.discovery.runtime;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ForkJoinPool;
@@ -22,6 +24,11 @@ public final class Threads {
 
   /** Time after which an idle thread of a pool ends, s. */
   private static final long IDLE_SECONDS = 10;
+
+  /** Tasks that wait in one pool of {@link #forFiles}: more than clients have requests open. */
+  private static final int MAX_FILE_TASKS = 4_096;
+
+  private static final Map<String, Executor> FOR_FILES = new ConcurrentHashMap<>();
 
   private Threads() {}
 
@@ -69,6 +76,14 @@ public final class Threads {
             ifFull);
     pool.allowCoreThreadTimeOut(true);
     return pool;
+  }
+
+  /**
+   * Returns the pool for one use of files. A file system that hangs would take the carrier of a
+   * virtual thread, and soon stop all of them.
+   */
+  public static Executor forFiles(String name) {
+    return FOR_FILES.computeIfAbsent(name, _ -> pool(name, 2, MAX_FILE_TASKS));
   }
 
   /** Returns a pool of one thread that drops the tasks for which its queue has no room. */

@@ -191,7 +191,7 @@ final class SnapshotEndpoints implements Endpoints {
   private void start(HttpExchange exchange, Supplier<Long> restore, Consumer<HttpProblem> refuse) {
     restoring = true;
     var _ =
-        CompletableFuture.supplyAsync(restore, Threads.virtual("snapshot-restore"))
+        CompletableFuture.supplyAsync(restore, Threads.perTask("snapshot-restore"))
             .whenComplete(SnapshotEndpoints::log)
             .whenComplete(
                 (_, failure) ->

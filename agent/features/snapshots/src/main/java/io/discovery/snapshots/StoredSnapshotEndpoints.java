@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -60,7 +61,7 @@ record StoredSnapshotEndpoints(
   private void list(HttpExchange exchange) {
     // On a thread of its own, because it reads files.
     CompletableFuture<ServerSnapshotsJson> own =
-        CompletableFuture.supplyAsync(this::ownList, Threads.virtual("snapshot-list"))
+        CompletableFuture.supplyAsync(this::ownList, Threads.forFiles("snapshot-list"))
             .completeOnTimeout(
                 unavailable(agent.node(), "its disk does not answer"),
                 LIST_TIMEOUT.toMillis(),
@@ -112,7 +113,14 @@ record StoredSnapshotEndpoints(
   /** Restores a snapshot on the server that has it. */
   private void restore(HttpExchange exchange) {
     String name = exchange.tail("Missing snapshot name: /v1/snapshot/list lists the names");
-    Path file = kept == null ? null : kept.file(name);
+    exchange.after(
+        CompletableFuture.supplyAsync(
+            () -> Optional.ofNullable(kept).map(it -> it.file(name)),
+            Threads.forFiles("snapshot-list")),
+        file -> restore(exchange, name, file.orElse(null)));
+  }
+
+  private void restore(HttpExchange exchange, String name, @Nullable Path file) {
     if (file != null) {
       snapshots.restore(exchange, file);
       return;

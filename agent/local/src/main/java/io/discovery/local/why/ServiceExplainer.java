@@ -136,8 +136,9 @@ public final class ServiceExplainer {
     CompletableFuture<ExplanationInput.Catalog> known = readCatalog(request, topic);
     return local
         .serviceReport(request.service())
-        .thenApplyAsync(
-            report -> {
+        .thenCombineAsync(
+            known,
+            (report, inCatalog) -> {
               List<ExplanationInput.File> files =
                   DefinitionFiles.relevantTo(request.service(), report, refused.get(), format);
               return withDnsProblems(
@@ -146,14 +147,14 @@ public final class ServiceExplainer {
                       request,
                       new ExplanationInput(
                           here,
-                          known.join(),
+                          inCatalog,
                           report,
                           files,
                           rules,
                           System.currentTimeMillis(),
                           showsSecrets)));
             },
-            Threads.virtual("why"))
+            Threads.forFiles("why"))
         .toCompletableFuture();
   }
 
