@@ -12,6 +12,11 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "The disk with the log is full."}
+      - alert: DiscoveryRisk
+        expr: discovery_risk == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "A fault of discovery may make DNS wrong; discovery why discovery-risks shows it."}
       - alert: DiscoverySnapshotOverdue
         expr: discovery_snapshot_overdue == 1
         for: 15m

@@ -24,6 +24,16 @@ tests:
             exp_annotations: {summary: "The disk with the log is full."}
   - interval: 1m
     input_series:
+      - {series: 'discovery_risk{instance="bad"}', values: 1x90}
+      - {series: 'discovery_risk{instance="good"}', values: 0x90}
+    alert_rule_test:
+      - eval_time: 80m
+        alertname: DiscoveryRisk
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: bad}
+            exp_annotations: {summary: "A fault of discovery may make DNS wrong; discovery why discovery-risks shows it."}
+  - interval: 1m
+    input_series:
       - {series: 'discovery_snapshot_overdue{instance="bad"}', values: 1x90}
       - {series: 'discovery_snapshot_overdue{instance="good"}', values: 0x90}
     alert_rule_test:
