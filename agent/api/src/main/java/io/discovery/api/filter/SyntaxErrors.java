@@ -36,29 +36,33 @@ final class SyntaxErrors {
         new Mistake("'([^']*)'?", "$0 has single quotation marks: write \"$1\""),
         new Mistake("[“”„‘’«]([^“”‘’»]*).?", "$0 has typographic quotation marks: write \"$1\""),
         new Mistake("\\\\\"", "the quotation mark in $0 is escaped: remove the backslash"),
-        new Mistake("=", "there is one = too many: write == or !="),
-        new Mistake("!", "! is not an operator: write not"),
-        new Mistake("[\\[({]", "$0 begins a list, but a value is single: join comparisons with or"),
+        new Mistake("=", "there is one \"=\" too many: write \"==\" or \"!=\""),
+        new Mistake("!", "\"!\" is not an operator: write \"not\""),
+        new Mistake(
+            "[\\[({]", "$0 begins a list, but a value is single: join comparisons with \"or\""),
         new Mistake("-?0[0-9]+(?![^\\s)])", "$0 has a leading zero: remove it, or write \"$0\""),
         new Mistake("[^\\s()]+", "$0 is neither a name nor a number: write \"$0\"")),
     OPERATOR(
         COMPARISON,
-        new Mistake("=~|~=?|(?i:like)\\b", "$0 is not an operator: write matches"),
-        new Mistake("!~", "$0 is not an operator: write not matches"),
-        new Mistake("<>|(?i:ne)\\b", "$0 is not an operator: write !="),
-        new Mistake("=|(?i:eq|equals)\\b", "$0 is not an operator: write =="),
-        new Mistake("[<>]=?", "$0 is not an operator: compare each value with ==, joined by or"),
+        new Mistake("=~|~=?|(?i:like)\\b", "\"$0\" is not an operator: write \"matches\""),
+        new Mistake("!~", "\"$0\" is not an operator: write \"not matches\""),
+        new Mistake("<>|(?i:ne)\\b", "\"$0\" is not an operator: write \"!=\""),
+        new Mistake("=|(?i:eq|equals)\\b", "\"$0\" is not an operator: write \"==\""),
+        new Mistake(
+            "[<>]=?",
+            "\"$0\" is not an operator: compare each value with \"==\", joined by \"or\""),
         UPPER_CASE),
     NEGATED_OPERATOR(
-        "in, contains or matches",
-        new Mistake("==?", "not $0 is not an operator: write !="),
-        new Mistake("empty\\b", "not empty is not an operator: write is not empty"),
+        "\"in\", \"contains\" or \"matches\"",
+        new Mistake("==?", "\"not $0\" is not an operator: write \"!=\""),
+        new Mistake("empty\\b", "\"not empty\" is not an operator: write \"is not empty\""),
         UPPER_CASE),
     EMPTY(
-        "empty",
+        "\"empty\"",
         UPPER_CASE,
-        new Mistake("(?i:nil|null)\\b", "no value is $0: write is empty, or \"KEY\" not in MAP"),
-        new Mistake("[^\\s()]+", "is does not compare with $0: write == or !=")),
+        new Mistake(
+            "(?i:nil|null)\\b", "no value is $0: write \"is empty\", or \"KEY\" not in MAP"),
+        new Mistake("[^\\s()]+", "\"is\" does not compare with $0: write \"==\" or \"!=\"")),
     KEY(
         "a key between quotation marks",
         new Mistake("[0-9]+", "[$0] selects no element: write \"VALUE\" in LIST, or LIST.FIELD"),
@@ -67,15 +71,15 @@ final class SyntaxErrors {
     BRACKET("a closing bracket"),
     CONJUNCTION(
         "\"and\" or \"or\"",
-        new Mistake("&&?|,", "$0 is not an operator: write and"),
-        new Mistake("\\|\\|?", "$0 is not an operator: write or"),
+        new Mistake("&&?|,", "\"$0\" is not an operator: write \"and\""),
+        new Mistake("\\|\\|?", "\"$0\" is not an operator: write \"or\""),
         new Mistake("\\)", "a closing parenthesis has no opening one: remove it"),
-        new Mistake("$", "a parenthesis is not closed: add ) at the end"),
+        new Mistake("$", "a parenthesis is not closed: add \")\" at the end"),
         UPPER_CASE,
         new Mistake(
             "[^\\s()]+",
-            "$0 follows a complete comparison: write and or or before it, or put a value with"
-                + " spaces between quotation marks"));
+            "$0 follows a complete comparison: write \"and\" or \"or\" before it, or put a value"
+                + " with spaces between quotation marks"));
 
     private final String words;
 

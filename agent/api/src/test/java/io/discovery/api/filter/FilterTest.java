@@ -158,24 +158,24 @@ class FilterTest {
           Meta['os'] == x    | 'os' has single quotation marks: write ["os"]
           Name == “web”      | “web” has typographic quotation marks: write "web"
           Name == \\"web\\"  | the quotation mark in \\" is escaped: remove the backslash
-          Name = x           | = is not an operator: write ==
-          Name === x         | there is one = too many: write == or !=
-          Name<>x            | <> is not an operator: write !=
-          Name =~ x          | =~ is not an operator: write matches
-          Port >= 80         | >= is not an operator: compare each value with ==, joined by or
-          Down == t && a     | && is not an operator: write and
+          Name = x           | "=" is not an operator: write "=="
+          Name === x         | there is one "=" too many: write "==" or "!="
+          Name<>x            | "<>" is not an operator: write "!="
+          Name =~ x          | "=~" is not an operator: write "matches"
+          Port >= 80         | ">=" is not an operator: compare each value with "==", joined by "or"
+          Down == t && a     | "&&" is not an operator: write "and"
           Down == t AND a    | AND has capital letters: write operators in lower case
           NOT Down == t      | NOT has capital letters: write operators in lower case
-          !Down == t         | ! is not an operator: write not
-          Name in ["a", "b"] | [ begins a list, but a value is single: join comparisons with or
-          Name is x          | is does not compare with x: write == or !=
-          Meta is nil        | no value is nil: write is empty, or "KEY" not in MAP
-          Name not == x      | not == is not an operator: write !=
-          Name not x         | "x" is unexpected: write in, contains or matches before it
-          Name == x y        | y follows a complete comparison: write and or or before it, or put a value with spaces
+          !Down == t         | "!" is not an operator: write "not"
+          Name in ["a", "b"] | [ begins a list, but a value is single: join comparisons with "or"
+          Name is x          | "is" does not compare with x: write "==" or "!="
+          Meta is nil        | no value is nil: write "is empty", or "KEY" not in MAP
+          Name not == x      | "not ==" is not an operator: write "!="
+          Name not x         | "x" is unexpected: write "in", "contains" or "matches" before it
+          Name == x y        | y follows a complete comparison: write "and" or "or" before it, or put a value with spaces
           Name == x or       | the expression ends too early: add a selector or a value
           Down               | the expression ends too early: add an operator (==, !=,
-          (Name == x         | a parenthesis is not closed: add ) at the end
+          (Name == x         | a parenthesis is not closed: add ")" at the end
           Name == x)         | a closing parenthesis has no opening one: remove it
           Name == 10.0.0.1   | 10.0.0.1 is neither a name nor a number: write "10.0.0.1"
           Name == $web       | $web is neither a name nor a number: write "$web"

@@ -88,7 +88,7 @@ record NotifyEndpoints(AgentParts agent, @Nullable Notifications notifications)
     String name = exchange.tail("Missing name of the service or machine");
     Query query = exchange.query();
     if (query.text("reason").isBlank()) {
-      throw HttpProblem.bad("Missing reason: write ?reason= and what is being done");
+      throw HttpProblem.bad("Missing reason: say what is being done in the parameter \"reason\"");
     }
     String author =
         query.text("author").isBlank()
