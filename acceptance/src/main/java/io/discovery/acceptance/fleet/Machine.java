@@ -34,7 +34,10 @@ final class Machine implements AutoCloseable {
   static final String DOMAIN = "example.test";
 
   /** Timeout of a program inside the machine, sufficient on a busy host. */
-  private static final Duration TIMEOUT = Duration.ofMinutes(6);
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+  /** Four times the default, because all Puppet runs wait for the one interpreter of the server. */
+  private static final int PUPPET_SERVER_SHARES = 4_096;
 
   /** Timeout of a boot, which takes two seconds on an idle host. */
   private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(2);
@@ -77,6 +80,7 @@ final class Machine implements AutoCloseable {
                   host.withSecurityOpts(List.of("seccomp=unconfined", "apparmor=unconfined"));
                   host.withCapAdd(capabilities);
                   host.withCgroupnsMode("host");
+                  host.withCpuShares(name.equals("puppet") ? PUPPET_SERVER_SHARES : null);
                 });
     if (!Files.exists(CGROUPS.resolve("cgroup.controllers"))) {
       container.withEnv(
