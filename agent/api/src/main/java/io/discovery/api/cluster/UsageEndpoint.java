@@ -20,6 +20,7 @@ import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.Registry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * {@code /v1/operator/usage}: the numbers of services and instances. It is no cached read of the
@@ -186,13 +188,13 @@ public record UsageEndpoint(AgentParts agent, RequestForwarder api) implements E
   private ServiceUsage count(Registry registry) {
     long instances =
         registry.services().values().stream().mapToLong(each -> each.instances().size()).sum();
-    int servers =
-        registry
-            .service(agent.settings().serverService())
-            .map(each -> each.instances().size())
-            .orElse(0);
+    int own =
+        Stream.of(agent.settings().serverService(), Risk.SERVICE)
+            .flatMap(name -> registry.service(name).stream())
+            .mapToInt(each -> each.instances().size())
+            .sum();
     Map<String, Integer> mesh = new TreeMap<>();
     MESH_KINDS.forEach(kind -> mesh.put(kind, 0));
-    return new ServiceUsage(registry.services().size(), instances, mesh, instances - servers);
+    return new ServiceUsage(registry.services().size(), instances, mesh, instances - own);
   }
 }
