@@ -111,6 +111,7 @@ class RisksTest extends Scenario {
     List.of(second, first, client).forEach(Agent::kill);
     client.start();
     awaitAnswer(client, "db.service.consul");
+    client.http().put("/v1/agent/check/pass/service:web", "").requireSuccess();
     awaitAnswer(client, WEB);
     first.start();
     awaitAnswer(first, WEB);
