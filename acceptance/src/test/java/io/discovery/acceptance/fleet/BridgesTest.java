@@ -62,6 +62,7 @@ class BridgesTest {
   }
 
   @Test
+  @Tag("long")
   void theCatalogFailsWithoutTheAgentIfThePolicyRequiresIt() {
     Environment level = probing("level_fails", "fail", "'default' => []");
     Environment function = probing("function_fails", "default", "");
@@ -143,6 +144,7 @@ class BridgesTest {
   }
 
   @Test
+  @Tag("long")
   void aDeferredCallAndTheFactQueryTheNodesOwnAgent() {
     Environment environment = fleet.server().environment("deferred");
     environment.write(

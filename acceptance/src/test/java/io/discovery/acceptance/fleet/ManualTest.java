@@ -82,12 +82,14 @@ class ManualTest extends Scenario {
   @Test
   @Order(5)
   @Prerequisite
+  @Tag("long")
   void theUpgradePageWorksAsWritten() {
     follow("docs/operate/upgrade.md", this::upgrade);
   }
 
   @Test
   @Order(6)
+  @Tag("long")
   void thePageOnReplacingAServerWorksAsWritten() {
     follow("docs/operate/replace-server.md", this::replaceServer);
   }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("container")
 @Tag("own-fleet")
+@Tag("long")
 class PuppetSrvTest {
   private static final String ENVIRONMENT = "srv";
   private static final String SRV = "_x-puppet._tcp.query.discovery.";

@@ -23,12 +23,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * 200 instances with a budget of a tenth ask for their turns at once. Prints how long a freed slot
  * stays unused: from the request that ends a restart until the next machine knows of its grant.
  */
+@Tag("long")
 class ManyTurnsTest {
   private static final int AGENTS = 4;
   private static final int INSTANCES = 200;

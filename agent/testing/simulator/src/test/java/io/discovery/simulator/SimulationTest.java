@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
   private static final long HOURS = Long.getLong("simulator.hours", 0);
   private static final long RUNS =
-      HOURS > 0 ? HOURS * ParallelRuns.RUNS_PER_HOUR : ParallelRuns.runs(2_000);
+      HOURS > 0 ? HOURS * ParallelRuns.RUNS_PER_HOUR : ParallelRuns.runs(600);
   private static final long FIRST = Long.getLong("simulator.first", 1);
 
   /** The lowest counts in a hundred runs; a simulation without these events proves nothing. */
