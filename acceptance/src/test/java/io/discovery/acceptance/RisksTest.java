@@ -99,7 +99,7 @@ class RisksTest extends Scenario {
 
   @Test
   @Order(5)
-  void aClientAgentAndALoneServerAnswerAfterTheirRestart() {
+  void aClientAgentAndALoneServerAnswerAfterTheirRestart() throws IOException {
     Path file = client.definitions().resolveSibling("data/dns-cache");
     Eventually.awaitTrue(
         "the kept service is stored",
@@ -110,6 +110,8 @@ class RisksTest extends Scenario {
         });
     List.of(second, first, client).forEach(Agent::kill);
     client.start();
+    Eventually.awaitTrue(
+        "the agent answers", () -> client.http().get("/v1/agent/checks").status() == 200);
     awaitAnswer(client, "db.service.consul");
     client.http().put("/v1/agent/check/pass/service:web", "").requireSuccess();
     awaitAnswer(client, WEB);

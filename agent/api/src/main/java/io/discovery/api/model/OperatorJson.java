@@ -98,7 +98,8 @@ public interface OperatorJson {
   /**
    * The services of a datacenter.
    *
-   * @param billableServiceInstances all instances but those of the servers' own service
+   * @param billableServiceInstances all instances but those of the servers' own service and of
+   *     risks
    */
   record ServiceUsage(
       long services,
