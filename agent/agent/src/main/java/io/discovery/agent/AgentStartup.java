@@ -147,6 +147,10 @@ final class AgentStartup implements AutoCloseable {
     beforeReady.accept(control);
     status.serving(first.loaded());
     status.startWatchdog(() -> probes(vertx, backend, members), parts);
+    logStart();
+  }
+
+  private void logStart() {
     LOG.log(
         System.Logger.Level.INFO,
         "agent started node=%s datacenter=%s version=%s"

@@ -49,6 +49,7 @@ class MetricsTest {
           Metric.SNAPSHOT_BYTES,
           Metric.SNAPSHOT_OVERDUE,
           Metric.TEMPLATE_STUCK,
+          Metric.TLS_EXPIRY,
           Metric.WATCH_RUNS);
 
   private static final Set<String> OF_TURNS =

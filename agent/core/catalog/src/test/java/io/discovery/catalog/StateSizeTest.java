@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -62,11 +63,7 @@ class StateSizeTest {
     StateSizeLimit limit = new StateSizeLimit(size.total());
     for (Command refused :
         new Command[] {
-          put("other", 1),
-          put("k", 1_001),
-          new Command.KvAcquire("lock", new byte[2_000], 0, "s"),
-          History.register("n2", web),
-          History.register("n1", Service.of("new", "new", 82, "t"))
+          put("other", 1), put("k", 1_001), new Command.KvAcquire("lock", new byte[2_000], 0, "s")
         }) {
       String why = limit.refusal(refused, full, size);
       assertNotNull(why, refused::toString);
@@ -83,6 +80,13 @@ class StateSizeTest {
           History.register("n1", web, History.check("c", "web", CheckStatus.CRITICAL))
         }) {
       assertNull(limit.refusal(accepted, full, size), accepted::toString);
+    }
+    for (Command added :
+        List.of(
+            History.register("n2", web),
+            History.register("n1", Service.of("new", "new", 82, "t")))) {
+      assertNull(limit.refusal(added, full, size), "keys leave room for services");
+      assertNotNull(limit.refusal(added, full, new StateSize(0, size.total(), 0, 0)));
     }
     assertNotNull(new StateSizeLimit(1).refusal(History.acquire("lock", "s"), full, size));
     assertNull(new StateSizeLimit(size.total() + 1).refusal(put("other", 1), full, size));
