@@ -44,11 +44,14 @@ final class UnixRequests {
     to.headers(method).forEach(options::putHeader);
     // The timeout of the request ends with the head of the response; this one limits the body.
     int stalled = Math.toIntExact(2 * to.readTimeout().toSeconds());
-    HttpClient client =
-        VERTX.createHttpClient(new HttpClientOptions().setIdleTimeout(stalled).setKeepAlive(false));
+    // With keep-alive: if the agent closed the connection, Vert.x would drop what a slow reader has
+    // not taken yet.
+    HttpClient client = VERTX.createHttpClient(new HttpClientOptions().setIdleTimeout(stalled));
     return blocking(
         () -> {
           HttpClientRequest request = client.request(options).await();
+          // The response has the same failure. Without a handler, Vert.x would also log it.
+          request.exceptionHandler(_ -> {});
           Future<Connection.Incoming> response =
               request
                   .response()

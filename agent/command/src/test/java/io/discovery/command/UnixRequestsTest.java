@@ -90,6 +90,13 @@ class UnixRequestsTest {
   }
 
   @Test
+  void theAgentIsNotAskedToCloseBeforeTheBodyIsRead() throws Exception {
+    var head = answer("HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\ntrue");
+    assertTrue(client("api").get("/").isTrue());
+    assertTrue(head.get().stream().noneMatch("Connection: close"::equalsIgnoreCase));
+  }
+
+  @Test
   void aTruncatedBodyIsAFailure() {
     var _ = answer("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\ntrue");
     assertTrue(failure(() -> client("api").get("/")).contains("does not answer"));
