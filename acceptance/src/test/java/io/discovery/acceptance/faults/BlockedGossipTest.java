@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 /** A firewall rule drops gossip on two servers and two client agents. */
 class BlockedGossipTest extends Scenario {
   private static final int MACHINES = 4;
-  private static final String WEB = "\"service\": {\"name\": \"web\", \"port\": 80}";
+  private static final String ENCRYPT =
+      "\"encrypt\": \"YmxvY2tlZCBnb3NzaXAgdGVzdDogbm8gcmVhbCBrZXk=\", ";
+  private static final String WEB = ENCRYPT + "\"service\": {\"name\": \"web\", \"port\": 80}";
 
   private final Path messages = Distribution.directory("gossip-messages").resolve("messages");
   private Namespaces network;
@@ -38,7 +40,9 @@ class BlockedGossipTest extends Scenario {
     network = closeAtEnd(new Namespaces(MACHINES));
     servers =
         closeAtEnd(
-            new Servers("blocked-gossip", 2, 2, _ -> keys).on(network).withRaftMultiplier(5));
+            new Servers("blocked-gossip", 2, 2, _ -> ENCRYPT + keys)
+                .on(network)
+                .withRaftMultiplier(5));
     servers.start();
     servers.start();
     one = servers.client("one", WEB);
