@@ -146,8 +146,12 @@ class SecondaryTest extends Scenario {
              {"address": "%3$s", "key_name": "bind", "key_secret": "%4$s"}, {"address": "%5$s"}]}}
           """
               .formatted(i, timers, BIND, SECRET, NSD));
-      node.run("systemd-run", "--unit=s" + i, "discovery", "agent", "-config-file=" + file)
+      node.run("discovery", "unpack-cache", file).requireSuccess();
+      String unit = "s" + i;
+      node.run("systemd-run", "--unit=" + unit, "discovery", "agent", "-config-file=" + file)
           .requireSuccess();
+      Eventually.await(
+          unit + " has started", () -> node.journal(unit), log -> log.contains("agent started"));
     }
   }
 

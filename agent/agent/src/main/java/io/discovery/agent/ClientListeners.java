@@ -63,8 +63,8 @@ import org.jspecify.annotations.Nullable;
 final class ClientListeners {
   private static final System.Logger LOG = System.getLogger("io.discovery.agent");
 
-  /** Binding takes a few system calls; if it takes longer, the event loop is blocked. */
-  private static final long BIND_TIMEOUT_S = 10;
+  /** Includes the loading of classes, which takes many seconds on an overloaded host. */
+  private static final long BIND_TIMEOUT_S = 60;
 
   static final String UNIX = "unix://";
 

@@ -53,8 +53,10 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
   /** Number of checks for idle connections within the timeout. */
   private static final int IDLE_CHECKS = 10;
 
-  /** Timeout for binding and closing, in milliseconds; both usually take a few. */
-  private static final long TIMEOUT_MILLIS = 5_000;
+  /** Includes the loading of classes, which takes many seconds on an overloaded host. */
+  private static final long BIND_MILLIS = 60_000;
+
+  private static final long CLOSE_MILLIS = 5_000;
 
   private final InetSocketAddress at;
   private final ListenerContext shared;
@@ -89,7 +91,7 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
     TcpListener listener = new TcpListener(at, shared, idleMillis);
 
     try {
-      await(vertx.deployVerticle(listener));
+      await(vertx.deployVerticle(listener), BIND_MILLIS);
     } catch (ExecutionException e) {
       throw ListenFailure.of("tcp", at, e.getCause() == null ? e : e.getCause());
     } catch (TimeoutException e) {
@@ -225,20 +227,17 @@ final class TcpListener extends VerticleBase implements AutoCloseable {
   public void close() {
 
     try {
-      await(vertx.undeploy(deploymentID()));
+      await(vertx.undeploy(deploymentID()), CLOSE_MILLIS);
     } catch (IOException | ExecutionException | TimeoutException e) {
       LOG.log(System.Logger.Level.WARNING, "dns socket did not close address=" + at, e);
     }
   }
 
-  private static void await(Future<?> future)
+  private static void await(Future<?> future, long millis)
       throws InterruptedIOException, ExecutionException, TimeoutException {
     try {
       Object _ =
-          future
-              .toCompletionStage()
-              .toCompletableFuture()
-              .get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+          future.toCompletionStage().toCompletableFuture().get(millis, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while waiting for a dns socket");
