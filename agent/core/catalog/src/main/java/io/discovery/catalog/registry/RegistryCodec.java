@@ -10,7 +10,10 @@ import io.discovery.catalog.wire.NodeScoped;
 import io.discovery.catalog.wire.ServiceIndex;
 import io.discovery.catalog.wire.SnapshotHeader;
 import io.discovery.catalog.wire.SnapshotRecord;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.pcollections.PSortedMap;
@@ -18,6 +21,23 @@ import org.pcollections.PSortedMap;
 /** Converts nodes, services and checks to and from the messages of {@code catalog.proto}. */
 public final class RegistryCodec {
   private RegistryCodec() {}
+
+  /**
+   * Instances repeat most of their texts, which would take half their memory. During a restore a
+   * server holds up to three states: the present one, the new one, and one that it still writes to
+   * a snapshot.
+   */
+  private static List<String> interned(List<String> texts) {
+    String[] shared = new String[texts.size()];
+    Arrays.setAll(shared, i -> texts.get(i).intern());
+    return List.of(shared);
+  }
+
+  private static SortedMap<String, String> interned(Map<String, String> texts) {
+    SortedMap<String, String> shared = new TreeMap<>();
+    texts.forEach((key, text) -> shared.put(key.intern(), text.intern()));
+    return shared;
+  }
 
   public static io.discovery.catalog.wire.Node encode(Node n) {
     return io.discovery.catalog.wire.Node.newBuilder()
@@ -31,11 +51,11 @@ public final class RegistryCodec {
 
   public static Node decode(io.discovery.catalog.wire.Node m) {
     return new Node(
-        m.getName(),
-        m.getId(),
-        m.getAddress(),
-        new TreeMap<>(m.getTaggedAddressesMap()),
-        new TreeMap<>(m.getMetaMap()));
+        m.getName().intern(),
+        m.getId().intern(),
+        m.getAddress().intern(),
+        interned(m.getTaggedAddressesMap()),
+        interned(m.getMetaMap()));
   }
 
   static io.discovery.catalog.wire.Coordinate encode(NodeCoordinate p) {
@@ -78,16 +98,18 @@ public final class RegistryCodec {
   public static Service decode(io.discovery.catalog.wire.Service m) {
     TreeMap<String, ServiceAddress> tagged = new TreeMap<>();
     for (var e : m.getTaggedAddressesMap().entrySet()) {
-      tagged.put(e.getKey(), new ServiceAddress(e.getValue().getAddress(), e.getValue().getPort()));
+      tagged.put(
+          e.getKey().intern(),
+          new ServiceAddress(e.getValue().getAddress().intern(), e.getValue().getPort()));
     }
     return new Service(
-        m.getId(),
-        m.getName(),
-        m.getTagsList(),
-        m.getAddress(),
+        m.getId().intern(),
+        m.getName().intern(),
+        interned(m.getTagsList()),
+        m.getAddress().intern(),
         m.getPort(),
         tagged,
-        new TreeMap<>(m.getMetaMap()),
+        interned(m.getMetaMap()),
         new Weights(m.getPassingWeight(), m.getWarningWeight()),
         m.getEnableTagOverride());
   }
@@ -110,15 +132,15 @@ public final class RegistryCodec {
 
   public static Check decode(io.discovery.catalog.wire.Check m) {
     return new Check(
-        m.getId(),
-        m.getName(),
+        m.getId().intern(),
+        m.getName().intern(),
         decode(m.getStatus()),
-        m.getNotes(),
-        m.getOutput(),
-        m.getServiceId(),
-        m.getServiceName(),
-        m.getServiceTagsList(),
-        m.getType(),
+        m.getNotes().intern(),
+        m.getOutput().intern(),
+        m.getServiceId().intern(),
+        m.getServiceName().intern(),
+        interned(m.getServiceTagsList()),
+        m.getType().intern(),
         m.getDefinitionDigest(),
         m.getExternalDefinition());
   }
