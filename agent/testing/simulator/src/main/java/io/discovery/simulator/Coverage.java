@@ -50,6 +50,10 @@ public final class Coverage {
     REFUSED_BY_FULL_DISK,
     /** Disks that were slow for a while. */
     SLOW_DISKS,
+    /** Disks that hung in a cluster without other faults. */
+    HUNG_DISKS,
+    /** Disks that were replaced with an earlier copy. */
+    REVERTED_DISKS,
     /** Snapshots that were taken. */
     SNAPSHOTS,
     /** Starts with a snapshot. */

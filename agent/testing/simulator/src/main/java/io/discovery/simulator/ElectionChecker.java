@@ -162,6 +162,7 @@ final class ElectionChecker {
       if (server != null
           && (!server.id().equals(id)
               || server.checker().isTailCut()
+              || server.checker().wasReverted()
               || server.checker().logModel().durable().term(index) == term)) {
         count++;
       }

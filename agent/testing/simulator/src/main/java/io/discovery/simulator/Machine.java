@@ -135,6 +135,11 @@ final class Machine {
     return damagedTail != null;
   }
 
+  /** Whether a file has a flipped bit or a damaged tail. */
+  boolean hasDamage() {
+    return flippedBit != null || damagedTail != null;
+  }
+
   /** The disk with the flipped bit was replaced. */
   void diskReplaced() {
     flippedBit = null;

@@ -85,6 +85,7 @@ final class ProcessChecker implements ConsensusObserver, Transport {
       Violation.unless(
           !(input instanceof Input.Received(Message.Heartbeat beat))
               || persist.term() <= beat.term()
+              || server.checker().wasReverted()
               || !Objects.requireNonNullElse(persist.hardState(), HardState.INITIAL).tailCut()
               || status.role() != Role.FOLLOWER,
           () -> "s%d lacks entries on which its leader counts".formatted(server.slot()));

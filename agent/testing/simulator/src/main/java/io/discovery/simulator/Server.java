@@ -349,6 +349,16 @@ final class Server {
     log(() -> "wiped, now id=" + id);
   }
 
+  /** Replaces the disk with an earlier copy, as the revert of a virtual machine does. */
+  void revert(SimulatedDisk earlier) {
+    log(() -> "disk reverted");
+    coverage().add(Coverage.Counter.REVERTED_DISKS);
+    crash(false);
+    machine.diskReplaced();
+    disk = earlier;
+    checker.reverted();
+  }
+
   /** Pauses the process for this time. */
   void pause(long nanos) {
     log(() -> "pause ms=" + nanos / 1_000_000);

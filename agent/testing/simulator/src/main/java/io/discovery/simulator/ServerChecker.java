@@ -21,6 +21,7 @@ final class ServerChecker {
   private final DurableLogModel logModel;
   private final Lease lease;
   private boolean tailCut;
+  private boolean reverted;
 
   /** The last entry that it has announced as committed. */
   private long announced;
@@ -61,6 +62,18 @@ final class ServerChecker {
    */
   boolean isTailCut() {
     return tailCut || logModel.durableState().tailCut();
+  }
+
+  /** The disk was replaced with an earlier copy. */
+  void reverted() {
+    logModel.wiped();
+    announced = 0;
+    reverted = true;
+  }
+
+  /** Whether it may lack entries that it has acknowledged before a revert of its disk. */
+  boolean wasReverted() {
+    return reverted;
   }
 
   /** The machine has a new server id. */

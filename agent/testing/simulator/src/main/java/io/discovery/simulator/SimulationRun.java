@@ -67,6 +67,7 @@ final class SimulationRun {
   private final Cluster cluster;
   private final Operator operator;
   private final FaultSchedule faults;
+  private final SingleDiskFaults diskFaults;
   private final List<Client> clients = new ArrayList<>();
   private final List<LockClient> lockClients = new ArrayList<>();
   private final @Nullable Agents agents;
@@ -90,6 +91,7 @@ final class SimulationRun {
     }
     operator = new Operator(cluster, Math.max(voters, 2), mix.maxVoters());
     faults = new FaultSchedule(cluster, clients, mix);
+    diskFaults = new SingleDiskFaults(cluster);
     for (int i = 0; i < kind.lockClients(); i++) {
       LockServerConnection connection = new LockServerConnection(FIRST_LOCK_CLIENT + i, cluster);
       lockClients.add(new LockClient("locker-" + i, world, connection, cluster.locks()));
@@ -120,6 +122,9 @@ final class SimulationRun {
    */
   Coverage run() {
     begin();
+    if (kind == Kind.REGISTERS) {
+      diskFaults.copyDisksUntil(kind.faultNanos());
+    }
     world.runUntil(kind.faultNanos());
     endFaults();
     return finish();
@@ -168,6 +173,9 @@ final class SimulationRun {
   /** Checks that the cluster recovers, and the histories of its clients. */
   Coverage finish() {
     awaitRecovery();
+    if (kind == Kind.REGISTERS && diskFaults.causeOne()) {
+      awaitRecovery();
+    }
     if (rolling != null) {
       within(RollingMachines.MAX_COMPLETION_NANOS, rolling::unfinished);
     }

@@ -44,8 +44,9 @@
  * expose known kinds of bugs and would seldom occur by chance.
  *
  * <p><b>End of a run.</b> After the last fault, every client must be served and all members must
- * reach the same state within a bound. The same must hold after a final power loss of all machines.
- * Then the histories of the clients are checked ({@link io.discovery.history.Linearizability}).
+ * reach the same state within a bound. The same must hold after a disk has hung or was reverted
+ * ({@code SingleDiskFaults}), and after a final power loss of all machines. Then the histories of
+ * the clients are checked ({@link io.discovery.history.Linearizability}).
  *
  * <p><b>Invariants</b> ({@code InvariantChecks}, {@code ServerChecker}) are checked at every step
  * of every server and across restarts, each of them once, where it can first be violated:

@@ -17,6 +17,13 @@ public enum ShellBug {
       "writer.persist(persist); if (BUG) pendingWrites.completed(new"
           + " Input.Persisted(persist.term(), persist.index()));"),
 
+  /** A follower with a hung disk takes its state for current. */
+  LAG_NOT_NOTICED(
+      Kind.REGISTERS,
+      "server/consensus/RaftThread",
+      "Math.max(knownCommit, core.commitIndex())",
+      "BUG ? applied : Math.max(knownCommit, core.commitIndex())"),
+
   /** The log confirms the last request instead of the last write. */
   CONFIRMS_THE_LAST_REQUEST(
       Kind.REGISTERS,

@@ -43,6 +43,8 @@ class SimulationTest {
     counts.put(Coverage.Counter.FULL_DISKS, 200);
     counts.put(Coverage.Counter.REFUSED_BY_FULL_DISK, 50);
     counts.put(Coverage.Counter.SLOW_DISKS, 200);
+    counts.put(Coverage.Counter.HUNG_DISKS, 10);
+    counts.put(Coverage.Counter.REVERTED_DISKS, 10);
     counts.put(Coverage.Counter.SNAPSHOTS, 3_000);
     counts.put(Coverage.Counter.RESTORED_SNAPSHOTS, 3_000);
     counts.put(Coverage.Counter.CHUNKS, 700);
