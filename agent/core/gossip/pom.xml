@@ -34,5 +34,10 @@
       <artifactId>discovery-freeports</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.discovery</groupId>
+      <artifactId>discovery-catalog</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -12,7 +12,6 @@ import io.discovery.catalog.leader.AbandonedRestore;
 import io.discovery.catalog.leader.GossipOutage;
 import io.discovery.catalog.leader.Reconciliation;
 import io.discovery.catalog.registry.Node;
-import io.discovery.catalog.registry.Registry;
 import io.discovery.gossip.Member;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
@@ -114,8 +113,7 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
     }
     nodes.renew();
     Reconciliation.Input state = statuses.input(true, catalog.published().snapshot());
-    Reconciliation.Output output =
-        reconciliation.step(now, state, failed -> kept(now, state.snapshot().registry(), failed));
+    Reconciliation.Output output = outage.reconcile(now, reconciliation, state, heard, isolated);
     List<Command> commands = new ArrayList<>(output.commands());
     Command.RestoreEnd end = abandoned.step(now, state.snapshot().restoring());
     if (end != null) {
@@ -136,10 +134,6 @@ public final class Reconciler implements LeaderTask.Work, AutoCloseable {
     return output.wakeAt() == Scheduler.NEVER
         ? Loop.UNTIL_WOKEN
         : Duration.ofNanos(output.wakeAt() - now);
-  }
-
-  private Set<String> kept(long now, Registry registry, Set<String> failed) {
-    return outage.step(now, registry, failed, failed.isEmpty() ? Set.of() : heard.get(), isolated);
   }
 
   @Override

@@ -1,16 +1,23 @@
 package io.discovery.catalog.leader;
 
+import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.leader.Reconciliation.Agent;
+import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Registry;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +46,19 @@ public final class GossipOutage {
 
   private static final int MANY = 2;
 
+  /** After an outage, suspicions from its time still turn into failures for this long, ns. */
+  static final long AFTERMATH_NANOS = Duration.ofMinutes(1).toNanos();
+
   private final Map<String, Long> countsFrom = new HashMap<>();
   private final Map<String, Long> silentSince = new HashMap<>();
+
+  /** Agents that gossip counts as alive, with the time since when they call no server. */
+  private final Map<String, Long> unheardSince = new HashMap<>();
+
+  /** Those of them that count as failed. */
+  private final Set<String> givenUp = new HashSet<>();
+
+  private long aftermathUntil = Long.MIN_VALUE;
 
   /** Whether a node stays although gossip does not reach its agent. */
   public static boolean isKept(@Nullable NodeEntry node) {
@@ -49,14 +67,85 @@ public final class GossipOutage {
   }
 
   /**
-   * Returns the agents that stay. All names are folded.
+   * Makes a step of the reconciliation with what the servers hear.
    *
-   * @param failed those that gossip has given up
-   * @param callers the names or ids of those that have called a server within the last seconds
+   * @param heard the folded names or ids of the agents that have called a server within the last
+   *     seconds. It is asked only if gossip may be wrong
    * @param isolated whether gossip reaches none of the other members either. Gossip gives them up
    *     one by one, so it is asked for the first
    */
-  public Set<String> step(
+  public Reconciliation.Output reconcile(
+      long now,
+      Reconciliation reconciliation,
+      Reconciliation.Input input,
+      Supplier<Set<String>> heard,
+      BooleanSupplier isolated) {
+    Registry registry = input.snapshot().registry();
+    if (registry.nodes().values().stream().anyMatch(GossipOutage::isKept)) {
+      aftermathUntil = now + AFTERMATH_NANOS;
+    }
+    if (now >= aftermathUntil) {
+      unheardSince.clear();
+      givenUp.clear();
+      return reconciliation.step(
+          now,
+          input,
+          failed ->
+              kept(now, registry, failed, failed.isEmpty() ? Set.of() : heard.get(), isolated));
+    }
+    Set<String> callers = heard.get();
+    giveUpUnheard(now, input, callers, isolated);
+    List<Agent> agents =
+        input.agents().stream()
+            .map(
+                each ->
+                    givenUp.contains(each.name())
+                        ? new Agent(each.name(), each.id(), each.address(), MemberStatus.FAILED)
+                        : each)
+            .toList();
+    return reconciliation.step(
+        now,
+        new Reconciliation.Input(
+            input.leads(), input.snapshot(), input.self(), agents, input.all()),
+        failed -> kept(now, registry, failed, callers, isolated));
+  }
+
+  /**
+   * Isolated gossip takes eight seconds for each member, and would reach a dead one among hundreds
+   * only after an hour. One that is out of DNS already, by an earlier leader, stays out.
+   */
+  private void giveUpUnheard(
+      long now, Reconciliation.Input input, Set<String> callers, BooleanSupplier isolated) {
+    Registry registry = input.snapshot().registry();
+    Set<String> unheard =
+        input.agents().stream()
+            .filter(
+                each -> each.memberStatus() == MemberStatus.ALIVE && !callers.contains(each.id()))
+            .map(Agent::name)
+            .filter(name -> !callers.contains(FoldedNames.fold(name)))
+            .collect(Collectors.toSet());
+    unheardSince.keySet().retainAll(unheard);
+    givenUp.retainAll(unheard);
+    List<String> overdue = new ArrayList<>();
+    for (String name : unheard) {
+      if (Reconciliation.health(registry.findNode(name)) == CheckStatus.CRITICAL) {
+        givenUp.add(name);
+      } else if (now - unheardSince.computeIfAbsent(name, _ -> now) >= silenceNanos(registry)) {
+        overdue.add(name);
+        unheardSince.remove(name);
+      }
+    }
+    if (!overdue.isEmpty() && isolated.getAsBoolean()) {
+      givenUp.addAll(overdue);
+    }
+  }
+
+  private static long silenceNanos(Registry registry) {
+    return SILENCE_NANOS + registry.nodes().size() * HANDSHAKE_NANOS;
+  }
+
+  /** Returns those of the failed agents that stay. All names are folded. */
+  private Set<String> kept(
       long now,
       Registry registry,
       Set<String> failed,
@@ -76,7 +165,7 @@ public final class GossipOutage {
             name ->
                 !failed.contains(name) || heard.contains(name) || !isKept(registry.findNode(name)));
     Set<String> running = new HashSet<>();
-    boolean known = false;
+
     boolean answered = false;
     for (String name : failed) {
       NodeEntry node = registry.findNode(name);
@@ -85,22 +174,24 @@ public final class GossipOutage {
           heard.contains(name)
               ? now >= countsFrom.computeIfAbsent(name, _ -> passing ? now : now + RETURN_NANOS)
               : isKept(node)
-                  && now - silentSince.computeIfAbsent(name, _ -> now)
-                      < SILENCE_NANOS + registry.nodes().size() * HANDSHAKE_NANOS;
+                  && now - silentSince.computeIfAbsent(name, _ -> now) < silenceNanos(registry);
       if (runs) {
         running.add(name);
-        known |= isKept(node);
+
         answered |= passing;
       }
     }
     // After the repair the agents return one by one, and the last one is no single failure.
-    return known || running.size() >= MANY || (answered && isolated.getAsBoolean())
+    return now < aftermathUntil || running.size() >= MANY || (answered && isolated.getAsBoolean())
         ? running
         : Set.of();
   }
 
   /** Whether the result may change without a change of the members. */
   public boolean isActive() {
-    return !countsFrom.isEmpty() || !silentSince.isEmpty();
+    return !countsFrom.isEmpty()
+        || !silentSince.isEmpty()
+        || !unheardSince.isEmpty()
+        || !givenUp.isEmpty();
   }
 }

@@ -51,12 +51,7 @@ class GossipOutageTest {
               .toList();
       Reconciliation.Input input = new Reconciliation.Input(true, state, "d", agents, true);
       for (Command each :
-          reconciliation
-              .step(
-                  now,
-                  input,
-                  given -> outage.step(now, state.registry(), given, heard, () -> isolated))
-              .commands()) {
+          outage.reconcile(now, reconciliation, input, () -> heard, () -> isolated).commands()) {
         state = Apply.apply(state, state.index() + 1, 0, each).next();
       }
       ALL.stream()
