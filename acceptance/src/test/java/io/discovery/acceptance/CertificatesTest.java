@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.freeports.Ports;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -46,7 +48,7 @@ class CertificatesTest extends Scenario {
         "server_certnames": ["%s", "%s", "%s", "admin.example.test"],
         "addresses": {"https": "127.0.0.%d"}
         """
-            .formatted(certname(1), certname(2), certname(3), slot)
+            .formatted(certname(1), certname(2), certname(Math.max(SERVERS, slot)), slot)
             .strip();
   }
 
@@ -59,7 +61,7 @@ class CertificatesTest extends Scenario {
     authority.issue("admin.example.test");
     servers =
         closeAtEnd(
-            new Servers("tls", SERVERS, SERVERS, this::configuration, "-https-port=" + https)
+            new Servers("tls", SERVERS + 1, SERVERS, this::configuration, "-https-port=" + https)
                 .withRaftMultiplier(RAFT_MULTIPLIER));
     for (int i = 0; i < SERVERS; i++) {
       servers.start();
@@ -193,6 +195,33 @@ class CertificatesTest extends Scenario {
         "the other servers accept writes",
         () -> servers.all().getFirst().http().put("/v1/kv/without", "it").status() == 200);
     assertEquals(404, last.http().get("/v1/kv/without?stale").status());
+  }
+
+  /** What the Puppet module does when a name in its list of servers changes. */
+  @Test
+  @Order(5)
+  void aDeadServerIsReplacedUnderAnotherName() throws IOException {
+    servers.all().getLast().kill();
+    Agent first = servers.all().getFirst();
+    Eventually.await(
+        "no further server may fail",
+        () -> first.http().get("/v1/operator/autopilot/health").body(),
+        health -> health.contains("\"FailureTolerance\":0"));
+    for (int i = 0; i < 2; i++) {
+      Path file = servers.data(i).resolveSibling("agent.json");
+      Files.writeString(file, Files.readString(file).replace(certname(3), certname(4)));
+      String output = servers.all().get(i).command("restart", "-safe", "-wait=1s").run().output();
+      assertTrue(output.contains("Not restarted within"), output);
+    }
+
+    authority.issue(certname(4));
+    servers.start();
+
+    Eventually.await(
+        "the new server votes in place of the dead one",
+        () -> first.http().get("/v1/status/peers").body(),
+        voters -> voters.contains("127.0.0.4:") && !voters.contains("127.0.0.3:"));
+    first.command("restart", "-safe").run().requireSuccess();
   }
 
   private Command curl(int slot, String path, String... more) {

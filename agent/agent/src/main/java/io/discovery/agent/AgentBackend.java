@@ -17,6 +17,7 @@ import io.discovery.tls.Tls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,9 @@ interface AgentBackend extends AgentParts.Backend {
   default Map<Risk, Supplier<String>> risks() {
     return Map.of();
   }
+
+  /** On a server, admits servers with these certnames beside those of its start. Blocks. */
+  default void acceptServers(Set<String> certnames) throws IOException {}
 
   /** Adds the metrics of the backend. */
   void addTo(MetricsCollector metrics);

@@ -60,7 +60,7 @@ final class AgentControl implements Lifecycle {
   @Override
   public CompletionStage<Reloaded> reload() {
     return reloading
-        .reload()
+        .reload(backend)
         .thenCombine(members.readKeys().thenApply(Reloaded::refusing), Reloaded::and)
         .thenCombine(reloadDefinitions(), Reloaded::and);
   }

@@ -8,8 +8,11 @@ import io.discovery.config.keys.NodeKeys;
 import io.discovery.config.schema.ConfigException;
 import io.discovery.runtime.Threads;
 import io.discovery.telemetry.log.Logging;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -40,10 +43,10 @@ final class ConfigReload {
   }
 
   /** Reads the configuration on a temporary thread. */
-  CompletionStage<Reloaded> reload() {
+  CompletionStage<Reloaded> reload(AgentBackend backend) {
     return CompletableFuture.supplyAsync(
         () -> {
-          Reloaded result = apply();
+          Reloaded result = apply(backend);
           result.lines().forEach(each -> LOG.log(System.Logger.Level.WARNING, "reload: " + each));
           return result;
         },
@@ -68,7 +71,7 @@ final class ConfigReload {
         Threads.perTask("reload"));
   }
 
-  private synchronized Reloaded apply() {
+  private synchronized Reloaded apply(AgentBackend backend) {
     AgentConfig current;
     try {
       current = source.read();
@@ -87,6 +90,23 @@ final class ConfigReload {
               + ": changed, in force after a restart (run discovery restart; on servers with"
               + " -safe)");
     }
-    return new Reloaded(List.of(), messages);
+    return new Reloaded(acceptNewServers(current, backend), messages);
+  }
+
+  /**
+   * Without this, the last two of three servers could never admit a third under a new name: neither
+   * may restart. No name of the start is withdrawn, so a wrong list cannot split the cluster.
+   *
+   * @return the failure, if any
+   */
+  private List<String> acceptNewServers(AgentConfig current, AgentBackend backend) {
+    Set<String> added = new HashSet<>(current.access().serverCertnames());
+    added.removeAll(started.access().serverCertnames());
+    try {
+      backend.acceptServers(added);
+      return List.of();
+    } catch (IOException e) {
+      return List.of("the new names in server_certnames are not in effect: " + e.getMessage());
+    }
   }
 }

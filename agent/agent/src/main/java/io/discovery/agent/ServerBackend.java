@@ -64,6 +64,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -97,6 +98,7 @@ final class ServerBackend implements AgentBackend {
   private final ServerDatacenters datacenters;
   private final SessionKeeper sessions;
   private final Renewals renewals;
+  private final @Nullable Tls serverTls;
 
   /** Whether no reachable server has a lower address. */
   private volatile boolean firstReachable = true;
@@ -114,6 +116,7 @@ final class ServerBackend implements AgentBackend {
     this.config = config;
     this.parts = parts;
     this.cluster = cluster;
+    serverTls = tls.servers();
     catalog =
         new ReplicatedCatalog(
             Scheduler.SYSTEM,
@@ -311,6 +314,14 @@ final class ServerBackend implements AgentBackend {
                 catalog.size(),
                 limit,
                 !config.access().acl().enabled()));
+  }
+
+  @Override
+  public void acceptServers(Set<String> certnames) throws IOException {
+    if (serverTls != null) {
+      authorization.identities().acceptServers(certnames);
+      serverTls.acceptServers(certnames);
+    }
   }
 
   @Override

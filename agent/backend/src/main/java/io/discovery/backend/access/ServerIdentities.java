@@ -16,6 +16,7 @@ import io.discovery.raft.ReadConsistency;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Reply;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,7 +38,8 @@ public final class ServerIdentities implements IdentitySource {
   private final AccessMode mode;
   private final AgentTokens tokens;
   private final AccessSettings configured;
-  private final IdentityResolver resolver;
+  private final IdentityResolver atStart;
+  private volatile IdentityResolver resolver;
   private volatile Cache cache = new Cache(AclState.EMPTY, new ConcurrentHashMap<>());
 
   /** Creates it; nothing is resolved yet. */
@@ -51,7 +53,14 @@ public final class ServerIdentities implements IdentitySource {
     this.mode = mode;
     this.tokens = tokens;
     configured = config.settings(true);
-    resolver = new IdentityResolver(datacenter, config.serverCertnames(), configured);
+    atStart = new IdentityResolver(datacenter, config.serverCertnames(), configured);
+    resolver = atStart;
+  }
+
+  /** Takes these certnames for those of servers, in addition to the configured ones. */
+  public void acceptServers(Set<String> certnames) {
+    resolver = atStart.withFurtherServers(certnames);
+    cache = new Cache(AclState.EMPTY, new ConcurrentHashMap<>());
   }
 
   @Override

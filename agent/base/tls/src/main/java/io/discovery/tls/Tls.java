@@ -67,6 +67,7 @@ public final class Tls {
   private TlsFiles.Contents lastValid;
 
   private RevocationLists downloaded = RevocationLists.NONE;
+  private Set<String> furtherNames = Set.of();
   private volatile String revokedDigest;
 
   private Tls(String port, TlsSettings settings) throws IOException {
@@ -255,8 +256,16 @@ public final class Tls {
     use(lastValid, lists);
   }
 
+  /** Accepts servers with these names, in addition to those of the settings. Takes a moment. */
+  public synchronized void acceptServers(Set<String> names) throws IOException {
+    if (!names.equals(furtherNames)) {
+      furtherNames = Set.copyOf(names);
+      use(lastValid, downloaded);
+    }
+  }
+
   private void use(TlsFiles.Contents files, RevocationLists lists) throws IOException {
-    inEffect = new Credentials(settings, files, lists);
+    inEffect = new Credentials(settings.withFurtherNames(furtherNames), files, lists);
     lastValid = files;
     downloaded = lists;
     open.forEach(this::verifyAgain);

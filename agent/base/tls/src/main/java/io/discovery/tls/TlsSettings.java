@@ -1,5 +1,6 @@
 package io.discovery.tls;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -57,6 +58,22 @@ public record TlsSettings(
         cipherSuites,
         false,
         List.of());
+  }
+
+  /** The same settings with further expected names. If any name is accepted, that stays so. */
+  TlsSettings withFurtherNames(Set<String> further) {
+    Set<String> all = new HashSet<>(names);
+    all.addAll(names.isEmpty() ? Set.of() : further);
+    return new TlsSettings(
+        files,
+        required,
+        verifyIncoming,
+        outgoing,
+        all,
+        protocols,
+        cipherSuites,
+        negotiate,
+        revocationsUrls);
   }
 
   /** Returns whether clients that use TLS are asked for their certificate. */

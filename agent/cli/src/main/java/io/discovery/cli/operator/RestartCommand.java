@@ -70,6 +70,8 @@ public final class RestartCommand extends ApiVerb {
     boolean exclusive = safe && agent.isServer();
     if (exclusive && !lock.await()) {
       lock.end();
+      // The restart may wait for a new server, whose name only the changed configuration has.
+      var _ = client().send("PUT", "/v1/agent/reload");
       continueInBackground(agent, lock, out());
       return;
     }

@@ -32,6 +32,13 @@ public final class IdentityResolver {
     domain = domains.size() == 1 ? domains.iterator().next() : "";
   }
 
+  /** The same resolver with further certnames of servers, in lower case. */
+  public IdentityResolver withFurtherServers(Set<String> certnames) {
+    Set<String> all = new HashSet<>(serverCertnames);
+    all.addAll(certnames);
+    return new IdentityResolver(datacenter, all, settings);
+  }
+
   private static String domainOf(String name) {
     int dot = name.indexOf('.');
     return dot < 0 ? "" : name.substring(dot);
