@@ -46,6 +46,9 @@ public final class GossipOutage {
 
   private static final int MANY = 2;
 
+  /** If more than a tenth of the agents fall silent at once, a server has not reported its own. */
+  private static final int FEW_SHARE = 10;
+
   /** After an outage, suspicions from its time still turn into failures for this long, ns. */
   static final long AFTERMATH_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -94,7 +97,14 @@ public final class GossipOutage {
               kept(now, registry, failed, failed.isEmpty() ? Set.of() : heard.get(), isolated));
     }
     Set<String> callers = heard.get();
-    giveUpUnheard(now, input, callers, isolated);
+    List<Agent> overdue = overdue(now, input, callers);
+    if (!overdue.isEmpty() && isolated.getAsBoolean()) {
+      // That question took seconds.
+      Set<String> since = heard.get();
+      overdue.stream()
+          .filter(each -> !isAmong(since, each))
+          .forEach(each -> givenUp.add(each.name()));
+    }
     List<Agent> agents =
         input.agents().stream()
             .map(
@@ -111,33 +121,36 @@ public final class GossipOutage {
   }
 
   /**
-   * Isolated gossip takes eight seconds for each member, and would reach a dead one among hundreds
-   * only after an hour. One that is out of DNS already, by an earlier leader, stays out.
+   * Returns the agents that gossip counts as alive, but that have stopped calling. Isolated gossip
+   * takes eight seconds for each member, and would reach a dead one among hundreds only after an
+   * hour.
    */
-  private void giveUpUnheard(
-      long now, Reconciliation.Input input, Set<String> callers, BooleanSupplier isolated) {
+  private List<Agent> overdue(long now, Reconciliation.Input input, Set<String> callers) {
     Registry registry = input.snapshot().registry();
-    Set<String> unheard =
-        input.agents().stream()
-            .filter(
-                each -> each.memberStatus() == MemberStatus.ALIVE && !callers.contains(each.id()))
-            .map(Agent::name)
-            .filter(name -> !callers.contains(FoldedNames.fold(name)))
-            .collect(Collectors.toSet());
-    unheardSince.keySet().retainAll(unheard);
-    givenUp.retainAll(unheard);
-    List<String> overdue = new ArrayList<>();
-    for (String name : unheard) {
-      if (Reconciliation.health(registry.findNode(name)) == CheckStatus.CRITICAL) {
-        givenUp.add(name);
-      } else if (now - unheardSince.computeIfAbsent(name, _ -> now) >= silenceNanos(registry)) {
-        overdue.add(name);
-        unheardSince.remove(name);
+    List<Agent> alive =
+        input.agents().stream().filter(each -> each.memberStatus() == MemberStatus.ALIVE).toList();
+    List<Agent> unheard = alive.stream().filter(each -> !isAmong(callers, each)).toList();
+    Set<String> names = unheard.stream().map(Agent::name).collect(Collectors.toSet());
+    unheardSince.keySet().retainAll(names);
+    givenUp.retainAll(names);
+    boolean few = names.size() - givenUp.size() <= Math.max(1, alive.size() / FEW_SHARE);
+    List<Agent> overdue = new ArrayList<>();
+    for (Agent each : unheard) {
+      boolean out = Reconciliation.health(registry.findNode(each.name())) == CheckStatus.CRITICAL;
+      long silent = now - unheardSince.computeIfAbsent(each.name(), _ -> now);
+      if (few && out) {
+        // An earlier leader has given it up.
+        givenUp.add(each.name());
+      } else if (few && silent >= silenceNanos(registry)) {
+        overdue.add(each);
+        unheardSince.remove(each.name());
       }
     }
-    if (!overdue.isEmpty() && isolated.getAsBoolean()) {
-      givenUp.addAll(overdue);
-    }
+    return overdue;
+  }
+
+  private static boolean isAmong(Set<String> callers, Agent agent) {
+    return callers.contains(agent.id()) || callers.contains(FoldedNames.fold(agent.name()));
   }
 
   private static long silenceNanos(Registry registry) {
