@@ -27,6 +27,7 @@ final class ConfigReload {
 
   private final Source source;
   private final AgentConfig started;
+  private final Set<String> addedServers = new HashSet<>();
 
   /** Reads the configuration. */
   interface Source {
@@ -95,15 +96,15 @@ final class ConfigReload {
 
   /**
    * Without this, the last two of three servers could never admit a third under a new name: neither
-   * may restart. No name of the start is withdrawn, so a wrong list cannot split the cluster.
+   * may restart. No name is withdrawn, so a wrong list cannot split the cluster.
    *
    * @return the failure, if any
    */
   private List<String> acceptNewServers(AgentConfig current, AgentBackend backend) {
-    Set<String> added = new HashSet<>(current.access().serverCertnames());
-    added.removeAll(started.access().serverCertnames());
+    addedServers.addAll(current.access().serverCertnames());
+    addedServers.removeAll(started.access().serverCertnames());
     try {
-      backend.acceptServers(added);
+      backend.acceptServers(addedServers);
       return List.of();
     } catch (IOException e) {
       return List.of("the new names in server_certnames are not in effect: " + e.getMessage());

@@ -38,7 +38,7 @@ public final class ServerIdentities implements IdentitySource {
   private final AccessMode mode;
   private final AgentTokens tokens;
   private final AccessSettings configured;
-  private final IdentityResolver atStart;
+
   private volatile IdentityResolver resolver;
   private volatile Cache cache = new Cache(AclState.EMPTY, new ConcurrentHashMap<>());
 
@@ -53,13 +53,12 @@ public final class ServerIdentities implements IdentitySource {
     this.mode = mode;
     this.tokens = tokens;
     configured = config.settings(true);
-    atStart = new IdentityResolver(datacenter, config.serverCertnames(), configured);
-    resolver = atStart;
+    resolver = new IdentityResolver(datacenter, config.serverCertnames(), configured);
   }
 
   /** Takes these certnames for those of servers, in addition to the configured ones. */
-  public void acceptServers(Set<String> certnames) {
-    resolver = atStart.withFurtherServers(certnames);
+  public synchronized void acceptServers(Set<String> certnames) {
+    resolver = resolver.withFurtherServers(certnames);
     cache = new Cache(AclState.EMPTY, new ConcurrentHashMap<>());
   }
 

@@ -258,7 +258,7 @@ public final class Tls {
 
   /** Accepts servers with these names, in addition to those of the settings. Takes a moment. */
   public synchronized void acceptServers(Set<String> names) throws IOException {
-    if (!names.equals(furtherNames)) {
+    if (!names.isEmpty()) {
       furtherNames = Set.copyOf(names);
       use(lastValid, downloaded);
     }

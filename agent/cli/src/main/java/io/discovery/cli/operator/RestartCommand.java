@@ -70,8 +70,7 @@ public final class RestartCommand extends ApiVerb {
     boolean exclusive = safe && agent.isServer();
     if (exclusive && !lock.await()) {
       lock.end();
-      // The restart may wait for a new server, whose name only the changed configuration has.
-      var _ = client().send("PUT", "/v1/agent/reload");
+      admitNewServers();
       continueInBackground(agent, lock, out());
       return;
     }
@@ -99,6 +98,15 @@ public final class RestartCommand extends ApiVerb {
         client().address().equals(addressBefore)
             ? "Restarted."
             : "Restarted. The agent now answers at " + client().address() + ".");
+  }
+
+  /** The restart may wait for a new server, whose name only the changed configuration has. */
+  private void admitNewServers() {
+    try {
+      client().put("/v1/agent/reload");
+    } catch (ApiException e) {
+      warn("The agent has not reloaded all its files: " + e.getMessage());
+    }
   }
 
   private void continueInBackground(AgentProcess agent, RestartLock lock, PrintWriter out)

@@ -12,6 +12,7 @@ import java.util.Set;
 public final class IdentityResolver {
   private final String datacenter;
   private final Set<String> serverCertnames;
+  private final Set<String> furtherServers;
   private final AccessSettings settings;
 
   /** The domain of all servers, with its leading dot; empty if they have none or several. */
@@ -21,6 +22,15 @@ public final class IdentityResolver {
    * @param serverCertnames in lower case
    */
   public IdentityResolver(String datacenter, Set<String> serverCertnames, AccessSettings settings) {
+    this(datacenter, serverCertnames, Set.of(), settings);
+  }
+
+  private IdentityResolver(
+      String datacenter,
+      Set<String> serverCertnames,
+      Set<String> further,
+      AccessSettings settings) {
+    this.furtherServers = Set.copyOf(further);
     this.datacenter = datacenter;
     this.serverCertnames = Set.copyOf(serverCertnames);
     this.settings = settings;
@@ -32,11 +42,9 @@ public final class IdentityResolver {
     domain = domains.size() == 1 ? domains.iterator().next() : "";
   }
 
-  /** The same resolver with further certnames of servers, in lower case. */
+  /** The same resolver with further certnames of servers, in lower case. The domain stays. */
   public IdentityResolver withFurtherServers(Set<String> certnames) {
-    Set<String> all = new HashSet<>(serverCertnames);
-    all.addAll(certnames);
-    return new IdentityResolver(datacenter, all, settings);
+    return new IdentityResolver(datacenter, serverCertnames, certnames, settings);
   }
 
   private static String domainOf(String name) {
@@ -76,7 +84,7 @@ public final class IdentityResolver {
 
   private Identity certificate(Caller.Certificate holder, AclState state) {
     String certname = FoldedNames.fold(holder.certname());
-    if (serverCertnames.contains(certname)) {
+    if (serverCertnames.contains(certname) || furtherServers.contains(certname)) {
       return Identity.SERVER;
     }
     Permissions own = new Permissions.OwnNode(certname);
