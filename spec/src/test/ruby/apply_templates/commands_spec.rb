@@ -14,6 +14,12 @@ RSpec.describe 'apply-templates, when it runs commands' do
       expect([read('seen'), content('pool')]).to eq %W[newold640\n new]
     end
 
+    it 'gets a file with the suffix of the real one' do
+      declare('pool.json', validate: shell('printf %s "$1" >seen', '%'))
+      round
+      expect(read('seen')).to end_with '.json'
+    end
+
     it 'keeps a rejected content out, and causes no reload' do
       declare('pool', 'bad', validate: ['grep', '-q', 'good', '%'], reload: reload)
       round
@@ -51,6 +57,18 @@ RSpec.describe 'apply-templates, when it runs commands' do
         declare('pool', validate: ['grep', '-q', 'new', target('pool')])
         round
         expect(content('pool')).to eq 'new'
+      end
+
+      it 'accepts files that are valid only together' do
+        %w[a b].each { |name| declare(name, validate: shell('grep new out/a && grep new out/b'), reload: reload) }
+        round
+        expect([files, problem('a'), problem('b'), reloads]).to eq [%w[a b], '', '', ['reload']]
+      end
+
+      it 'keeps only the bad one of two files out' do
+        %w[good bad].each { |name| declare(name, name, validate: shell('! grep bad out/*')) }
+        round
+        expect(files).to eq ['good']
       end
     else
       it 'fails without the right to create a mount namespace' do
@@ -107,6 +125,20 @@ RSpec.describe 'apply-templates, when it runs commands' do
       expect([helper.running?, content('pool'), status('pool')]).to eq [false, 'new', nil]
       round
       expect([reloads, problem('pool')]).to eq [['again'], '']
+    end
+
+    it 'holds up only its own files while it hangs' do
+      helper.reload_wait = 0
+      File.mkfifo(path('stop'))
+      declare('slow', reload: shell('cat stop; exit 3'))
+      declare('other')
+      round
+      %w[slow other].each { |name| render(name, 'newer') }
+      round
+      expect([content('slow'), content('other')]).to eq %w[new newer]
+      write('stop', '')
+      helper.own_round
+      expect(problem('slow')).to start_with 'reload has failed with status 3'
     end
 
     it 'does not wait for a daemon that it starts' do

@@ -12,6 +12,9 @@ module Discovery
     end
   end
 
+  # A validate_cmd has refused the content.
+  class Rejection < Problem; end
+
   # Runs a command of a declaration, without a shell.
   module Command
     TIMEOUT_SECONDS = 60
@@ -23,10 +26,10 @@ module Discovery
     end
 
     # Returns nil, or the status and the end of the output of a command that has failed.
-    def self.failure(what, words)
+    def self.failure(what, words, **options)
       # No pipe: a daemon that the command starts would keep it open.
       File.open(SCRATCH, File::RDWR | File::TMPFILE, 0o600) do |output|
-        pid = spawn('timeout', '--kill-after=5', TIMEOUT_SECONDS.to_s, *words, in: File::NULL, out: output, err: output)
+        pid = spawn('timeout', '--kill-after=5', TIMEOUT_SECONDS.to_s, *words, in: File::NULL, out: output, err: output, **options)
         status = Process.wait2(pid).last
         next if status.success?
 

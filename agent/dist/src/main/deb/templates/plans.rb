@@ -20,6 +20,10 @@ module Discovery
       "#{File.dirname(source).sub(%r{/puppet\.d\z}, '')}/.#{File.basename(source)}.succeeded"
     end
 
+    def validates_in_place?
+      !validate.empty? && !validate.include?('%')
+    end
+
     def succeeded?
       File.exist?(successor_marker)
     end

@@ -16,27 +16,78 @@ module Discovery
       nil
     end
 
+    # The paths whose files had no SELinux label, so that a host without labels starts no process for them again.
+    def self.unlabeled
+      @unlabeled ||= {}
+    end
+
+    # Replaces those files that differ, all or none; several must have the same validate_cmd without %. Yields the plan
+    # of each before that, so that a reload is not lost if this process ends after the rename.
+    #
+    # @param contents by plan
+    def self.replace(contents)
+      staged = []
+      contents.each do |plan, content|
+        target = new(plan)
+        (staged << target).last.stage(content) unless target.current?(content)
+      end
+      staged.first&.validate(staged)
+      staged.each { |target| target.commit { yield target.plan } }
+    ensure
+      staged.each(&:discard)
+    end
+
+    attr_reader :plan
+
     def initialize(plan)
       @plan = plan
       @name = "./#{File.basename(plan.path)}"
-      @new = "./.discovery-#{plan.id}"
+      # A validator may choose its parser by the suffix. Otherwise there is none, which no pattern of a consumer matches.
+      @new = "./.discovery-#{plan.id}#{File.extname(plan.path) if plan.validate.include?('%')}"
     end
 
-    # Replaces the file if it differs. Yields before that, so that a reload is not lost if this process
-    # ends after the rename.
-    def replace(content)
+    def current?(content)
       enter do
-        next if current?(content)
-
-        begin
-          create(@new, content)
-          validate unless @plan.validate.empty?
-          yield
-          File.rename(@new, @name)
-        ensure
-          Target.delete(@new)
+        open_present do |file|
+          stat = file.stat
+          same = [stat.uid, stat.gid, stat.mode & 0o7777, stat.size] == [*owner, mode, content.bytesize]
+          stat.file? && same && file.read(stat.size) == content
         end
       end
+    end
+
+    def stage(content)
+      enter do
+        create(@new, content) { |file| copy_label(file) }
+        # Only an existing file can be covered.
+        @placeholder = @plan.validates_in_place? && !File.exist?(@name)
+        create(@name, '') if @placeholder
+      end
+    end
+
+    def validate(staged)
+      return if @plan.validate.empty?
+
+      words = @plan.validates_in_place? ? in_place(staged) : @plan.validate.map { |word| word == '%' ? new_path : word }
+      problem = enter { Command.failure('validate_cmd', words) }
+      raise Rejection, problem if problem
+    end
+
+    def commit
+      yield
+      enter { File.rename(@new, @name) }
+      @placeholder = false
+    end
+
+    def discard
+      enter do
+        Target.delete(@new)
+        Target.delete(@name) if @placeholder && File.zero?(@name)
+      end
+    end
+
+    def new_path
+      File.expand_path(@new, File.dirname(@plan.path))
     end
 
     # Removes the file if its content has that SHA-256; returns whether there was a file.
@@ -79,14 +130,10 @@ module Discovery
       @plan.mode.to_i(8)
     end
 
-    def current?(content)
-      File.open(@name, File::RDONLY | File::NOFOLLOW | File::NONBLOCK) do |file|
-        stat = file.stat
-        same = [stat.uid, stat.gid, stat.mode & 0o7777, stat.size] == [*owner, mode, content.bytesize]
-        stat.file? && same && file.read(stat.size) == content
-      end
+    def open_present(&block)
+      File.open(@name, File::RDONLY | File::NOFOLLOW | File::NONBLOCK, &block)
     rescue Errno::ENOENT
-      false
+      nil
     end
 
     def create(name, content)
@@ -95,26 +142,27 @@ module Discovery
         file.write(content)
         file.chown(*owner)
         file.chmod(mode)
+        yield file if block_given?
         file.fsync
       end
     end
 
-    def validate
-      new = File.expand_path(@new)
-      words = @plan.validate.map { |word| word == '%' ? new : word }
-      problem = words == @plan.validate ? validate_in_place(new) : Command.failure('validate_cmd', words)
-      raise Problem, problem if problem
+    # The policy labels files such as /etc/hosts by their names, but not at a rename.
+    def copy_label(file)
+      return if Target.unlabeled[@plan.path]
+
+      open_present do |old|
+        copied = system('chcon', '--reference=/proc/self/fd/3', '/proc/self/fd/4', 3 => old, 4 => file, err: File::NULL)
+        Target.unlabeled[@plan.path] = !copied && !File.exist?('/sys/fs/selinux/enforce')
+      end
     end
 
     # The command reads the whole configuration. It runs in a mount namespace of its own, in which the new
-    # file covers the old one, so that no other process sees a file that may be bad.
-    def validate_in_place(new)
-      created = !File.exist?(@name)
-      create(@name, '') if created
-      script = 'mount --bind "$1" "$2" && shift 2 && exec "$@"'
-      Command.failure('validate_cmd', ['unshare', '--mount', 'sh', '-c', script, 'sh', new, @plan.path, *@plan.validate])
-    ensure
-      Target.delete(@name) if created && File.zero?(@name)
+    # files cover the old ones, so that no other process sees a file that may be bad.
+    def in_place(staged)
+      script = 'while [ "$1" != -- ]; do mount --bind "$1" "$2" || exit; shift 2; done; shift; exec "$@"'
+      mounts = staged.flat_map { |target| [target.new_path, target.plan.path] }
+      ['unshare', '--mount', 'sh', '-c', script, 'sh', *mounts, '--', *@plan.validate]
     end
   end
 end

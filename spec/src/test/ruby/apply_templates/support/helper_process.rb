@@ -14,6 +14,9 @@ class HelperProcess
   # In seconds, far above the duration of a round on a busy machine.
   TIME_LIMIT = 60
 
+  # How long it waits for a reload before it goes on, in seconds.
+  attr_writer :reload_wait
+
   def initialize(home, configuration)
     @home = home
     @configuration = configuration
@@ -30,6 +33,11 @@ class HelperProcess
       @pauses.puts
     end
     reap unless pause
+  end
+
+  # Returns after a round that the helper has begun by itself.
+  def own_round
+    next_pause
   end
 
   def running?
@@ -54,7 +62,7 @@ class HelperProcess
   def start
     environment = { 'DISCOVERY_COMMAND' => "#{@home}/discovery", 'DISCOVERY_DEFAULTS' => "#{@home}/defaults",
                     'DISCOVERY_RENDERED_DIR' => "#{@home}/rendered", 'DISCOVERY_TEMPLATE_STATE_DIR' => "#{@home}/state",
-                    'DISCOVERY_SCRATCH_DIR' => '/dev/shm' }
+                    'DISCOVERY_SCRATCH_DIR' => '/dev/shm', 'DISCOVERY_RELOAD_WAIT' => (@reload_wait || TIME_LIMIT).to_s }
     @pauses, theirs = UNIXSocket.pair
     @pid = spawn(environment, *RUBY, "-r#{__dir__}/pauses", SCRIPT, *@configuration,
                  3 => @listener, 4 => theirs, %i[out err] => ["#{@home}/log", 'a'], unsetenv_others: true, umask: 0o077)

@@ -99,7 +99,7 @@ class DebianPackageTest {
     expected.put("/usr/libexec/discovery/announce-restart", program);
     expected.put("/usr/libexec/discovery/apply-templates", program);
     expected.put("/usr/libexec/discovery/templates/", directory);
-    Stream.of("command", "plans", "target")
+    Stream.of("command", "plans", "reloads", "target")
         .forEach(part -> expected.put("/usr/libexec/discovery/templates/" + part + ".rb", plain));
     expected.put("/usr/libexec/discovery/", directory);
     expected.put("/usr/libexec/discovery/puppet-state", program);
