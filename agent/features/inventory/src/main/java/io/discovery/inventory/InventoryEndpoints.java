@@ -23,7 +23,7 @@ import java.util.stream.StreamSupport;
  * {@code /v1/sd}: the instances of many services in one answer, healthy or not. The parameters
  * {@code service}, {@code tag}, {@code node-meta} and {@code filter} select them.
  */
-record InventoryEndpoints(String datacenter) implements Endpoints {
+record InventoryEndpoints(String datacenter, boolean onlyPassing) implements Endpoints {
   @Override
   public void addTo(Routes routes) {
     routes
@@ -66,7 +66,7 @@ record InventoryEndpoints(String datacenter) implements Endpoints {
   }
 
   private Stream<Member> members(HttpExchange exchange, InstanceFilter filter, List<Instance> all) {
-    InstanceSelection answered = InstanceSelection.of(all, false);
+    InstanceSelection answered = InstanceSelection.of(all, onlyPassing);
     boolean isFiltered = !exchange.query().text("filter").isEmpty();
     return all.stream()
         .filter(filter::matches)

@@ -12,6 +12,8 @@ public final class InventoryFeature implements Feature {
 
   @Override
   public Running open(Host host) {
-    return new InventoryEndpoints(host.parts().datacenter())::addTo;
+    return new InventoryEndpoints(
+            host.parts().datacenter(), host.parts().settings().page().onlyPassing())
+        ::addTo;
   }
 }
