@@ -29,26 +29,33 @@
 #   The service whose instances the file has; a content knows them as `instances`.
 # @param query
 #   A prepared query, instead of `service`.
+# @param failover
+#   Whether the prepared query also selects in other datacenters. Default: false.
+# @param services
+#   Every service that has the `tags`, instead of `service`. A content knows them as `services`.
 # @param tags
 #   The tags that an instance must have; with a leading `!`, that it must not have.
 # @param filter
 #   A filter as for `/v1/health/service`.
 # @param datacenter
-#   The datacenter of the instances. Default: that of the agent.
+#   The datacenter of the instances, or `*` for all. Default: that of the agent.
 # @param healthy
 #   Whether only healthy instances count. Default: true, except for `nftables_set`, `hosts` and `prometheus`.
 # @param min_instances
 #   With fewer instances, the file stays as it is. Default: 1.
 # @param data
-#   Further sources for a content, by name: `service`, `query`, `nodes`, `key` or `prefix`, with their keys.
+#   Further sources for a content, by name: `service`, `services`, `query`, `nodes`, `key` or `prefix`, with their keys.
 # @param escape
 #   How a content writes values. Default: `word`.
 # @param pool_name
 #   The name of the backend, upstream, database or set. Default: that of the service, with `_` for other signs.
+#   With `services`, the beginning of each name; default: `svc-`.
+# @param table
+#   For `nftables_set`, family and name of the table, such as `inet filter`. The file then replaces the sets by itself.
 # @param options
 #   Text for the end of each server's line, or of pgbouncer's database.
 # @param directives
-#   Lines for the beginning of the backend or upstream.
+#   Lines for the beginning of the backend, upstream or file of hosts.
 # @param initial_content
 #   The file until the first answer. Default: the format without instances, or nothing.
 # @param owner
@@ -72,6 +79,8 @@ define discovery::template (
   Optional[Discovery::Secret_string]       $content         = undef,
   Optional[Discovery::Id]                  $service         = undef,
   Optional[Discovery::Id]                  $query           = undef,
+  Optional[Boolean]                        $failover        = undef,
+  Boolean                                  $services        = false,
   Optional[Array[Discovery::Tag, 0, 256]]  $tags            = undef,
   Optional[String[1]]                      $filter          = undef,
   Optional[Discovery::Id]                  $datacenter      = undef,
@@ -80,6 +89,7 @@ define discovery::template (
   Optional[Hash[Pattern[/\A\w+\z/], Hash]] $data            = undef,
   Optional[Enum['word', 'json', 'none']]   $escape          = undef,
   Optional[Pattern[/\A[A-Za-z][\w.-]*\z/]] $pool_name       = undef,
+  Optional[Pattern[/\A\w+ [\w-]+\z/]]      $table           = undef,
   Optional[Discovery::Secret_string]       $options         = undef,
   Optional[Array[String[1]]]               $directives      = undef,
   Optional[String]                         $initial_content = undef,
@@ -103,21 +113,25 @@ define discovery::template (
     if ($format =~ Undef) == ($content =~ Undef) {
       fail("${what} needs exactly one of format and content")
     }
-    $selected = [$service, $query].filter |$each| { $each =~ NotUndef }
+    $selected = [$service, $query, $services].filter |$each| { $each !~ Undef and $each != false }
     if $selected.length > 1 or ($selected.empty and ($format or ! $data)) {
-      fail("${what} needs exactly one of service and query, or a content with data")
+      fail("${what} needs exactly one of service, services and query, or a content with data")
+    }
+    if $services and $format == 'nftables_set' and ! $pool_name {
+      fail("${what} needs a pool_name for its set")
     }
     if $discovery::ensure == 'present' {
       include discovery::template_helper
     }
     $pool = $pool_name.lest || { $selected.join.regsubst(/[^A-Za-z0-9_]/, '_', 'G') }
+    $empty = discovery::empty_template($format, if $format == 'nftables_set' or ! $services { $pool }, $directives, $table)
     file { $path:
       ensure  => file,
       replace => false,
       owner   => $owner,
       group   => $group,
       mode    => $mode,
-      content => $initial_content.lest || { discovery::empty_template($format, $pool) },
+      content => $initial_content.lest || { $empty },
       before  => Discovery::Definition["template ${title}"],
     }
     $template = {
@@ -126,6 +140,8 @@ define discovery::template (
       'content'       => $content,
       'service'       => $service,
       'query'         => $query,
+      'failover'      => $failover,
+      'services'      => if $services { true },
       'tags'          => $tags,
       'filter'        => $filter,
       'datacenter'    => $datacenter,
@@ -134,6 +150,7 @@ define discovery::template (
       'data'          => $data,
       'escape'        => $escape,
       'name'          => $pool_name,
+      'table'         => $table,
       'options'       => $options,
       'directives'    => $directives,
       'owner'         => $owner,

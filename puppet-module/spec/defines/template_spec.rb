@@ -23,6 +23,15 @@ describe 'discovery::template' do
     it { is_expected.to contain_file(path).with_content('1') }
   end
 
+  with_params(format: 'haproxy_backend', service: 'web', directives: ['mode http']) do
+    it { is_expected.to contain_file(path).with_content("backend web\n  mode http\n") }
+  end
+
+  with_params(format: 'haproxy_backend', services: true, tags: ['http'], datacenter: '*') do
+    it { is_expected.to contain_file(path).with_content('') }
+    it { expect(content(file)).to include('"services": true') }
+  end
+
   with_params(ensure: 'absent') do
     it { is_expected.to contain_file(path).with_ensure('absent') }
     it { is_expected.to contain_file(file).with_ensure('absent') }
@@ -35,5 +44,5 @@ describe 'discovery::template' do
     it { expect(content('/etc/systemd/system/discovery-templates.service.d/places.conf')).to include("'/srv/discovery/puppet.d'") }
   end
 
-  refuses({ service: 'web' } => 'exactly one of format and content', { format: 'json' } => 'exactly one of service and query')
+  refuses({ service: 'web' } => 'exactly one of format and content', { format: 'json' } => 'exactly one of service, services')
 end

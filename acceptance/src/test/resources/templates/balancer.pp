@@ -12,7 +12,7 @@ class role::balancer {
       content => "defaults\n mode http\nfrontend in\n bind :8081\n default_backend web\n",
       ;
     '/etc/default/haproxy':
-      content => "EXTRAOPTS='-f /etc/haproxy/web.cfg'\n",
+      content => "EXTRAOPTS='-f /etc/haproxy/web.cfg -f /etc/haproxy/all.cfg'\n",
       ;
     '/etc/pgbouncer/pgbouncer.ini':
       content => "%include /etc/pgbouncer/web.ini\n[pgbouncer]\nlisten_addr = 127.0.0.1\nauth_type = any\n",
@@ -51,6 +51,28 @@ class role::balancer {
       format       => 'nftables_set',
       validate_cmd => ['nft', '-c', '-f', '/etc/nftables.conf'],
       reload       => ['nft', '-f', '/etc/nftables.conf'],
+      ;
+  }
+
+  discovery::template {
+    default:
+      services      => true,
+      tags          => ['generated'],
+      min_instances => 0,
+      ;
+    '/etc/nginx/conf.d/all.conf':
+      format       => 'nginx_upstream',
+      validate_cmd => ['nginx', '-t'],
+      ;
+    '/etc/haproxy/all.cfg':
+      format       => 'haproxy_backend',
+      validate_cmd => ['haproxy', '-c', '-f', '/etc/haproxy/haproxy.cfg', '-f', '/etc/haproxy/web.cfg', '-f', '%'],
+      ;
+    '/etc/all.nft':
+      format    => 'nftables_set',
+      pool_name => 'tagged',
+      table     => 'inet own',
+      reload    => ['nft', '-f', '/etc/all.nft'],
       ;
   }
 }

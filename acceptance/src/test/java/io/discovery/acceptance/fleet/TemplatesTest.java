@@ -10,6 +10,8 @@ import io.discovery.acceptance.Prerequisite;
 import io.discovery.acceptance.Scenario;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -104,6 +106,56 @@ class TemplatesTest extends Scenario {
   @Test
   @Order(4)
   @Prerequisite
+  void theConsumersAcceptGeneratedServices_andTheKernelDropsAMember() {
+    Random random = new Random(1);
+    List<String> names = List.of("a", "A", "389ds", "1", "a.b", "a_b", "a-", "a b", "é", "a;b");
+    List<String> addresses =
+        List.of(
+            "[::1]",
+            "::1",
+            "::ffff:192.0.2.3",
+            "2001:DB8::1",
+            "192.0.2.03",
+            "fe80::1%eth0",
+            "192.0.2.1:80",
+            "0.0.0.0",
+            "localhost",
+            "unix:/x");
+    StringJoiner operations =
+        new StringJoiner(",", "[", "]")
+            .add(
+                "{'Node': {'Verb': 'set', 'Node': {'Node': 'generated', 'Address':"
+                    + " '192.0.2.77'}}}");
+    String service =
+        "{'Service': {'Verb': 'set', 'Node': 'generated', 'Service': {'ID': '#%d', 'Service': '%s',"
+            + " 'Address': '%s', 'Port': %d, 'Tags': ['generated'], 'Weights': {'Passing': %d,"
+            + " 'Warning': 0}}}}";
+    for (int i = 1; i <= 60; i++) {
+      operations.add(
+          service.formatted(
+              i,
+              names.get(random.nextInt(names.size())),
+              addresses.get(random.nextInt(addresses.size())),
+              random.nextInt(4) * 21_845,
+              1 + random.nextInt(65_535)));
+    }
+    operations.add(service.formatted(0, "plain", "", 80, 1));
+    assertEquals(
+        200, web.status("root", "PUT", "/v1/txn", operations.toString().replace('\'', '"')));
+
+    await(
+        "cat /etc/nginx/conf.d/all.conf /var/lib/discovery-templates/*.status",
+        "upstream svc-plain");
+    await("cat /etc/haproxy/all.cfg /var/lib/discovery-templates/*.status", "backend svc-plain");
+    await("nft list set inet own tagged_v4", "192.0.2.77");
+
+    web.status("root", "PUT", "/v1/catalog/deregister", "{\"Node\": \"generated\"}");
+    await("nft list set inet own tagged_v4 | grep -c elements | sed s/^/count=/", "count=0");
+  }
+
+  @Test
+  @Order(5)
+  @Prerequisite
   void aDrainedInstanceLeavesTheFileBeforeItsRestart() {
     sh("discovery services register -name=web -port=80");
     await("cat " + UPSTREAM, balancer.address());
@@ -116,7 +168,7 @@ class TemplatesTest extends Scenario {
   }
 
   @Test
-  @Order(5)
+  @Order(6)
   @Prerequisite
   void theLastGoodFileStays() {
     String good = balancer.read(UPSTREAM);
@@ -151,7 +203,7 @@ class TemplatesTest extends Scenario {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   @Prerequisite
   void reloadsAreCoalescedAndRetried() {
     declare(
@@ -175,7 +227,7 @@ class TemplatesTest extends Scenario {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void theAgentsUserControlsNoPathAndNoCommand() {
     String json =
         "{'templates': [{'path': '/srv/taken', 'content': 'x', 'service': 'web', 'reload':"
@@ -205,7 +257,7 @@ class TemplatesTest extends Scenario {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
   void theFileStaysWithoutServers_andGoesWithItsResource() {
     String good = balancer.read(UPSTREAM);
     web.run("systemctl", "stop", "discovery").requireSuccess();

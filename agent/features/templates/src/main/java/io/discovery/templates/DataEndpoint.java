@@ -27,28 +27,19 @@ record DataEndpoint(AgentParts agent) implements Endpoints {
         .get("data", Permission.SERVICE_READ, this::answer, "The data that a template renders.");
   }
 
-  /** The requests for the sources of a template, one for each datacenter. */
-  static List<String> targets(Template of) {
-    Map<String, Map<String, Source>> byDatacenter = new TreeMap<>();
-    of.sources()
-        .forEach(
-            (name, source) ->
-                byDatacenter
-                    .computeIfAbsent(source.datacenter(), _ -> new TreeMap<>())
-                    .put(name, source));
-    return byDatacenter.entrySet().stream()
-        .map(
-            each ->
-                "/v1/template/data?request="
-                    + PercentEncoding.encode(Json.text(new Source.Request(each.getValue())))
-                    + (each.getKey().isEmpty()
-                        ? ""
-                        : "&dc=" + PercentEncoding.encode(each.getKey())))
-        .toList();
+  /**
+   * The request for these sources.
+   *
+   * @param datacenter empty for the agent's own
+   */
+  static String target(Map<String, Source.Selector> sources, String datacenter) {
+    return "/v1/template/data?request="
+        + PercentEncoding.encode(Json.text(new Source.Request(sources)))
+        + (datacenter.isEmpty() ? "" : "&dc=" + PercentEncoding.encode(datacenter));
   }
 
   private void answer(HttpExchange exchange) {
-    Map<String, Source> sources = sources(exchange);
+    Map<String, Source.Selector> sources = sources(exchange);
     require(exchange, sources, selection());
     TopicWait.then(
         exchange,
@@ -70,21 +61,22 @@ record DataEndpoint(AgentParts agent) implements Endpoints {
   }
 
   private Selection selection() {
-    return new Selection(agent.state(), agent.datacenter());
+    return new Selection(agent.state(), agent.datacenter(), Machine.otherDatacenters(agent));
   }
 
-  private static List<Topic> topics(Map<String, Source> sources, Selection in) {
+  private static List<Topic> topics(Map<String, Source.Selector> sources, Selection in) {
     return sources.values().stream().flatMap(source -> in.topics(source).stream()).toList();
   }
 
-  private static void require(HttpExchange exchange, Map<String, Source> sources, Selection in) {
+  private static void require(
+      HttpExchange exchange, Map<String, Source.Selector> sources, Selection in) {
     sources.values().forEach(source -> in.requirements(source).forEach(exchange::require));
   }
 
-  private static Map<String, Source> sources(HttpExchange exchange) {
+  private static Map<String, Source.Selector> sources(HttpExchange exchange) {
     byte[] request = exchange.query().text("request").getBytes(StandardCharsets.UTF_8);
     try {
-      Map<String, Source> sources = Json.read(request, Source.Request.class).sources();
+      Map<String, Source.Selector> sources = Json.read(request, Source.Request.class).sources();
       if (!sources.isEmpty()
           && sources.size() <= TemplateKeys.MAX_SOURCES
           && sources.values().stream().allMatch(each -> each.kind() != null)) {

@@ -20,6 +20,8 @@ final class Feed {
   private @Nullable CompletableFuture<ForwardedResponse> asked;
   private @Nullable CompletableFuture<Source.Answer> result;
   private Source.@Nullable Answer answer;
+  private Source.@Nullable Answer lastAnswer;
+  private boolean tried;
   private String problem = "no answer has arrived yet";
   private long retryAt;
 
@@ -30,6 +32,16 @@ final class Feed {
   /** The newest answer; null if the last request has failed. */
   Source.@Nullable Answer answer() {
     return answer;
+  }
+
+  /** The newest answer, even if later requests have failed. */
+  Source.@Nullable Answer lastAnswer() {
+    return lastAnswer;
+  }
+
+  /** Whether a request has ended. */
+  boolean wasTried() {
+    return tried;
   }
 
   /** Why there is no answer. */
@@ -44,12 +56,14 @@ final class Feed {
       return false;
     }
     result = null;
+    tried = true;
     if (done.isCompletedExceptionally()) {
       answer = null;
       problem = String.valueOf(done.exceptionNow().getMessage());
       retryAt = now + RETRY.toNanos();
     } else {
       answer = done.join();
+      lastAnswer = answer;
     }
     return true;
   }
@@ -76,7 +90,11 @@ final class Feed {
       throw new Rendering.Stuck("a server has a version without templates; upgrade it");
     }
     if (status != 200) {
-      throw new Rendering.Stuck(new String(body, StandardCharsets.UTF_8).strip());
+      String why = new String(body, StandardCharsets.UTF_8).strip();
+      throw new Rendering.Stuck(
+          why.startsWith("Invalid request")
+              ? "a server has a version without this kind of source; upgrade it"
+              : why);
     }
     return Json.read(body, Source.Answer.class);
   }

@@ -3,10 +3,15 @@ package io.discovery.templates;
 import io.discovery.os.FileFailure;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,12 +23,23 @@ final class Follower {
   private static final long NEVER = Long.MAX_VALUE;
 
   final Template template;
-  final List<Feed> feeds;
+
+  /** By their requests. */
+  private final Map<String, Feed> feeds = new LinkedHashMap<>();
+
+  /** Those without whose answer nothing can be rendered. */
+  private final List<Feed> awaited = new ArrayList<>();
+
+  private @Nullable Machine renderedOn;
   private @Nullable Rendering rendering;
   private @Nullable String offered;
   private String problem = "";
   private List<String> omitted = List.of();
   private String silence = "";
+
+  /** The services that its sources have without naming them. */
+  private List<String> selected = List.of();
+
   private long silentSince = NEVER;
   private boolean confirmed;
 
@@ -37,31 +53,64 @@ final class Follower {
 
   Follower(Template template) {
     this.template = template;
-    feeds = DataEndpoint.targets(template).stream().map(Feed::new).toList();
   }
 
-  /** Renders again if an answer has arrived. */
-  void receive(long now) {
-    if (feeds.stream().filter(feed -> feed.receive(now)).toList().isEmpty()) {
+  Collection<Feed> feeds() {
+    return feeds.values();
+  }
+
+  /** Renders again if an answer has arrived, or the machine has changed. */
+  void receive(long now, Machine machine) {
+    if (feeds().stream().filter(feed -> feed.receive(now)).toList().isEmpty()
+        && machine.equals(renderedOn)) {
       return;
     }
+    renderedOn = machine;
     rendering = null;
-    Map<String, Source.Found> found = new HashMap<>();
-    for (Feed feed : feeds) {
-      Source.Answer answer = feed.answer();
-      if (answer == null) {
-        // The file is no better than before, so what was wrong with it stands.
-        return;
-      }
-      found.putAll(answer.found());
+    awaited.clear();
+    Reading reading = new Reading();
+    Map<String, Source.Found> found = new SourceReader(machine, reading).read(template);
+    reading.unused.values().forEach(Feed::cancel);
+    feeds.keySet().removeAll(reading.unused.keySet());
+    if (found == null || !awaited.isEmpty()) {
+      // The file is no better than before, so what was wrong with it stands.
+      return;
     }
     problem = "";
     omitted = List.of();
+    selected =
+        found.values().stream()
+            .flatMap(it -> it.services().stream())
+            .map(Source.Member::service)
+            .toList();
     try {
-      rendering = Rendering.of(template, found);
-      omitted = rendering.omitted();
+      rendering = Rendering.of(template, found, machine);
+      omitted = Stream.concat(reading.warnings.stream(), rendering.omitted().stream()).toList();
     } catch (Rendering.Stuck e) {
       problem = String.valueOf(e.getMessage());
+    }
+  }
+
+  /** One pass over the sources, which opens the queries that they need now. */
+  private final class Reading implements SourceReader.Answers {
+    final Map<String, Feed> unused = new HashMap<>(feeds);
+    final Set<String> warnings = new LinkedHashSet<>();
+
+    @Override
+    public Source.@Nullable Answer to(String target, String datacenter, boolean required) {
+      unused.remove(target);
+      Feed feed = feeds.computeIfAbsent(target, Feed::new);
+      if (feed.answer() == null && (required || !feed.wasTried())) {
+        awaited.add(feed);
+      } else if (feed.answer() == null) {
+        warnings.add("the datacenter %s cannot be read: %s".formatted(datacenter, feed.problem()));
+      }
+      return feed.lastAnswer();
+    }
+
+    @Override
+    public boolean isStale(String target) {
+      return Objects.requireNonNull(feeds.get(target)).answer() == null;
     }
   }
 
@@ -95,8 +144,7 @@ final class Follower {
     boolean handled = offered != null && status.digest().equals(Template.digest(offered));
     confirmed = handled && status.problem().isEmpty();
     String waitsFor =
-        feeds.stream()
-            .filter(feed -> feed.answer() == null)
+        awaited.stream()
             .map(feed -> "the catalog cannot be read: " + feed.problem())
             .findFirst()
             .orElse(
@@ -105,7 +153,7 @@ final class Follower {
                     : "the helper has not written the file; see journalctl -u discovery-templates");
     silentSince = waitsFor.isEmpty() ? NEVER : Math.min(silentSince, now);
     silence = silentSince != NEVER && now - silentSince >= PATIENCE.toNanos() ? waitsFor : "";
-    boolean outdated = !silence.isEmpty() && feeds.stream().anyMatch(it -> it.answer() == null);
+    boolean outdated = !silence.isEmpty() && !awaited.isEmpty();
     // A failure of the helper stands until it has succeeded, whatever it was given since.
     String why =
         Stream.of(outdated ? "" : problem, status.problem(), silence)
@@ -114,9 +162,11 @@ final class Follower {
             .orElse("");
     return new State(
         template.path(),
-        template.sources().values().stream()
-            .filter(it -> it.kind().hasInstances())
-            .map(Source::name)
+        Stream.concat(
+                template.sources().values().stream()
+                    .filter(it -> it.kind().hasInstances() && !it.name().isEmpty())
+                    .map(Source::name),
+                selected.stream())
             .toList(),
         why,
         omitted);

@@ -3,10 +3,11 @@ package io.discovery.templates;
 import io.discovery.api.json.Json;
 import io.discovery.catalog.Addresses;
 import io.discovery.templates.Source.Member;
-import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +33,10 @@ enum Format {
   private static final String HOST_NAME = "[A-Za-z0-9][A-Za-z0-9_.-]{0,252}";
   private static final int HAPROXY_MAX_WEIGHT = 256;
 
+  /** JSON allows these characters in a string, but Prometheus reads a file *.yml as YAML. */
+  private static final Pattern NOT_IN_YAML =
+      Pattern.compile("[\\x7f-\\x9f\\x{feff}\\x{fffe}\\x{ffff}]");
+
   /** A firewall must let an instance in before it is healthy, and a monitor must see it fail. */
   boolean wantsHealthy() {
     return this != NFTABLES_SET && this != PROMETHEUS && this != HOSTS;
@@ -39,6 +45,11 @@ enum Format {
   /** Whether the file has a backend, upstream, database or set, which needs a name. */
   boolean hasName() {
     return this != HOSTS && this != JSON && this != PROMETHEUS;
+  }
+
+  /** Whether each of many services gets a backend, upstream or database of its own. */
+  boolean hasPools() {
+    return hasName() && this != NFTABLES_SET;
   }
 
   /**
@@ -57,7 +68,10 @@ enum Format {
     }
     return switch (this) {
       case NFTABLES_SET, JSON -> "";
-      case HOSTS -> of.node().matches(HOST_NAME) ? "" : "its node has no host name";
+      case HOSTS ->
+          of.node().matches(HOST_NAME) && !of.node().equalsIgnoreCase("localhost")
+              ? ""
+              : "its node has no host name";
       case HAPROXY_BACKEND, NGINX_UPSTREAM, PROMETHEUS -> of.port() == 0 ? "it has no port" : "";
       case PGBOUNCER -> {
         if (of.port() == 0) {
@@ -70,19 +84,41 @@ enum Format {
     };
   }
 
-  /** The file for instances without an {@link #objection}. */
-  String render(Template of, List<Member> members) {
+  /** The file for instances without an {@link #objection}, by the names of their pools. */
+  String render(Template of, Map<String, List<Member>> pools) {
     String options = of.options().isEmpty() ? "" : " " + of.options().reveal();
+    List<Member> all = pools.values().stream().flatMap(List::stream).toList();
+    Stream<Map.Entry<String, List<Member>>> each = pools.entrySet().stream();
     return switch (this) {
-      case HAPROXY_BACKEND -> lines(haproxy(of, members, options));
-      case NGINX_UPSTREAM -> lines(nginx(of, members, options));
-      case PGBOUNCER -> lines(pgbouncer(of, members, options));
-      case NFTABLES_SET ->
-          lines(Stream.concat(set(of.name(), 4, members), set(of.name(), 6, members)));
-      case HOSTS -> lines(members.stream().map(it -> it.address() + " " + it.node()).distinct());
-      case JSON -> json(members);
-      case PROMETHEUS -> json(members.stream().map(Format::target).toList());
+      case HAPROXY_BACKEND ->
+          lines(each.flatMap(it -> haproxy(of, it.getKey(), it.getValue(), options)));
+      case NGINX_UPSTREAM ->
+          lines(each.flatMap(it -> nginx(of, it.getKey(), it.getValue(), options)));
+      case PGBOUNCER ->
+          lines(
+              Stream.concat(
+                  Stream.of("[databases]"),
+                  each.flatMap(it -> pgbouncer(it.getKey(), it.getValue(), options))));
+      case NFTABLES_SET -> lines(Stream.concat(set(of, 4, all), set(of, 6, all)));
+      case HOSTS -> lines(hosts(of, all));
+      case JSON -> json(all.stream().map(Member::brief).toList());
+      case PROMETHEUS -> json(all.stream().map(Format::target).toList());
     };
+  }
+
+  private static Stream<String> hosts(Template of, List<Member> members) {
+    List<String> lines = new ArrayList<>(of.directives());
+    if (of.path().equals("/etc/hosts")) {
+      for (String address : List.of("::1", "127.0.0.1")) {
+        if (lines.stream()
+            .noneMatch(
+                it -> List.of(it.split("\\s+", -1)).containsAll(List.of(address, "localhost")))) {
+          lines.addFirst(address + " localhost");
+        }
+      }
+    }
+    members.forEach(it -> lines.add(it.address() + " " + it.node()));
+    return lines.stream().distinct();
   }
 
   private static String lines(Stream<String> lines) {
@@ -90,14 +126,24 @@ enum Format {
   }
 
   private static String json(Object value) {
-    byte[] text = Json.write(value, true, new ByteArrayOutputStream());
-    return new String(text, StandardCharsets.UTF_8).strip() + "\n";
+    // To a stream of bytes, an emoji would be written as two escapes, which YAML refuses.
+    StringWriter text = new StringWriter();
+    try {
+      Json.print(value, text);
+    } catch (IOException e) {
+      throw new UncheckedIOException("writing to memory failed", e);
+    }
+    return NOT_IN_YAML
+            .matcher(text.toString().strip())
+            .replaceAll(it -> "\\\\u%04x".formatted((int) it.group().charAt(0)))
+        + "\n";
   }
 
-  private static Stream<String> haproxy(Template of, List<Member> members, String options) {
+  private static Stream<String> haproxy(
+      Template of, String pool, List<Member> members, String options) {
     int highest = members.stream().mapToInt(Member::weight).max().orElse(0);
     int divisor = Math.max(1, Math.ceilDiv(highest, HAPROXY_MAX_WEIGHT));
-    List<String> lines = new ArrayList<>(List.of("backend " + of.name()));
+    List<String> lines = new ArrayList<>(List.of("backend " + pool));
     of.directives().forEach(each -> lines.add("  " + each));
     Set<String> names = new HashSet<>();
     for (Member each : members) {
@@ -115,8 +161,9 @@ enum Format {
     return lines.stream();
   }
 
-  private static Stream<String> nginx(Template of, List<Member> members, String options) {
-    List<String> lines = new ArrayList<>(List.of("upstream " + of.name() + " {"));
+  private static Stream<String> nginx(
+      Template of, String pool, List<Member> members, String options) {
+    List<String> lines = new ArrayList<>(List.of("upstream " + pool + " {"));
     of.directives().forEach(each -> lines.add("  " + each + ";"));
     for (Member each : members) {
       String weight = each.weight() == 0 ? "down" : "weight=" + each.weight();
@@ -130,18 +177,16 @@ enum Format {
     return lines.stream();
   }
 
-  private static Stream<String> pgbouncer(Template of, List<Member> members, String options) {
+  private static Stream<String> pgbouncer(String pool, List<Member> members, String options) {
     String hosts =
         members.stream().map(Member::address).distinct().collect(Collectors.joining(","));
     return members.isEmpty()
-        ? Stream.of("[databases]")
+        ? Stream.empty()
         : Stream.of(
-            "[databases]",
-            "%s = host=%s port=%s%s"
-                .formatted(of.name(), hosts, members.getFirst().port(), options));
+            "%s = host=%s port=%s%s".formatted(pool, hosts, members.getFirst().port(), options));
   }
 
-  private static Stream<String> set(String name, int version, List<Member> members) {
+  private static Stream<String> set(Template of, int version, List<Member> members) {
     String elements =
         members.stream()
             .map(it -> Objects.requireNonNull(Addresses.literal(it.address())))
@@ -150,8 +195,18 @@ enum Format {
             .distinct()
             .sorted()
             .collect(Collectors.joining(", "));
+    if (!of.table().isEmpty()) {
+      // The elements in a declaration are only added to those that the kernel has.
+      String set = "%s %s_v%s".formatted(of.table(), of.name(), version);
+      return Stream.of(
+              "add table " + of.table(),
+              "add set %s { type ipv%s_addr; }".formatted(set, version),
+              "flush set " + set,
+              elements.isEmpty() ? "" : "add element %s { %s }".formatted(set, elements))
+          .filter(line -> !line.isEmpty());
+    }
     return Stream.of(
-            "set %s_v%s {".formatted(name, version),
+            "set %s_v%s {".formatted(of.name(), version),
             "  type ipv%s_addr".formatted(version),
             elements.isEmpty() ? "" : "  elements = { " + elements + " }",
             "}")

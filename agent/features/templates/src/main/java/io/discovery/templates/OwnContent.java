@@ -1,47 +1,52 @@
 package io.discovery.templates;
 
-import com.samskivert.mustache.BasicCollector;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.MustacheException;
+import io.discovery.templates.Source.Found;
 import io.discovery.templates.Source.Member;
 import java.io.StringWriter;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.stream.IntStream;
 
-/**
- * Renders Mustache. A template sees only maps, lists and texts: the collector uses no reflection,
- * and there is no loader, so it can neither call a method nor read a file.
- */
+/** Renders Mustache. A template sees only {@link ContentFields}, and has no loader for files. */
 final class OwnContent {
   /** Nested sections multiply, and the helper reads no more. */
   static final int MAX_CHARACTERS = 4 << 20;
 
+  private static final Machine SAMPLE =
+      new Machine("x", "192.0.2.1", "x", Map.of(), false, List.of("x"));
+
+  /** Enough for the positions that a content may name, as in {@code instances.2}. */
+  private static final int LONG_SAMPLE = 10;
+
   private OwnContent() {}
 
-  /** A missing key of metadata is empty, or any node could stop the file by leaving one out. */
-  private record Meta(Map<String, String> values) {}
-
-  private static final class Values extends BasicCollector {
+  /**
+   * @param trims whether a key of one line loses its line end
+   */
+  private record Escaper(Escape escape, boolean trims) implements Mustache.Escaper {
     @Override
-    public Mustache.@Nullable VariableFetcher createFetcher(Object context, String name) {
-      return context instanceof Meta
-          ? (meta, key) -> ((Meta) meta).values().getOrDefault(key, "")
-          : super.createFetcher(context, name);
+    public String escape(String raw) {
+      return escape.apply(raw);
     }
 
     @Override
-    public <K, V> Map<K, V> createFetcherCache() {
-      return new HashMap<>();
+    public CharSequence escape(CharSequence raw) {
+      return escape.apply(trims && raw instanceof KeyText key ? key.line() : raw.toString());
     }
   }
 
   /** Why the text is no template; empty if it is one. */
   static String problem(String content) {
     try {
-      var _ = compiler(Escape.NONE).compile(content);
+      var _ =
+          Mustache.compiler().withCollector(new ContentFields(SAMPLE, Set.of())).compile(content);
       return "";
     } catch (MustacheException e) {
       return String.valueOf(e.getMessage());
@@ -56,92 +61,134 @@ final class OwnContent {
    * is tried with empty and with filled values, because a section may depend on them.
    */
   static String problemWithMembers(Template of) {
-    String problem = "";
-    for (String value : List.of("", "x")) {
-      List<String> tags = value.isEmpty() ? List.of() : List.of(value);
-      Member member = new Member("x", "x", "x", "192.0.2.1", 1, 1, tags, Map.of(), Map.of());
-      Map<String, Source.Found> found = new HashMap<>();
-      of.sources()
-          .forEach(
-              (name, source) ->
-                  found.put(
-                      name,
-                      new Source.Found(
-                          List.of(member),
-                          List.of(new Source.Key(source.name() + "x", value)),
-                          "")));
-      try {
-        var _ = render(of, found);
-        return "";
-      } catch (Rendering.Stuck e) {
-        problem = String.valueOf(e.getMessage());
-      }
-    }
-    return problem;
+    String problem = problemWith(of, "", 1);
+    return problem.isEmpty()
+            || problemWith(of, "x", 1).isEmpty()
+            || problemWith(of, "x\n".repeat(LONG_SAMPLE), LONG_SAMPLE).isEmpty()
+        ? ""
+        : problem;
   }
 
-  private static Mustache.Compiler compiler(Escape escape) {
+  private static String problemWith(Template of, String value, int count) {
+    List<String> tags = Collections.nCopies(value.isEmpty() ? 0 : count, value);
+    Member member =
+        new Member(
+            "x",
+            "x",
+            "x",
+            "192.0.2.1",
+            1,
+            1,
+            tags,
+            Map.of(),
+            Map.of(),
+            "192.0.2.1",
+            "passing",
+            "x");
+    Found sample =
+        new Found(
+            Collections.nCopies(count, member),
+            IntStream.range(0, count).mapToObj(i -> new Source.Key("x" + i, value, false)).toList(),
+            "");
+    Map<String, Found> found = new HashMap<>();
+    of.sources().keySet().forEach(name -> found.put(name, sample));
+    ContentFields fields = new ContentFields(SAMPLE, of.sources().keySet());
+    try {
+      Object root = new ContentData(of, found, fields, new HashSet<>(), true).root();
+      var _ = execute(compiler(fields), of.content().reveal(), root);
+      fields.passAllTests();
+      var _ = execute(compiler(fields), of.content().reveal(), root);
+      return "";
+    } catch (Rendering.Stuck e) {
+      return String.valueOf(e.getMessage());
+    }
+  }
+
+  private static Mustache.Compiler compiler(ContentFields fields) {
     return Mustache.compiler()
-        .withCollector(new Values())
-        .withEscaper(escape::apply)
+        .withCollector(fields)
+        .withFormatter(OwnContent::format)
+        .withEscaper(new Escaper(Escape.NONE, true))
         .strictSections(true)
         .emptyStringIsFalse(true);
+  }
+
+  /** JMustache also formats the value of a section, to see whether it is empty. */
+  static CharSequence format(Object value) {
+    return switch (value) {
+      case CharSequence text -> text;
+      case Map<?, ?> map -> map.isEmpty() ? "" : "{}";
+      case List<?> list -> listed(list);
+      default -> value.toString();
+    };
+  }
+
+  /** With aliases, a short YAML document can have a list of gigabytes. */
+  private static String listed(List<?> list) {
+    StringJoiner text = new StringJoiner(", ", "[", "]");
+    for (Object each : list) {
+      requireRoom(text.add(format(each)).length());
+    }
+    return text.toString();
+  }
+
+  private static void requireRoom(int characters) {
+    if (characters > MAX_CHARACTERS) {
+      throw new Rendering.Stuck("the file would be longer than 4 MiB; select less");
+    }
   }
 
   /**
    * Renders the template's content.
    *
+   * @param omitted gets a sentence for each thing that is left out
    * @throws Rendering.Stuck if it names something that does not exist, or grows too long
    */
-  static String render(Template of, Map<String, Source.Found> found) {
-    Map<String, Object> context = new HashMap<>();
-    of.sources()
-        .forEach(
-            (name, it) -> context.put(name, value(it, Objects.requireNonNull(found.get(name)))));
+  static String render(
+      Template of, Map<String, Found> found, Machine machine, Set<String> omitted) {
+    ContentFields fields = new ContentFields(machine, of.sources().keySet());
+    Mustache.Compiler compiler =
+        compiler(fields).withEscaper(new Escaper(of.escape(), of.escape() != Escape.NONE));
+    // The fields of documents are optional, and one of many services may lack an instance or a tag.
+    // All other names were tried with the declaration.
+    if (of.sources().entrySet().stream()
+        .anyMatch(
+            it ->
+                it.getKey().contains(".")
+                    || it.getValue().kind() == Source.Kind.SERVICES
+                    || it.getValue().keys().hasOwnShape())) {
+      compiler = lenient(compiler);
+    }
+    return execute(
+        compiler, of.content().reveal(), new ContentData(of, found, fields, omitted, false).root());
+  }
+
+  /** Completes the name of a source. */
+  static String name(String text, ContentFields fields, Object context, boolean strict) {
+    return execute(strict ? compiler(fields) : lenient(compiler(fields)), text, context);
+  }
+
+  private static Mustache.Compiler lenient(Mustache.Compiler compiler) {
+    return compiler.strictSections(false).defaultValue("");
+  }
+
+  private static String execute(Mustache.Compiler compiler, String content, Object context) {
     StringWriter out =
         new StringWriter() {
           @Override
           public void write(String text) {
-            if (getBuffer().length() + text.length() > MAX_CHARACTERS) {
-              throw new Rendering.Stuck("the file would be longer than 4 MiB; select less");
-            }
+            requireRoom(getBuffer().length() + text.length());
             super.write(text);
           }
         };
     try {
-      compiler(of.escape()).compile(of.content().reveal()).execute(context, out);
+      compiler.compile(content).execute(context, out);
       return out.toString();
-    } catch (MustacheException | UnsupportedOperationException e) {
-      // The second is for a partial.
-      throw new Rendering.Stuck("the template is broken: " + e.getMessage());
+    } catch (MustacheException | UnsupportedOperationException | IndexOutOfBoundsException e) {
+      // The second is for a partial, the third for an empty tag.
+      throw e.getCause() instanceof Rendering.Stuck cause
+          ? cause
+          : new Rendering.Stuck("the template is broken: " + e.getMessage());
     }
-  }
-
-  private static Object value(Source source, Source.Found found) {
-    return switch (source.kind()) {
-      case SERVICE, QUERY, NODES -> found.members().stream().map(OwnContent::value).toList();
-      case KEY -> found.keys().getFirst().value();
-      case PREFIX ->
-          found.keys().stream()
-              .map(
-                  it ->
-                      Map.of(
-                          "key", it.key().substring(source.name().length()), "value", it.value()))
-              .toList();
-    };
-  }
-
-  private static Map<String, Object> value(Member of) {
-    return Map.of(
-        "node", of.node(),
-        "id", of.id(),
-        "service", of.service(),
-        "address", of.address(),
-        "port", of.port(),
-        "endpoint", of.endpoint(),
-        "weight", of.weight(),
-        "tags", of.tags(),
-        "meta", new Meta(of.meta()),
-        "node_meta", new Meta(of.nodeMeta()));
   }
 }

@@ -3,9 +3,12 @@ package io.discovery.templates;
 import io.discovery.document.ReadGuard;
 import io.discovery.templates.Source.Member;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * The content of a file.
@@ -13,6 +16,8 @@ import java.util.Objects;
  * @param omitted a sentence for each instance that its format cannot hold
  */
 record Rendering(String text, List<String> omitted) {
+  private static final int MAX_OMITTED = 100;
+
   /** There is no good content, so the file stays as it is. */
   static final class Stuck extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -27,9 +32,16 @@ record Rendering(String text, List<String> omitted) {
    *
    * @throws Stuck if a source has too little, or the template is broken
    */
-  static Rendering of(Template template, Map<String, Source.Found> found) {
+  static Rendering of(Template template, Map<String, Source.Found> found, Machine machine) {
     try {
-      return render(template, found);
+      Format format = template.format();
+      Set<String> omitted = new LinkedHashSet<>();
+      String text =
+          format == null
+              ? OwnContent.render(template, found, machine, omitted)
+              : formatted(
+                  template, format, Objects.requireNonNull(found.get(Template.INSTANCES)), omitted);
+      return new Rendering(text, omitted.stream().limit(MAX_OMITTED).toList());
     } catch (Stuck e) {
       throw e;
     } catch (RuntimeException | StackOverflowError e) {
@@ -38,38 +50,47 @@ record Rendering(String text, List<String> omitted) {
     }
   }
 
-  private static Rendering render(Template template, Map<String, Source.Found> found) {
-    Format format = template.format();
-    List<String> omitted = new ArrayList<>();
+  private static String formatted(
+      Template of, Format format, Source.Found found, Set<String> omitted) {
+    Source source = Objects.requireNonNull(of.sources().get(Template.INSTANCES));
+    if (!found.problem().isEmpty()) {
+      throw new Stuck(found.problem());
+    }
+    Map<String, List<Member>> pools = new LinkedHashMap<>();
+    if (source.kind() == Source.Kind.SERVICES && format.hasPools()) {
+      for (Pool each : Pool.wellNamed(found, omitted)) {
+        pools.put(of.name() + each.name(), kept(format, each.members(), omitted));
+      }
+    } else {
+      pools.put(of.name(), kept(format, found.members(), omitted));
+    }
+    requireInstances(source, pools.values().stream().mapToInt(List::size).sum(), omitted);
+    return format.render(of, pools);
+  }
+
+  private static List<Member> kept(Format format, List<Member> members, Set<String> omitted) {
     List<Member> kept = new ArrayList<>();
-    for (Map.Entry<String, Source> each : template.sources().entrySet()) {
-      Source source = each.getValue();
-      Source.Found has = Objects.requireNonNull(found.get(each.getKey()));
-      if (!has.problem().isEmpty()) {
-        throw new Stuck(has.problem());
-      }
-      kept.clear();
-      for (Member member : has.members()) {
-        String why = format == null ? "" : format.objection(member, kept);
-        if (why.isEmpty()) {
-          kept.add(member);
-        } else {
-          omitted.add(member.label() + " is left out: " + why);
-        }
-      }
-      if (source.kind().hasInstances() && kept.size() < source.minInstances()) {
-        throw new Stuck(
-            "%s has %s %s instances, fewer than min_instances (%s)%s"
-                .formatted(
-                    source.name(),
-                    kept.size(),
-                    source.healthy() ? "healthy" : "registered",
-                    source.minInstances(),
-                    omitted.isEmpty() ? "" : "; " + omitted.getFirst()));
+    for (Member member : members) {
+      String why = format.objection(member, kept);
+      if (why.isEmpty()) {
+        kept.add(member);
+      } else {
+        omitted.add(member.label() + " is left out: " + why);
       }
     }
-    String text =
-        format == null ? OwnContent.render(template, found) : format.render(template, kept);
-    return new Rendering(text, List.copyOf(omitted));
+    return kept;
+  }
+
+  static void requireInstances(Source source, int count, Set<String> omitted) {
+    if (count < source.minInstances()) {
+      throw new Stuck(
+          "%s %s %s instances, fewer than min_instances (%s)%s"
+              .formatted(
+                  source.name().isEmpty() ? "the services have" : source.name() + " has",
+                  count,
+                  source.healthy() ? "healthy" : "registered",
+                  source.minInstances(),
+                  omitted.stream().findFirst().map(it -> "; " + it).orElse("")));
+    }
   }
 }

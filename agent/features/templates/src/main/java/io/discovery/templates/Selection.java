@@ -4,6 +4,7 @@ import io.discovery.acl.Requirement;
 import io.discovery.api.http.ListFilter;
 import io.discovery.api.model.CatalogJson.HealthJson;
 import io.discovery.api.model.CatalogJson.NodeJson;
+import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.Versioned;
@@ -14,40 +15,55 @@ import io.discovery.catalog.queries.PreparedQuery;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Instance;
-import io.discovery.catalog.registry.InstanceSelection;
 import io.discovery.catalog.registry.NodeEntry;
 import io.discovery.catalog.registry.Service;
 import io.discovery.templates.Source.Found;
 import io.discovery.templates.Source.Member;
+import io.discovery.templates.Source.Selector;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Evaluates sources in one snapshot. */
-record Selection(Snapshot state, String datacenter) {
+/**
+ * Evaluates sources in one snapshot.
+ *
+ * @param others the other datacenters, nearest first
+ */
+record Selection(Snapshot state, String datacenter, List<String> others) {
   /** The source's filter; refuses an invalid one. */
-  static Predicate<Record> filter(Source of) {
+  static Predicate<Record> filter(Selector of) {
     return ListFilter.of(
         of.filter(), of.kind() == Source.Kind.NODES ? NodeJson.class : HealthJson.class);
   }
 
-  private @Nullable QuerySelection query(Source of) {
+  private @Nullable QuerySelection query(Selector of) {
     Versioned<PreparedQuery> found = state.queries().matching(of.name());
     return found == null ? null : found.value().rendered(of.name()).selection();
   }
 
-  private String service(Source of) {
+  private String service(Selector of) {
     QuerySelection query = of.kind() == Source.Kind.QUERY ? query(of) : null;
     return query == null ? of.name() : query.service();
   }
 
   /** The topics whose changes may change the source. */
-  List<Topic> topics(Source of) {
+  List<Topic> topics(Selector of) {
     return switch (of.kind()) {
       case SERVICE -> List.of(new Topic.OfService(of.name()));
       case QUERY -> List.of(new Topic.Queries(), new Topic.OfService(service(of)));
+      case SERVICES ->
+          Stream.<Topic>concat(
+                  Stream.of(new Topic.Services()),
+                  serviceNames(of)
+                      .filter(
+                          name ->
+                              state.registry().instances(name).stream()
+                                  .anyMatch(it -> hasTags(of, it)))
+                      .map(Topic.OfService::new))
+              .toList();
       case NODES -> List.of(new Topic.Nodes());
       case KEY -> List.of(new Topic.Key(of.name()));
       case PREFIX -> List.of(new Topic.KeyPrefix(of.name()));
@@ -57,29 +73,36 @@ record Selection(Snapshot state, String datacenter) {
   /**
    * A client may read all of a source or nothing: a pool without its hidden part would look good.
    */
-  List<Requirement> requirements(Source of) {
+  List<Requirement> requirements(Selector of) {
     return switch (of.kind()) {
       case SERVICE, QUERY ->
           List.of(
               Requirement.read(Resource.SERVICE, service(of)), Requirement.readAll(Resource.NODE));
+      case SERVICES ->
+          List.of(
+              new Requirement.Prefix(
+                  Resource.SERVICE, FoldedNames.fold(of.name()), AclRule.Level.READ),
+              Requirement.readAll(Resource.NODE));
       case NODES -> List.of(Requirement.readAll(Resource.NODE));
       case KEY -> List.of(Requirement.read(Resource.KEY, of.name()));
       case PREFIX -> List.of(new Requirement.Prefix(Resource.KEY, of.name(), AclRule.Level.READ));
     };
   }
 
-  Found find(Source of) {
+  Found find(Selector of) {
     return switch (of.kind()) {
-      case SERVICE -> {
-        List<Instance> all = state.registry().instances(of.name());
-        InstanceSelection answered = InstanceSelection.of(all, false);
-        yield instances(of, all.stream().filter(it -> !of.healthy() || answered.selects(it)));
-      }
+      case SERVICE -> new Found(members(of, candidates(of, of.name())).toList(), List.of(), "");
+      case SERVICES -> services(of);
       case QUERY -> {
         QuerySelection query = query(of);
         yield query == null
             ? missing("prepared query", of)
-            : instances(of, query.instances(state.registry()).stream());
+            : new Found(
+                members(of, query.instances(state.registry())).toList(),
+                List.of(),
+                "",
+                List.of(),
+                failover(of, query));
       }
       case NODES -> nodes(of);
       case KEY ->
@@ -92,27 +115,67 @@ record Selection(Snapshot state, String datacenter) {
     };
   }
 
-  private static Found missing(String what, Source of) {
+  private static Found missing(String what, Selector of) {
     return new Found(List.of(), List.of(), "the %s %s does not exist".formatted(what, of.name()));
   }
 
-  private Found instances(Source of, Stream<Instance> candidates) {
-    Predicate<Record> filter = filter(of);
-    List<Member> members =
-        candidates
-            .filter(
-                it ->
-                    of.tags().stream()
-                        .allMatch(tag -> QuerySelection.meetsTag(it.service().value(), tag)))
-            .filter(
-                it -> of.filter().isEmpty() || filter.test(HealthJson.of(datacenter, it, false)))
-            .map(it -> member(it, of.healthy()))
-            .toList();
-    return new Found(members, List.of(), "");
+  private Source.@Nullable Failover failover(Selector of, QuerySelection query) {
+    Selector there =
+        new Selector(
+            Source.Kind.SERVICE,
+            query.service(),
+            query.tags(),
+            of.filter(),
+            true,
+            query.onlyPassing(),
+            query.ignoredChecks());
+    return query.leavesDatacenter()
+        ? new Source.Failover(
+            query.otherDatacenters(others),
+            query.merge(),
+            there,
+            query.serviceMeta(),
+            query.nodeMeta())
+        : null;
   }
 
-  /** Only a list of healthy instances changes with their health. */
-  private static Member member(Instance of, boolean healthy) {
+  private Stream<String> serviceNames(Selector of) {
+    String beginning = FoldedNames.fold(of.name());
+    return state.registry().services().keySet().stream().filter(name -> name.startsWith(beginning));
+  }
+
+  private Found services(Selector of) {
+    List<Member> firsts =
+        serviceNames(of)
+            .flatMap(name -> members(of, state.registry().instances(name)).findFirst().stream())
+            .toList();
+    List<Member> members =
+        firsts.stream().flatMap(each -> members(of, candidates(of, each.service()))).toList();
+    return new Found(members, List.of(), "", firsts, null);
+  }
+
+  private List<Instance> candidates(Selector of, String service) {
+    return of.healthy()
+        ? QuerySelection.ofHealth(service, of.onlyPassing(), of.ignoredChecks())
+            .instances(state.registry())
+        : state.registry().instances(service);
+  }
+
+  private static boolean hasTags(Selector of, Instance instance) {
+    return of.tags().stream()
+        .allMatch(tag -> QuerySelection.meetsTag(instance.service().value(), tag));
+  }
+
+  private Stream<Member> members(Selector of, List<Instance> candidates) {
+    Predicate<Record> filter = filter(of);
+    return candidates.stream()
+        .filter(it -> hasTags(of, it))
+        .filter(it -> of.filter().isEmpty() || filter.test(HealthJson.of(datacenter, it, false)))
+        .map(it -> member(it, of.healthy()));
+  }
+
+  /** Only in a list of healthy instances does the weight change with their health. */
+  private Member member(Instance of, boolean healthy) {
     Service service = of.service().value();
     boolean warns = healthy && of.status() == CheckStatus.WARNING;
     return new Member(
@@ -124,10 +187,13 @@ record Selection(Snapshot state, String datacenter) {
         warns ? service.weights().warning() : service.weights().passing(),
         service.tags().stream().sorted().toList(),
         service.meta(),
-        of.node().value().meta());
+        of.node().value().meta(),
+        of.node().value().address(),
+        of.status().wireName(),
+        datacenter);
   }
 
-  private Found nodes(Source of) {
+  private Found nodes(Selector of) {
     Predicate<Record> filter = filter(of);
     List<Member> members =
         state.registry().nodes().values().stream()
@@ -137,17 +203,30 @@ record Selection(Snapshot state, String datacenter) {
             .map(
                 it ->
                     new Member(
-                        it.name(), "", "", it.address(), 0, 0, List.of(), it.meta(), it.meta()))
+                        it.name(),
+                        "",
+                        "",
+                        it.address(),
+                        0,
+                        0,
+                        List.of(),
+                        it.meta(),
+                        it.meta(),
+                        it.address(),
+                        "",
+                        datacenter))
             .toList();
     return new Found(members, List.of(), "");
   }
 
   private static Found keys(List<Versioned<KvEntry>> entries) {
-    List<Source.Key> keys =
-        entries.stream()
-            .map(Versioned::value)
-            .map(it -> new Source.Key(it.key(), new String(it.value(), StandardCharsets.UTF_8)))
-            .toList();
+    List<Source.Key> keys = entries.stream().map(Versioned::value).map(Selection::key).toList();
     return new Found(List.of(), keys, "");
+  }
+
+  private static Source.Key key(KvEntry of) {
+    String text = new String(of.value(), StandardCharsets.UTF_8);
+    return new Source.Key(
+        of.key(), text, !Arrays.equals(of.value(), text.getBytes(StandardCharsets.UTF_8)));
   }
 }

@@ -1,16 +1,21 @@
 package io.discovery.templates;
 
+import io.discovery.api.json.Json;
+import io.discovery.catalog.Addresses;
+import io.discovery.document.secret.Secret;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A selection from the catalog of one datacenter.
+ * Data that a template declares.
  *
- * @param name of the service, query, key or prefix
- * @param datacenter empty for the agent's own
+ * @param name of the service, query, key or prefix. Like a tag, it may have Mustache variables
+ * @param datacenter empty for the agent's own, or {@link #ALL_DATACENTERS}
  * @param healthy whether only the instances count that DNS answers
- * @param minInstances with fewer, the file stays as it is
+ * @param minInstances with fewer instances or keys, the file stays as it is
+ * @param failover whether a query also selects in other datacenters
  */
 record Source(
     Kind kind,
@@ -19,7 +24,54 @@ record Source(
     List<String> tags,
     String filter,
     boolean healthy,
-    int minInstances) {
+    int minInstances,
+    boolean failover,
+    KeyOptions keys) {
+  static final String ALL_DATACENTERS = "*";
+
+  /**
+   * How keys become values.
+   *
+   * @param fallback the value of a missing key; null if it must exist
+   * @param tree whether a prefix is nested maps instead of a list
+   */
+  record KeyOptions(@Nullable Secret fallback, Syntax syntax, boolean tree) {
+    static final KeyOptions NONE = new KeyOptions(null, Syntax.TEXT, false);
+
+    /** Whether the names of the fields are unknown until the keys are read. */
+    boolean hasOwnShape() {
+      return tree || syntax != Syntax.TEXT;
+    }
+  }
+
+  /** The syntax of a key's value. */
+  enum Syntax {
+    TEXT,
+    JSON,
+    YAML
+  }
+
+  /** Whether other data completes this name or tag. */
+  static boolean hasVariables(String text) {
+    return text.contains("{{");
+  }
+
+  /** What the servers are asked for: with variables, everything that they could stand for. */
+  Selector selector(boolean onlyPassing) {
+    List<String> fixedTags = tags.stream().filter(each -> !hasVariables(each)).toList();
+    if (hasVariables(name)) {
+      Kind wider = kind == Kind.SERVICE ? Kind.SERVICES : Kind.PREFIX;
+      return new Selector(
+          wider,
+          name.substring(0, name.indexOf("{{")),
+          fixedTags,
+          filter,
+          healthy,
+          onlyPassing,
+          List.of());
+    }
+    return new Selector(kind, name, fixedTags, filter, healthy, onlyPassing, List.of());
+  }
 
   /** What is selected. The names in lower case are keys of a declaration. */
   enum Kind {
@@ -27,25 +79,65 @@ record Source(
     QUERY,
     NODES,
     KEY,
-    PREFIX;
+    PREFIX,
+    SERVICES;
 
     String key() {
       return name().toLowerCase(Locale.ROOT);
     }
 
     boolean hasInstances() {
-      return this == SERVICE || this == QUERY;
+      return this == SERVICE || this == QUERY || this == SERVICES;
     }
   }
 
+  /**
+   * A selection from the catalog of one datacenter.
+   *
+   * @param name for {@link Kind#SERVICES}, the beginning of their names
+   */
+  record Selector(
+      Kind kind,
+      String name,
+      List<String> tags,
+      String filter,
+      boolean healthy,
+      @Json.OmitEmpty boolean onlyPassing,
+      @Json.OmitEmpty List<String> ignoredChecks) {}
+
   /** The sources of one request, by name. */
-  record Request(Map<String, Source> sources) {}
+  record Request(Map<String, Selector> sources) {}
 
   /** What the sources of a request have at one index. */
   record Answer(long index, Map<String, Found> found) {}
 
-  /** What one source has, sorted; a query that does not exist has a problem. */
-  record Found(List<Member> members, List<Key> keys, String problem) {}
+  /**
+   * What one source has, sorted; a query that does not exist has a problem.
+   *
+   * @param services for all services, each with its first matching instance, healthy or not
+   */
+  record Found(
+      List<Member> members,
+      List<Key> keys,
+      String problem,
+      @Json.OmitEmpty List<Member> services,
+      @Json.OmitEmpty @Nullable Failover failover) {
+    Found(List<Member> members, List<Key> keys, String problem) {
+      this(members, keys, problem, List.of(), null);
+    }
+  }
+
+  /**
+   * What a prepared query selects in other datacenters.
+   *
+   * @param merge whether all of them count, instead of the first that has instances
+   */
+  record Failover(
+      List<String> datacenters,
+      boolean merge,
+      Selector selector,
+      Map<String, String> meta,
+      Map<String, String> nodeMeta) {}
 
   /** An instance, or a node, which has no id, port or tags. */
   record Member(
@@ -57,7 +149,34 @@ record Source(
       int weight,
       List<String> tags,
       Map<String, String> meta,
-      Map<String, String> nodeMeta) {
+      Map<String, String> nodeMeta,
+      @Json.OmitEmpty String nodeAddress,
+      @Json.OmitEmpty String status,
+      @Json.OmitEmpty String datacenter) {
+    Member {
+      // A definition may have an IPv6 address in brackets.
+      if (address.startsWith("[") && Addresses.literal(address) != null) {
+        address = address.substring(1, address.length() - 1);
+      }
+    }
+
+    Member(
+        String node,
+        String id,
+        String service,
+        String address,
+        int port,
+        int weight,
+        List<String> tags,
+        Map<String, String> meta,
+        Map<String, String> nodeMeta) {
+      this(node, id, service, address, port, weight, tags, meta, nodeMeta, "", "", "");
+    }
+
+    /** Only the members that the format json has. */
+    Member brief() {
+      return new Member(node, id, service, address, port, weight, tags, meta, nodeMeta);
+    }
 
     /** Address and port, with an IPv6 address in brackets. */
     String endpoint() {
@@ -68,8 +187,16 @@ record Source(
     String label() {
       return Escape.WORD.apply(node) + "/" + Escape.WORD.apply(id);
     }
+
+    boolean hasTag(String tag) {
+      return tags.stream().anyMatch(tag::equalsIgnoreCase);
+    }
   }
 
-  /** A key with its value as text. */
-  record Key(String key, String value) {}
+  /**
+   * A key with its value as text.
+   *
+   * @param binary whether the value is not UTF-8, so that the text differs from it
+   */
+  record Key(String key, String value, @Json.OmitEmpty boolean binary) {}
 }

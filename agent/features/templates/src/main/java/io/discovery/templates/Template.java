@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param format null if the template has its own content
  * @param name of the backend, upstream, database or set
- * @param sources by the names that a content uses; a format has only {@link #INSTANCES}
+ * @param table family and name of the set's table; empty if the file is included in one
+ * @param sources by the names that a content uses, {@code outer.inner} for those of each element of
+ *     another; a format has only {@link #INSTANCES}
  * @param interval shortest time between two reloads
  */
 record Template(
@@ -24,6 +26,7 @@ record Template(
     Secret content,
     Escape escape,
     String name,
+    String table,
     Secret options,
     List<String> directives,
     Map<String, Source> sources,

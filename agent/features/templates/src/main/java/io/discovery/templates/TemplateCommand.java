@@ -17,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,18 +87,30 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
       if (templates.isEmpty()) {
         throw new ApiException(file + " declares no template.");
       }
+      Machine machine = Machine.of(client());
       for (Template each : templates) {
-        Map<String, Source.Found> found = new HashMap<>();
-        DataEndpoint.targets(each)
-            .forEach(it -> found.putAll(client().get(it).as(Source.Answer.class).found()));
+        Map<String, Source.Found> found =
+            Objects.requireNonNull(new SourceReader(machine, this::ask).read(each));
         try {
-          Rendering rendering = Rendering.of(each, found);
+          Rendering rendering = Rendering.of(each, found, machine);
           rendering.omitted().forEach(this::warn);
           print(each, rendering.text(), templates.size() > 1);
         } catch (Rendering.Stuck e) {
           warn(each.path() + " would stay as it is: " + e.getMessage());
           failIf(true);
         }
+      }
+    }
+
+    private Source.@Nullable Answer ask(String target, String datacenter, boolean required) {
+      try {
+        return client().get(target).as(Source.Answer.class);
+      } catch (ApiException e) {
+        if (required) {
+          throw e;
+        }
+        warn("the datacenter %s cannot be read: %s".formatted(datacenter, e.getMessage()));
+        return null;
       }
     }
 

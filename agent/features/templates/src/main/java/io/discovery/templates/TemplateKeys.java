@@ -1,6 +1,5 @@
 package io.discovery.templates;
 
-import io.discovery.api.http.HttpProblem;
 import io.discovery.config.schema.ConfigKey;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.Entries;
@@ -12,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +22,11 @@ final class TemplateKeys {
   static final int MAX_SOURCES = 16;
 
   private static final Duration INTERVAL = Duration.ofSeconds(3);
+
+  /** Keeps a service from taking the name of a pool that is configured elsewhere. */
+  private static final String POOL_PREFIX = "svc-";
+
+  private static final String TABLE = "((inet|ip|ip6|bridge|netdev) [A-Za-z][A-Za-z0-9_-]*)?";
   private static final String LINE = "\\P{Cntrl}*";
   private static final String ACCOUNT = "[A-Za-z0-9_][A-Za-z0-9_.@-]*";
 
@@ -97,16 +100,8 @@ final class TemplateKeys {
       fields.refuse(
           "content", "is no Mustache template: " + OwnContent.problem(content), "correct it");
     }
-    Map<String, Source> sources = sources(fields, format);
-    Source own = sources.get(Template.INSTANCES);
-    String name = fields.text("name", own == null ? "" : own.name().replaceAll("\\W", "_"));
-    if (format != null
-        && format.hasName()
-        && own != null
-        && !name.matches("[A-Za-z][A-Za-z0-9_.-]*")) {
-      fields.refuse(
-          "name", "is no name for a pool or set", "write a letter, then letters, digits and _");
-    }
+    Map<String, Source> sources = SourceKeys.read(fields, format);
+    String name = name(fields, format, sources.get(Template.INSTANCES));
     Secret options = SecretFields.text(fields, "options");
     if (!options.reveal().matches(LINE)) {
       fields.refuse("options", "has a control character", "write one line");
@@ -121,6 +116,9 @@ final class TemplateKeys {
         Secret.of(content),
         word(fields, "escape", Escape.WORD),
         name,
+        format == Format.NFTABLES_SET
+            ? shaped(fields, "table", "", TABLE, "family and name, such as \"inet filter\"")
+            : "",
         options,
         directives,
         sources,
@@ -133,66 +131,20 @@ final class TemplateKeys {
         fields.duration("interval", INTERVAL));
   }
 
-  private static Map<String, Source> sources(Fields fields, @Nullable Format format) {
-    Map<String, Source> sources = new TreeMap<>();
-    fields
-        .childrenByName("data")
-        .forEach(
-            (name, each) -> {
-              sources.put(name, source(each, List.of(Source.Kind.values()), true));
-              each.finish();
-            });
-    if (!sources.isEmpty() && format != null) {
-      fields.refuse("data", "is only for a content", "remove it, or the format");
+  private static String name(Fields fields, @Nullable Format format, @Nullable Source own) {
+    if (format == null || own == null) {
+      return fields.text("name", "");
     }
-    if (sources.isEmpty() || fields.has("service") || fields.has("query")) {
-      List<Source.Kind> kinds = List.of(Source.Kind.SERVICE, Source.Kind.QUERY);
-      sources.put(
-          Template.INSTANCES, source(fields, kinds, format == null || format.wantsHealthy()));
-    }
-    if (sources.size() > MAX_SOURCES
-        || !sources.keySet().stream().allMatch(it -> it.matches("\\w+"))) {
+    boolean many = own.kind() == Source.Kind.SERVICES && format.hasPools();
+    String name = fields.text("name", many ? POOL_PREFIX : own.name().replaceAll("\\W", "_"));
+    if (format.hasName() && !name.matches("[A-Za-z][A-Za-z0-9_.-]*")) {
       fields.refuse(
-          "data",
-          "has too many or invalid names",
-          "write up to " + MAX_SOURCES + " names of letters, digits and _");
+          "name", "is no name for a pool or set", "write a letter, then letters, digits and _");
     }
-    return sources;
+    return name;
   }
 
-  private static Source source(Fields fields, List<Source.Kind> allowed, boolean healthy) {
-    List<Source.Kind> given = allowed.stream().filter(kind -> fields.has(kind.key())).toList();
-    if (given.size() != 1) {
-      String keys = allowed.stream().map(Source.Kind::key).collect(Collectors.joining(", "));
-      fields.refuse("", "needs exactly one of " + keys, "write \"service\": \"web\"");
-    }
-    Source.Kind kind = given.isEmpty() ? Source.Kind.SERVICE : given.getFirst();
-    String name = "";
-    if (kind == Source.Kind.NODES) {
-      var _ = fields.bool(kind.key(), true);
-    } else if (!given.isEmpty()) {
-      name = shaped(fields, kind.key(), "", "\\P{Cntrl}+", "a name");
-    }
-    boolean ofService = kind == Source.Kind.SERVICE;
-    Source source =
-        new Source(
-            kind,
-            name,
-            fields.text("datacenter", ""),
-            ofService ? fields.textList("tags") : List.of(),
-            kind.hasInstances() || kind == Source.Kind.NODES ? fields.text("filter", "") : "",
-            !ofService || fields.bool("healthy", healthy),
-            kind.hasInstances() ? (int) fields.integer("min_instances", 1, 0, 100_000) : 0);
-    try {
-      var _ = Selection.filter(source);
-    } catch (HttpProblem e) {
-      fields.refuse("filter", "is invalid: " + e.responseText(), "correct it");
-    }
-    return source;
-  }
-
-  private static String shaped(
-      Fields fields, String key, String fallback, String shape, String remedy) {
+  static String shaped(Fields fields, String key, String fallback, String shape, String remedy) {
     String text = fields.text(key, fallback);
     if (!text.matches(shape)) {
       fields.refuse(key, "is invalid", "write " + remedy);
@@ -200,7 +152,7 @@ final class TemplateKeys {
     return text;
   }
 
-  private static <E extends Enum<E>> E word(Fields fields, String key, E fallback) {
+  static <E extends Enum<E>> E word(Fields fields, String key, E fallback) {
     List<E> all = List.of(fallback.getDeclaringClass().getEnumConstants());
     String text = fields.text(key, fallback.name());
     for (E each : all) {

@@ -70,14 +70,15 @@ final class TemplateLoop {
   private Duration step() {
     long now = scheduler.nanos();
     boolean changed = follow(declared);
-    followers.values().forEach(each -> each.receive(now));
+    Machine machine = Machine.of(agent);
+    followers.values().forEach(each -> each.receive(now, machine));
     changed |= offer(now);
     if (changed) {
       retry = FIRST_RETRY;
       trigger(now);
     }
     followers.values().stream()
-        .flatMap(each -> each.feeds.stream())
+        .flatMap(each -> each.feeds().stream())
         .forEach(feed -> feed.follow(now, api, agent.node(), loop));
     publish(followers.values().stream().map(each -> each.state(now, helper)).toList(), now);
     boolean unconfirmed = followers.values().stream().anyMatch(Follower::isUnconfirmed);
@@ -102,7 +103,7 @@ final class TemplateLoop {
     followed = templates;
     followers.values().stream()
         .filter(each -> !templates.contains(each.template))
-        .forEach(each -> each.feeds.forEach(Feed::cancel));
+        .forEach(each -> each.feeds().forEach(Feed::cancel));
     followers.keySet().retainAll(templates);
     templates.forEach(each -> followers.computeIfAbsent(each, Follower::new));
     try {

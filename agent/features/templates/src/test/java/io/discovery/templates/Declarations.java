@@ -9,6 +9,7 @@ import io.discovery.document.Problem;
 import io.discovery.document.Problems;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 
 /** Reads entries of {@code templates}. In their keys, {@code '} stands for {@code "}. */
 final class Declarations {
@@ -20,6 +21,11 @@ final class Declarations {
     Template read = read(keys, problems);
     assertEquals(List.of(), problems.all());
     return read;
+  }
+
+  static Rendering render(Template template, Map<String, Source.Found> found) {
+    return Rendering.of(
+        template, found, new Machine("a", "192.0.2.1", "dc1", Map.of(), false, List.of("dc1")));
   }
 
   static List<Problem> problems(String keys) {

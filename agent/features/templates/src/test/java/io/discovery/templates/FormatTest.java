@@ -30,7 +30,7 @@ class FormatTest {
     String keys =
         "'path': '/x', 'service': 'web', 'min_instances': 0, 'format': '%s'%s"
             .formatted(format, more);
-    return Rendering.of(
+    return Declarations.render(
         Declarations.template(keys),
         Map.of(Template.INSTANCES, new Found(List.of(members), List.of(), "")));
   }
@@ -135,6 +135,27 @@ class FormatTest {
         Stream.of(at("192.0.2.1", 0), at("db.lan", 80), member("a b", "web", "192.0.2.1", 80, 1))
             .map(each -> render(format, "", each).omitted().isEmpty())
             .toList());
+  }
+
+  @Test
+  void aSetWithItsTableIsFlushedBeforeItIsFilled() {
+    assertEquals(
+        List.of(
+            "add table inet f",
+            "add set inet f web_v4 { type ipv4_addr; }",
+            "flush set inet f web_v4",
+            "add element inet f web_v4 { 192.0.2.1 }"),
+        lines("nftables_set", ", 'table': 'inet f'", at("192.0.2.1", 80)).subList(0, 4));
+  }
+
+  @Test
+  void theTargetsOfPrometheusAreAlsoValidYaml() {
+    String emoji = Character.toString(0x1f680);
+    String text =
+        render("prometheus", "", member(emoji + Character.toString(0x7f), "id", "192.0.2.1", 80, 1))
+            .text();
+
+    assertTrue(text.contains(emoji + "\\u007f"), text);
   }
 
   record Target(List<String> targets, Map<String, String> labels) implements Json.ExactNames {}

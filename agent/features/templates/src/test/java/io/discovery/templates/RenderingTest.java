@@ -48,7 +48,7 @@ class RenderingTest {
   }
 
   private static Rendering render(String keys, Member... members) throws DocumentException {
-    return Rendering.of(
+    return Declarations.render(
         template(keys), Map.of(Template.INSTANCES, new Found(List.of(members), List.of(), "")));
   }
 
@@ -69,12 +69,13 @@ class RenderingTest {
             Secret.of(content),
             Escape.WORD,
             "",
+            "",
             Secret.EMPTY,
             List.of(),
             Map.of(),
             template("'service': 'a', 'format': 'json'").installation(),
             Duration.ZERO);
-    assertThrows(Rendering.Stuck.class, () -> Rendering.of(deep, Map.of()));
+    assertThrows(Rendering.Stuck.class, () -> Declarations.render(deep, Map.of()));
   }
 
   @ParameterizedTest
@@ -142,7 +143,8 @@ class RenderingTest {
     assertTrue(problems.all().toString().contains("cannot be rendered"), problems.all()::toString);
     Found found = new Found(List.of(member("a", "::1", 1, "w")), List.of(), "");
     assertThrows(
-        Rendering.Stuck.class, () -> Rendering.of(refused, Map.of(Template.INSTANCES, found)));
+        Rendering.Stuck.class,
+        () -> Declarations.render(refused, Map.of(Template.INSTANCES, found)));
   }
 
   @Test

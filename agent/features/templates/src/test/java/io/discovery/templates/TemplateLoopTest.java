@@ -284,6 +284,44 @@ class TemplateLoopTest {
   }
 
   @Test
+  void aQueryFailsOverWhileItsDatacenterIsEmpty_andKeepsWhatItLastRead() throws IOException {
+    Template query =
+        Declarations.template(
+            "'path': '/etc/q', 'query': 'near', 'failover': true, 'interval': '0s', 'content':"
+                + " '{{#instances}}{{node}}{{/instances}}'");
+    Source.Selector there =
+        new Source.Selector(Source.Kind.SERVICE, "web", List.of(), "", true, false, List.of());
+    Source.Found empty =
+        new Source.Found(
+            List.of(),
+            List.of(),
+            "",
+            List.of(),
+            new Source.Failover(List.of("oslo", "rome"), false, there, Map.of(), Map.of()));
+    declare(query);
+    respond("near", 200, Json.write(new Source.Answer(++index, Map.of(Template.INSTANCES, empty))));
+    respond("dc=oslo", 500, "No path".getBytes(StandardCharsets.UTF_8));
+    instances("dc=rome", "r");
+    respond("dc=rome", 500, "No leader".getBytes(StandardCharsets.UTF_8));
+
+    assertEquals(Optional.of("r"), content(query));
+    assertEquals("", problem());
+    assertEquals(2, loop.states().getFirst().omitted().size());
+
+    pass(2);
+    instances("dc=oslo", "o");
+    assertEquals(Optional.of("o"), content(query));
+    respond("dc=oslo", 500, "No path".getBytes(StandardCharsets.UTF_8));
+    instances("dc=rome", "r");
+    assertEquals(Optional.of("r"), content(query));
+
+    instances("near", "a");
+    pass(5);
+    assertEquals(Optional.of("a"), content(query));
+    assertEquals(1, open().size());
+  }
+
+  @Test
   void aHelperThatWritesNothingCountsAfterFifteenSeconds() {
     declare(web);
     instances("web", "a");

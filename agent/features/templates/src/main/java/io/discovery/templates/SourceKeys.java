@@ -1,0 +1,151 @@
+package io.discovery.templates;
+
+import io.discovery.api.http.HttpProblem;
+import io.discovery.document.Fields;
+import io.discovery.document.SecretFields;
+import io.discovery.document.Value;
+import io.discovery.document.secret.Secret;
+import io.discovery.templates.Source.Kind;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the sources of a template. */
+final class SourceKeys {
+  private static final int MAX_MINIMUM = 100_000;
+
+  /** Where a source is declared, which decides what it needs by default. */
+  private enum Place {
+    ALONE,
+    AMONG_OTHERS,
+    NESTED
+  }
+
+  private SourceKeys() {}
+
+  static Map<String, Source> read(Fields fields, @Nullable Format format) {
+    List<Kind> kinds = List.of(Kind.SERVICE, Kind.QUERY, Kind.SERVICES);
+    boolean hasOwn = kinds.stream().anyMatch(kind -> fields.has(kind.key()));
+    Map<String, Source> sources = new TreeMap<>();
+    readData(fields, "", hasOwn, sources);
+    if (!sources.isEmpty() && format != null) {
+      fields.refuse("data", "is only for a content", "remove it, or the format");
+    }
+    if (sources.isEmpty() || hasOwn) {
+      Source own = source(fields, kinds, format == null || format.wantsHealthy(), Place.ALONE);
+      sources.put(
+          format == null && own.kind() == Kind.SERVICES ? "services" : Template.INSTANCES, own);
+      if (format != null && Source.hasVariables(own.name() + own.tags())) {
+        fields.refuse("format", "has no data for a name or tag with {{…}}", "write a content");
+      }
+    }
+    if (sources.size() > TemplateKeys.MAX_SOURCES) {
+      fields.refuse("data", "has too many sources", "write up to " + TemplateKeys.MAX_SOURCES);
+    }
+    return sources;
+  }
+
+  private static void readData(Fields of, String path, boolean hasOwn, Map<String, Source> into) {
+    Map<String, Fields> children = of.childrenByName("data");
+    Place top = hasOwn || children.size() > 1 ? Place.AMONG_OTHERS : Place.ALONE;
+    children.forEach(
+        (name, each) -> {
+          if (!name.matches("\\w+")) {
+            of.refuse("data", "has an invalid name", "write names of letters, digits and _");
+          }
+          Source source =
+              source(each, List.of(Kind.values()), true, path.isEmpty() ? top : Place.NESTED);
+          into.put(path + name, source);
+          if (source.kind() != Kind.KEY && !source.keys().tree()) {
+            readData(each, path + name + ".", false, into);
+          }
+          each.finish();
+        });
+  }
+
+  private static Source source(Fields fields, List<Kind> allowed, boolean healthy, Place place) {
+    List<Kind> given = allowed.stream().filter(kind -> fields.has(kind.key())).toList();
+    if (given.size() != 1) {
+      String keys = allowed.stream().map(Kind::key).collect(Collectors.joining(", "));
+      fields.refuse("", "needs exactly one of " + keys, "write \"service\": \"web\"");
+    }
+    Kind kind = given.isEmpty() ? Kind.SERVICE : given.getFirst();
+    boolean ofServices = kind == Kind.SERVICE || kind == Kind.SERVICES;
+    boolean ofKeys = kind == Kind.KEY || kind == Kind.PREFIX;
+    Source source =
+        new Source(
+            kind,
+            given.isEmpty() ? "" : name(fields, kind),
+            fields.text("datacenter", ""),
+            ofServices ? fields.textList("tags") : List.of(),
+            ofKeys ? "" : fields.text("filter", ""),
+            !ofServices || fields.bool("healthy", healthy),
+            minimum(fields, kind, place),
+            kind == Kind.QUERY && fields.bool("failover", false),
+            ofKeys ? keyOptions(fields, kind, place) : Source.KeyOptions.NONE);
+    if (source.datacenter().equals(Source.ALL_DATACENTERS) && (ofKeys || kind == Kind.QUERY)) {
+      fields.refuse("datacenter", "can be \"*\" only for services and nodes", "name one");
+    }
+    if (kind == Kind.SERVICES && source.tags().stream().anyMatch(Source::hasVariables)) {
+      fields.refuse("tags", "can have {{…}} only for a single service", "write fixed tags");
+    }
+    try {
+      var _ = Selection.filter(source.selector(false));
+    } catch (HttpProblem e) {
+      fields.refuse("filter", "is invalid: " + e.responseText(), "correct it");
+    }
+    return source;
+  }
+
+  private static String name(Fields fields, Kind kind) {
+    if (kind == Kind.NODES || kind == Kind.SERVICES) {
+      if (!fields.bool(kind.key(), true) && kind == Kind.SERVICES) {
+        fields.refuse(kind.key(), "must be true", "write true, or remove the key");
+      }
+      return "";
+    }
+    String name = TemplateKeys.shaped(fields, kind.key(), "", "\\P{Cntrl}+", "a name");
+    if (kind == Kind.QUERY) {
+      if (Source.hasVariables(name)) {
+        fields.refuse(kind.key(), "cannot have {{…}}", "write a fixed name, or use service");
+      }
+      return name;
+    }
+    if (kind == Kind.SERVICE) {
+      return name;
+    }
+    if (name.startsWith("{{")) {
+      fields.refuse(kind.key(), "would need all keys of the store", "begin it with a fixed folder");
+    }
+    // "app" means the folder and not also "app-dev". Who ends it with a sign means that beginning.
+    return kind == Kind.PREFIX && name.matches(".*[\\p{L}\\p{N}}]") ? name + "/" : name;
+  }
+
+  private static int minimum(Fields fields, Kind kind, Place place) {
+    if (kind == Kind.PREFIX) {
+      // Beside other sources, a prefix usually has optional settings.
+      return (int) fields.integer("min_keys", place == Place.ALONE ? 1 : 0, 0, MAX_MINIMUM);
+    }
+    return kind.hasInstances()
+        ? (int) fields.integer("min_instances", place == Place.NESTED ? 0 : 1, 0, MAX_MINIMUM)
+        : 0;
+  }
+
+  private static Source.KeyOptions keyOptions(Fields fields, Kind kind, Place place) {
+    boolean optional = kind == Kind.KEY && (fields.mentions("default") || place == Place.NESTED);
+    return new Source.KeyOptions(
+        optional ? fallback(fields) : null,
+        TemplateKeys.word(fields, "parse", Source.Syntax.TEXT),
+        kind == Kind.PREFIX && fields.bool("tree", false));
+  }
+
+  private static Secret fallback(Fields fields) {
+    return switch (fields.raw("default")) {
+      case Value.Num number -> Secret.of(number.digits());
+      case Value.Bool flag -> Secret.of(String.valueOf(flag.value()));
+      case null, default -> SecretFields.text(fields, "default");
+    };
+  }
+}

@@ -1,0 +1,125 @@
+package io.discovery.templates;
+
+import io.discovery.catalog.queries.QuerySelection;
+import io.discovery.templates.Source.Found;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the sources of a template from the datacenters that they concern. */
+final class SourceReader {
+  /** Answers requests of {@link DataEndpoint}. */
+  interface Answers {
+    /**
+     * Returns the answer, or null if there is none.
+     *
+     * @param required whether the file must stay as it is without a current answer
+     */
+    Source.@Nullable Answer to(String target, String datacenter, boolean required);
+
+    /** Whether that answer is only the last one before a failure. */
+    default boolean isStale(String target) {
+      return false;
+    }
+  }
+
+  private final Machine machine;
+  private final Answers answers;
+
+  SourceReader(Machine machine, Answers answers) {
+    this.machine = machine;
+    this.answers = answers;
+  }
+
+  /** Returns what each source has, or null if a required answer is missing. */
+  @Nullable Map<String, Found> read(Template template) {
+    Map<String, Map<String, Source.Selector>> byDatacenter = new TreeMap<>();
+    template
+        .sources()
+        .forEach(
+            (name, source) ->
+                byDatacenter
+                    .computeIfAbsent(
+                        source.datacenter().replace(Source.ALL_DATACENTERS, ""),
+                        _ -> new TreeMap<>())
+                    .put(name, source.selector(machine.onlyPassing())));
+    Map<String, Found> found = new TreeMap<>();
+    byDatacenter.forEach(
+        (datacenter, selectors) -> {
+          Source.Answer answer =
+              answers.to(DataEndpoint.target(selectors, datacenter), datacenter, true);
+          found.putAll(answer == null ? Map.of() : answer.found());
+        });
+    if (!found.keySet().containsAll(template.sources().keySet())) {
+      return null;
+    }
+    template
+        .sources()
+        .forEach(
+            (name, source) -> found.computeIfPresent(name, (_, here) -> withOthers(source, here)));
+    return found;
+  }
+
+  private Found withOthers(Source source, Found here) {
+    Source.Failover failover = here.failover();
+    if (source.failover() && failover != null) {
+      return failOver(failover, here);
+    }
+    if (!source.datacenter().equals(Source.ALL_DATACENTERS)) {
+      return here;
+    }
+    List<Found> all =
+        machine.datacenters().stream()
+            .map(
+                each ->
+                    each.equals(machine.datacenter())
+                        ? here
+                        : in(each, source.selector(machine.onlyPassing())))
+            .toList();
+    return new Found(
+        all.stream().flatMap(each -> each.members().stream()).toList(),
+        List.of(),
+        "",
+        all.stream().flatMap(each -> each.services().stream()).toList(),
+        null);
+  }
+
+  private Found failOver(Source.Failover rule, Found here) {
+    List<Source.Member> members = new ArrayList<>(here.members());
+    // Distances change, which must not reorder a file.
+    List<String> order =
+        rule.merge() ? rule.datacenters().stream().sorted().toList() : rule.datacenters();
+    boolean current = !members.isEmpty();
+    for (String datacenter : order) {
+      if (current && !rule.merge()) {
+        break;
+      }
+      List<Source.Member> there =
+          in(datacenter, rule.selector()).members().stream()
+              .filter(it -> QuerySelection.unmet(rule.meta(), it.meta()).isEmpty())
+              .filter(it -> QuerySelection.unmet(rule.nodeMeta(), it.nodeMeta()).isEmpty())
+              .toList();
+      current = !there.isEmpty() && !answers.isStale(target(datacenter, rule.selector()));
+      // What a silent datacenter had counts only until a later one has instances.
+      if (current && !rule.merge()) {
+        members.clear();
+      }
+      if (rule.merge() || members.isEmpty()) {
+        members.addAll(there);
+      }
+    }
+    return new Found(members, List.of(), "");
+  }
+
+  private static String target(String datacenter, Source.Selector selector) {
+    return DataEndpoint.target(Map.of(Template.INSTANCES, selector), datacenter);
+  }
+
+  private Found in(String datacenter, Source.Selector selector) {
+    Source.Answer answer = answers.to(target(datacenter, selector), datacenter, false);
+    Found none = new Found(List.of(), List.of(), "");
+    return answer == null ? none : answer.found().getOrDefault(Template.INSTANCES, none);
+  }
+}
