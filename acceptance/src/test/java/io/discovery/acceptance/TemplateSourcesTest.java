@@ -66,6 +66,27 @@ class TemplateSourcesTest {
     }
   }
 
+  @Test
+  void healthyMeansWhatTheDnsOfThisAgentAnswers() throws IOException {
+    Path home = Distribution.directory("only-passing");
+    try (Agent agent =
+        Agent.server(Distribution.BUILT, home, List.of("-hcl=dns_config { only_passing = true }"))
+            .ready()) {
+      String warns =
+          "{'Node': 'a', 'Address': '192.0.2.1', 'Service': {'Service': 'web'}, 'Check': {'Name':"
+              + " 'c', 'Status': 'warning'}}";
+      agent.http().put("/v1/catalog/register", warns.replace('\'', '"')).requireSuccess();
+      Path file =
+          Files.writeString(
+              Distribution.directory("template").resolve("t.yaml"),
+              "templates: [{path: /x, service: web, format: json, min_instances: 0}]");
+
+      assertEquals(
+          "[]\n",
+          agent.command("template", "render", file.toString()).run().requireSuccess().out());
+    }
+  }
+
   private static String content(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return Files.readString(

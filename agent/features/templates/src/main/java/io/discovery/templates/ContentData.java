@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +27,14 @@ final class ContentData {
   private static final Computed ANYTHING =
       new Computed(name -> name.contains(".") ? null : ContentData.ANYTHING);
 
+  private static final Pattern PORT = Pattern.compile("\\b(endpoint|port) *}}");
+
   private final Template template;
   private final Map<String, Found> found;
   private final ContentFields fields;
   private final Set<String> omitted;
   private final boolean trial;
+  private final boolean writesPorts;
   private final Map<String, Map<String, Pool>> pools = new HashMap<>();
   private final Map<String, NavigableMap<String, Source.Key>> keys = new HashMap<>();
 
@@ -49,6 +53,7 @@ final class ContentData {
     this.fields = fields;
     this.omitted = omitted;
     this.trial = trial;
+    writesPorts = PORT.matcher(template.content().reveal()).find();
   }
 
   /**
@@ -110,6 +115,7 @@ final class ContentData {
         case SERVICES -> {
           List<Pool> all = Pool.wellNamed(has, omitted);
           fields.count(has.members().size());
+          all.forEach(each -> each.members().removeIf(ContentData.this::isMalformed));
           requireInstances(source, all.stream().mapToInt(it -> it.members().size()).sum());
           yield elements(id, all);
         }
@@ -128,7 +134,10 @@ final class ContentData {
       List<Member> members = has.members();
       if (Source.hasVariables(source.name()) && !trial) {
         Pool pool = pools.computeIfAbsent(id, _ -> Pool.of(has)).get(FoldedNames.fold(name));
-        members = pool == null ? List.of() : pool.members();
+        members =
+            pool == null
+                ? List.of()
+                : pool.members().stream().filter(it -> !isMalformed(it)).toList();
       }
       fields.count(members.size());
       for (String each : source.tags().stream().filter(Source::hasVariables).toList()) {
@@ -178,12 +187,21 @@ final class ContentData {
     }
 
     private Object prefix(String id, Source source, String name, Found has) {
+      Source.Only only = source.keys().only();
       Map<String, Object> below = new LinkedHashMap<>();
       for (Source.Key each : keys(id, has).subMap(name, name + Character.MAX_VALUE).values()) {
         fields.count(KeyValues.VALUE_STEPS);
-        Object value = trial && source.keys().hasOwnShape() ? ANYTHING : read(source, each);
-        if (value != null) {
-          below.put(each.key().substring(name.length()), value);
+        String rest = each.key().substring(name.length());
+        String[] parts = rest.split("/", 2);
+        if (only == Source.Only.FOLDERS) {
+          if (trial || parts.length == 2) {
+            below.put(parts[0], "");
+          }
+        } else if (only == Source.Only.ALL || (parts.length == 1 && !rest.isEmpty())) {
+          Object value = trial && source.keys().hasOwnShape() ? ANYTHING : read(source, each);
+          if (value != null) {
+            below.put(rest, value);
+          }
         }
       }
       // The folder itself may be a key.
@@ -192,6 +210,9 @@ final class ContentData {
         throw new Stuck(
             "the prefix %s has %d keys, fewer than min_keys (%d)"
                 .formatted(source.name(), count, source.minInstances()));
+      }
+      if (only == Source.Only.FOLDERS) {
+        return elements(id, below.keySet().stream().map(it -> Map.of("folder", it)).toList());
       }
       return source.keys().tree()
           ? KeyValues.tree(below, 0)
@@ -225,6 +246,15 @@ final class ContentData {
         _ ->
             new TreeMap<>(
                 has.keys().stream().collect(Collectors.toMap(Source.Key::key, it -> it))));
+  }
+
+  /** Among services that the template does not name, one such instance would spoil the file. */
+  private boolean isMalformed(Member member) {
+    String why = Format.endpointObjection(member, writesPorts);
+    if (!why.isEmpty()) {
+      omitted.add(member.label() + " is left out: " + why);
+    }
+    return !why.isEmpty();
   }
 
   private void requireInstances(Source source, int count) {

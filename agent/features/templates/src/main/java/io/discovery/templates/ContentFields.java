@@ -4,6 +4,7 @@ import com.samskivert.mustache.BasicCollector;
 import com.samskivert.mustache.Mustache;
 import io.discovery.templates.Source.Member;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class ContentFields extends BasicCollector {
   /** Look-ups and elements in one rendering, which take some seconds. */
   private static final long MAX_STEPS = 20_000_000;
+
+  private static final String NUMBER = "-?[0-9]{1,18}";
 
   /** The fields of an element that hide a source with the same name. All others yield to it. */
   private static final Set<String> HIDING =
@@ -127,7 +131,8 @@ final class ContentFields extends BasicCollector {
     return switch (name) {
       case "name" -> of.name();
       case "instances" -> of.members();
-      case "tags", "has_tag", "tag_value", "meta", "meta_entries" -> ofMember(of.first(), name);
+      case "service", "tags", "has_tag", "tag_value", "meta", "meta_entries" ->
+          ofMember(of.first(), name);
       default -> null;
     };
   }
@@ -254,11 +259,26 @@ final class ContentFields extends BasicCollector {
               start -> text(of).startsWith(start) ? text(of).substring(start.length()) : "");
       case "lines" -> text(of).lines().filter(it -> !it.isBlank()).toList();
       case "words" -> Stream.of(text(of).split("[\\s,]+", -1)).filter(it -> !it.isEmpty()).toList();
+      case "split" ->
+          new Computed(
+              at ->
+                  machine.equals(OwnContent.SAMPLE)
+                      ? Collections.nCopies(OwnContent.LONG_SAMPLE, "x")
+                      : List.of(text(of).split(Pattern.quote(at), -1)));
+      case "base" -> text(of).substring(text(of).lastIndexOf('/') + 1);
+      case "plus" -> new Computed(more -> sum(text(of), more));
+      case "is_own" -> List.of(ownNode(), machine.address()).contains(text(of));
       case "upper" -> text(of).toUpperCase(Locale.ROOT);
       case "lower" -> text(of).toLowerCase(Locale.ROOT);
       case "identifier" -> text(of).replaceAll("\\W", "_");
       default -> null;
     };
+  }
+
+  private static String sum(String one, String other) {
+    return one.matches(NUMBER) && other.matches(NUMBER)
+        ? Long.toString(Long.parseLong(one) + Long.parseLong(other))
+        : "";
   }
 
   private String text(Object of) {

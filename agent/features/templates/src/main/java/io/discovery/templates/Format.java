@@ -63,25 +63,29 @@ enum Format {
     if (!literal && (this == NGINX_UPSTREAM || this == NFTABLES_SET || this == HOSTS)) {
       return "its address is no IP address";
     }
-    if (!literal && this != JSON && !of.address().matches(HOST_NAME)) {
-      return "its address is neither an IP address nor a host name";
+    String why = this == JSON ? "" : endpointObjection(of, this != NFTABLES_SET && this != HOSTS);
+    if (!why.isEmpty()) {
+      return why;
     }
     return switch (this) {
-      case NFTABLES_SET, JSON -> "";
+      case NFTABLES_SET, JSON, HAPROXY_BACKEND, NGINX_UPSTREAM, PROMETHEUS -> "";
       case HOSTS ->
           of.node().matches(HOST_NAME) && !of.node().equalsIgnoreCase("localhost")
               ? ""
               : "its node has no host name";
-      case HAPROXY_BACKEND, NGINX_UPSTREAM, PROMETHEUS -> of.port() == 0 ? "it has no port" : "";
-      case PGBOUNCER -> {
-        if (of.port() == 0) {
-          yield "it has no port";
-        }
-        yield before.isEmpty() || before.getFirst().port() == of.port()
-            ? ""
-            : "a database of pgbouncer has only one port";
-      }
+      case PGBOUNCER ->
+          before.isEmpty() || before.getFirst().port() == of.port()
+              ? ""
+              : "a database of pgbouncer has only one port";
     };
+  }
+
+  /** Why no consumer could use the instance; empty if one could. */
+  static String endpointObjection(Member of, boolean needsPort) {
+    if (Addresses.literal(of.address()) == null && !of.address().matches(HOST_NAME)) {
+      return "its address is neither an IP address nor a host name";
+    }
+    return needsPort && of.port() == 0 ? "it has no port" : "";
   }
 
   /** The file for instances without an {@link #objection}, by the names of their pools. */

@@ -1,5 +1,6 @@
 package io.discovery.templates;
 
+import io.discovery.api.json.Json;
 import io.discovery.api.model.AgentJson.SelfJson;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.catalog.KnownDatacenter;
@@ -52,7 +53,7 @@ record Machine(
         self.member().addr(),
         known.getFirst(),
         self.meta(),
-        Objects.equals(self.debugConfig().get("DNSOnlyPassing"), true),
+        Objects.equals(self.debugConfig().get("DNSOnlyPassing"), new Json.Raw("true")),
         all);
   }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Renders Mustache. A template sees only {@link ContentFields}, and has no loader for files. */
@@ -19,11 +20,15 @@ final class OwnContent {
   /** Nested sections multiply, and the helper reads no more. */
   static final int MAX_CHARACTERS = 4 << 20;
 
-  private static final Machine SAMPLE =
-      new Machine("x", "192.0.2.1", "x", Map.of(), false, List.of("x"));
+  /** The machine of a trial. */
+  static final Machine SAMPLE = new Machine("x", "192.0.2.1", "x", Map.of(), false, List.of("x"));
 
   /** Enough for the positions that a content may name, as in {@code instances.2}. */
-  private static final int LONG_SAMPLE = 10;
+  static final int LONG_SAMPLE = 10;
+
+  /** Among optional fields, these would be empty without an error. */
+  private static final Pattern UNSUPPORTED =
+      Pattern.compile("\\{\\{[#^]?(\\.\\./|[\\w.]+\\.equals\\.[^.}]+\\.)");
 
   private OwnContent() {}
 
@@ -61,6 +66,9 @@ final class OwnContent {
    * is tried with empty and with filled values, because a section may depend on them.
    */
   static String problemWithMembers(Template of) {
+    if (UNSUPPORTED.matcher(of.content().reveal()).find()) {
+      return "a tag has \"../\", or a dot in the text after \"equals\"";
+    }
     String problem = problemWith(of, "", 1);
     return problem.isEmpty()
             || problemWith(of, "x", 1).isEmpty()

@@ -147,7 +147,17 @@ record Selection(Snapshot state, String datacenter, List<String> others) {
   private Found services(Selector of) {
     List<Member> firsts =
         serviceNames(of)
-            .flatMap(name -> members(of, state.registry().instances(name)).findFirst().stream())
+            .map(name -> members(of, state.registry().instances(name)).toList())
+            .filter(all -> !all.isEmpty())
+            .map(
+                all ->
+                    all.getFirst()
+                        .withTags(
+                            all.stream()
+                                .flatMap(it -> it.tags().stream())
+                                .distinct()
+                                .sorted()
+                                .toList()))
             .toList();
     List<Member> members =
         firsts.stream().flatMap(each -> members(of, candidates(of, each.service()))).toList();

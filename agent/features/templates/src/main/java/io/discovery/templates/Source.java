@@ -24,6 +24,7 @@ record Source(
     List<String> tags,
     String filter,
     boolean healthy,
+    boolean onlyPassing,
     int minInstances,
     boolean failover,
     KeyOptions keys) {
@@ -35,13 +36,20 @@ record Source(
    * @param fallback the value of a missing key; null if it must exist
    * @param tree whether a prefix is nested maps instead of a list
    */
-  record KeyOptions(@Nullable Secret fallback, Syntax syntax, boolean tree) {
-    static final KeyOptions NONE = new KeyOptions(null, Syntax.TEXT, false);
+  record KeyOptions(@Nullable Secret fallback, Syntax syntax, boolean tree, Only only) {
+    static final KeyOptions NONE = new KeyOptions(null, Syntax.TEXT, false, Only.ALL);
 
     /** Whether the names of the fields are unknown until the keys are read. */
     boolean hasOwnShape() {
       return tree || syntax != Syntax.TEXT;
     }
+  }
+
+  /** What the list of a prefix has: all keys below it, or its own keys, or its own folders. */
+  enum Only {
+    ALL,
+    KEYS,
+    FOLDERS
   }
 
   /** The syntax of a key's value. */
@@ -57,7 +65,8 @@ record Source(
   }
 
   /** What the servers are asked for: with variables, everything that they could stand for. */
-  Selector selector(boolean onlyPassing) {
+  Selector selector(boolean dnsOnlyPassing) {
+    boolean strict = onlyPassing || dnsOnlyPassing;
     List<String> fixedTags = tags.stream().filter(each -> !hasVariables(each)).toList();
     if (hasVariables(name)) {
       Kind wider = kind == Kind.SERVICE ? Kind.SERVICES : Kind.PREFIX;
@@ -67,10 +76,10 @@ record Source(
           fixedTags,
           filter,
           healthy,
-          onlyPassing,
+          strict,
           List.of());
     }
-    return new Selector(kind, name, fixedTags, filter, healthy, onlyPassing, List.of());
+    return new Selector(kind, name, fixedTags, filter, healthy, strict, List.of());
   }
 
   /** What is selected. The names in lower case are keys of a declaration. */
@@ -114,7 +123,7 @@ record Source(
   /**
    * What one source has, sorted; a query that does not exist has a problem.
    *
-   * @param services for all services, each with its first matching instance, healthy or not
+   * @param services for all services, the first matching instance of each, with the tags of all
    */
   record Found(
       List<Member> members,
@@ -186,6 +195,22 @@ record Source(
     /** Its name for a person; text of other machines stays on one line. */
     String label() {
       return Escape.WORD.apply(node) + "/" + Escape.WORD.apply(id);
+    }
+
+    Member withTags(List<String> others) {
+      return new Member(
+          node,
+          id,
+          service,
+          address,
+          port,
+          weight,
+          others,
+          meta,
+          nodeMeta,
+          nodeAddress,
+          status,
+          datacenter);
     }
 
     boolean hasTag(String tag) {

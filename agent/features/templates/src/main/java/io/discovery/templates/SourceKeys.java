@@ -60,6 +60,8 @@ final class SourceKeys {
           into.put(path + name, source);
           if (source.kind() != Kind.KEY && !source.keys().tree()) {
             readData(each, path + name + ".", false, into);
+          } else if (each.raw("data") != null) {
+            each.refuse("data", "is only for a list", "use a prefix with \"only\": \"folders\"");
           }
           each.finish();
         });
@@ -82,6 +84,7 @@ final class SourceKeys {
             ofServices ? fields.textList("tags") : List.of(),
             ofKeys ? "" : fields.text("filter", ""),
             !ofServices || fields.bool("healthy", healthy),
+            ofServices && fields.bool("only_passing", false),
             minimum(fields, kind, place),
             kind == Kind.QUERY && fields.bool("failover", false),
             ofKeys ? keyOptions(fields, kind, place) : Source.KeyOptions.NONE);
@@ -116,6 +119,8 @@ final class SourceKeys {
     if (kind == Kind.SERVICE) {
       return name;
     }
+    // confd writes keys with a leading slash, which no key has.
+    name = name.replaceFirst("^/+(?=[^/])", "");
     if (name.startsWith("{{")) {
       fields.refuse(kind.key(), "would need all keys of the store", "begin it with a fixed folder");
     }
@@ -138,7 +143,8 @@ final class SourceKeys {
     return new Source.KeyOptions(
         optional ? fallback(fields) : null,
         TemplateKeys.word(fields, "parse", Source.Syntax.TEXT),
-        kind == Kind.PREFIX && fields.bool("tree", false));
+        kind == Kind.PREFIX && fields.bool("tree", false),
+        kind == Kind.PREFIX ? TemplateKeys.word(fields, "only", Source.Only.ALL) : Source.Only.ALL);
   }
 
   private static Secret fallback(Fields fields) {

@@ -93,7 +93,7 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
             Objects.requireNonNull(new SourceReader(machine, this::ask).read(each));
         try {
           Rendering rendering = Rendering.of(each, found, machine);
-          rendering.omitted().forEach(this::warn);
+          rendering.omitted().forEach(why -> warn(each.path() + ": " + why));
           print(each, rendering.text(), templates.size() > 1);
         } catch (Rendering.Stuck e) {
           warn(each.path() + " would stay as it is: " + e.getMessage());

@@ -77,7 +77,9 @@ final class TemplateKeys {
         fields.refuse(
             "content",
             "cannot be rendered: " + problem,
-            "use only the names of its sources and their fields");
+            "use only the names of its sources and their fields;"
+                + " docs/reference/template-language.md lists them beside those of"
+                + " consul-template");
       }
     }
     return read;

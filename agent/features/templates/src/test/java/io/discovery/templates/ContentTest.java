@@ -43,6 +43,7 @@ class ContentTest {
     register("a", "shop", "critical", "'Tags': ['http']");
     register("a", "odd name", "passing", "'Tags': ['http']");
     register("a", "db", "passing", "'Tags': []");
+    register("b", "db", "passing", "'Address': 'a b'");
     Map.of(
             "app/limit",
             "100\n",
@@ -95,7 +96,13 @@ class ContentTest {
           {'service': 'web'} | {{#s.by_tag}}{{#instances.count.equals.2}}{{group}}{{/instances.count.equals.2}}{{/s.by_tag}} | http
           {'service': 'web'} | {{#s}}{{#tags}}{{after.host=}}{{/tags}}{{/s}} | w.lan
           {'services': true} | {{#s}}{{instances.0.node}};{{/s}} | a;;a;
-          {'service': 'db', 'data': {'p': {'prefix': 'latin'}}} | {{#s}}{{p.count}}{{/s}} | 0
+          {'service': 'db', 'data': {'p': {'prefix': 'latin'}}} | {{s.0.p.count}} | 0
+          {'services': true, 'tags': ['http']} | {{#s}}{{has_tag.green}};{{/s}} | false;true;
+          {'services': true, 'tags': ['!http']} | {{#s}}{{#instances}}{{node}}:{{port}};{{/instances}}{{/s}} | a:80;
+          {'service': 'web', 'only_passing': true} | {{#s}}{{-index.plus.-1}}={{node}};{{/s}} | 0=a;
+          {'prefix': '/lb'} | {{#s}}{{key.base}} {{key.split.o.1}}{{/s}} | host st
+          {'prefix': 'lb', 'only': 'keys', 'min_keys': 0} | {{s.count}} | 0
+          {'prefix': 'lb', 'only': 'folders', 'data': {'k': {'prefix': 'lb/{{folder}}'}}} | {{#s}}{{#k}}{{folder}}.{{key}}{{/k}}{{/s}} | web.host
           {'service': 'web'} | {{s.1.node}} | b
           {'service': 'web', 'datacenter': '*'} | {{#s}}{{is_local}} {{is_self}};{{/s}} | true false;true false;
           {'service': 'web'}, 'status': {'key': 'app/limit'} | {{#s}}{{status}};{{/s}} | 100;100;
@@ -137,6 +144,7 @@ class ContentTest {
           {'key': 'a', 'datacenter': '*'} | x | only for services and nodes
           {'key': 'yaml', 'parse': 'yaml'} | {{typo}} | 'typo'
           {'service': 'db'} | {{#s}}{{#has_tag.a}}{{typo}}{{/has_tag.a}}{{/s}} | 'typo'
+          {'key': 'yaml', 'parse': 'yaml'} | {{s.d.equals.1.2}} | a dot in the text
           {'services': true} | {{#s}}{{nmae}}{{/s}} | 'nmae'
           """)
   void failsAndQuotesNoValue(String source, String content, String reason) throws IOException {
@@ -175,7 +183,7 @@ class ContentTest {
     assertEquals(
         List.of("127.0.0.1 localhost", "::1 localhost", "192.0.2.9 puppet", "192.0.2.1 a"),
         render("'service': 'db', 'format': 'hosts', 'directives': ['192.0.2.9 puppet']")
-            .succeeds()
+            .out()
             .lines()
             .skip(1)
             .toList());
