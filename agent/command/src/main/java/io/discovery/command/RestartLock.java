@@ -159,7 +159,10 @@ public final class RestartLock {
   /** Releases the lock for the next server. */
   public void end() {
     if (!session.isEmpty()) {
-      client.put("/v1/session/destroy/" + session);
+      // If an election outlasts this, the session expires.
+      boolean _ =
+          new Deadline(ELECTION_TIMEOUT)
+              .until(() -> client.put("/v1/session/destroy/" + session).status() == 200);
       session = "";
     }
   }

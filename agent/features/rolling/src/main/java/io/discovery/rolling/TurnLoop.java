@@ -259,7 +259,9 @@ final class TurnLoop {
                 turn.problem().isEmpty() ? "" : " why=" + turn.problem()));
   }
 
+  /** Waits for a step that is writing the file of turns. */
   void close() {
     loop.close();
+    boolean _ = loop.awaitEnd(Duration.ofSeconds(2));
   }
 }

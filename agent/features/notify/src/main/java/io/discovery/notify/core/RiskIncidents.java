@@ -63,7 +63,9 @@ final class RiskIncidents {
           .noneMatch(
               it -> it.id().equals(Check.SERF_HEALTH) && it.status() == CheckStatus.CRITICAL)) {
         checks.stream()
-            .filter(it -> it.id().equals(risk.checkId()))
+
+            // The check is registered before it gets its text.
+            .filter(it -> it.id().equals(risk.checkId()) && !it.output().isEmpty())
             .forEach(
                 it ->
                     found
