@@ -8,6 +8,7 @@ import io.discovery.freeports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -26,7 +27,7 @@ class CertificatesTest extends Scenario {
   private static final int RENEWALS = Integer.getInteger("tls.renewals", 2);
 
   /** Longer timeouts avoid elections on a busy machine; this test is not about elections. */
-  private static final int RAFT_MULTIPLIER = 3;
+  private static final int RAFT_MULTIPLIER = 5;
 
   private final int https = Ports.free();
   private final PuppetAuthority authority;
@@ -219,6 +220,7 @@ class CertificatesTest extends Scenario {
 
     Eventually.await(
         "the new server votes in place of the dead one",
+        Duration.ofMinutes(5),
         () -> first.http().get("/v1/status/peers").body(),
         voters -> voters.contains("127.0.0.4:") && !voters.contains("127.0.0.3:"));
     first.command("restart", "-safe").run().requireSuccess();

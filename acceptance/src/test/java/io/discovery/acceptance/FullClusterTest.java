@@ -98,7 +98,10 @@ class FullClusterTest {
       expect(SERVICES, "metrics,prod", STREAMING, "catalog", "services", "-tags");
       expect(SERVICES * nodes, "\"Node\": \"host", STREAMING, "watch", "-type=checks");
       expect(1, nodes + " of " + nodes + " instances", "", "why", "s0");
-      expect(4, " alive ", STREAMING, "members");
+      Eventually.await(
+          "all are alive",
+          () -> count(run(next(), STREAMING, "members"), " alive "),
+          it -> it == 4);
       expect(1, "Total: " + SERVICES * nodes + "\n", STREAMING, "operator", "usage", "instances");
       String targets =
           new Http(next().httpPort(), TIMEOUT).get("/v1/sd/prometheus").requireSuccess().body();

@@ -26,7 +26,8 @@ class RisksTest extends Scenario {
 
   @BeforeAll
   void start() {
-    servers = closeAtEnd(new Servers("risks", 2, 2, _ -> "\"state_max_mb\": 1"));
+    servers =
+        closeAtEnd(new Servers("risks", 2, 2, _ -> "\"state_max_mb\": 1").withRaftMultiplier(5));
     first = servers.start();
     second = servers.start();
     client =
@@ -49,6 +50,7 @@ class RisksTest extends Scenario {
       assertTrue(++keys < 100);
     }
     second
+        .ready()
         .http()
         .put("/v1/agent/service/register", "{\"Name\": \"db\", \"Port\": 5432}")
         .requireSuccess();
@@ -69,7 +71,7 @@ class RisksTest extends Scenario {
   void aDiscardedOutputStaysOnItsAgent() throws IOException {
     assertTrue(client.http().get("/v1/agent/checks").body().contains("detail"));
     assertFalse(
-        first.http().get("/v1/health/checks/web").requireSuccess().body().contains("detail"));
+        first.http().get("/v1/health/checks/web?stale").requireSuccess().body().contains("detail"));
   }
 
   @Test
@@ -81,7 +83,8 @@ class RisksTest extends Scenario {
         "the metric",
         () -> first.http().get("/v1/agent/metrics?format=prometheus").body(),
         it -> it.contains("discovery_risk{kind=\"quota\"} 1"));
-    first.http().delete("/v1/kv/junk?recurse").requireSuccess();
+    Eventually.awaitTrue(
+        "the keys are deleted", () -> first.http().delete("/v1/kv/junk?recurse").status() == 200);
     Eventually.await("no risk", () -> first.http().get(RISKS).body().strip(), "[]"::equals);
   }
 

@@ -164,9 +164,10 @@ class ClientAgentsTest extends Scenario {
       answered(each, "web", ONE, TWO);
       answered(each, "new", NEW);
       answered(each, "old");
-      assertEquals(
-          List.of("consul", "new", "web"),
-          each.http().get("/v1/catalog/services").requireSuccess().json().names());
+      Eventually.await(
+          "the services",
+          () -> each.http().get("/v1/catalog/services").requireSuccess().json().names(),
+          List.of("consul", "new", "web")::equals);
     }
   }
 

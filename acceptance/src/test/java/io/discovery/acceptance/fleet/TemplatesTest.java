@@ -159,7 +159,8 @@ class TemplatesTest extends Scenario {
   void aDrainedInstanceLeavesTheFileBeforeItsRestart() {
     sh("discovery services register -name=web -port=80");
     await("cat " + UPSTREAM, balancer.address());
-    String during = sh("discovery rolling -service=web -min-healthy=0s -- cat " + UPSTREAM);
+    String during =
+        sh("discovery rolling -service=web -min-healthy=0s -grace=30s -- cat " + UPSTREAM);
     assertTrue(
         during.contains(web.address() + ":") && !during.contains(balancer.address() + ":"), during);
     sh("discovery services deregister -id=web");

@@ -21,12 +21,14 @@ class QueuedHandlerTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 
   private final CompletableFuture<Boolean> reading = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> writing = new CompletableFuture<>();
   private final ByteArrayOutputStream read = new ByteArrayOutputStream();
   private final QueuedHandler handler =
       new QueuedHandler(
           new OutputStream() {
             @Override
             public void write(int b) throws IOException {
+              writing.complete(true);
               if (!reading.join()) {
                 throw new IOException("Broken pipe");
               }
@@ -46,6 +48,7 @@ class QueuedHandlerTest {
     int count = QueuedHandler.MAX_WAITING / 40;
     for (int i = 0; i < count; i++) {
       log("line " + i + " " + "x".repeat(100));
+      assertTrue(writing.join());
     }
     assertTrue(handler.dropped() > 0);
     reading.complete(true);
