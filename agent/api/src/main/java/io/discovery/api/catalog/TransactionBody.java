@@ -133,7 +133,7 @@ final class TransactionBody {
     String verb = verb(fields);
     String name = fields.text("Key", "");
     if (name.isEmpty() && !verb.equals("delete-tree")) {
-      fields.refuse("Key", "is missing", "write its name, or a prefix for a tree");
+      fields.refuse("Key", "is missing", "write the key's name, or a key prefix for get-tree");
     }
     byte[] value = value(fields);
     long flags = unsigned(fields, "Flags");
@@ -269,7 +269,8 @@ final class TransactionBody {
   private static String nodeName(Fields fields) {
     String node = fields.text("Node", "");
     if (node.isEmpty()) {
-      fields.refuse("Node", "is missing", "write the name of the node that it is on");
+      fields.refuse(
+          "Node", "is missing", "write the name of the node that the service or check is on");
     }
     return node;
   }

@@ -91,7 +91,7 @@ final class SyntaxProblems {
     }
     if (message.contains("escape")) {
       return JsonDocument.refuse(
-          source, at, "", "a backslash sequence that JSON does not have", "write \\\\ for a \\");
+          source, at, "", "an invalid JSON escape sequence", "write \\\\ for a \\");
     }
     boolean number =
         message.startsWith("Invalid numeric value") || message.contains("in numeric value");

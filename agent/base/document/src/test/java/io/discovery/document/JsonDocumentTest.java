@@ -63,8 +63,7 @@ class JsonDocumentTest {
               "f:1:9: a line break or control character inside a string; end the string with \""
                   + " before it, or write \\n or \\t"),
           new Refused(
-              "{\"a\": \"\\d+\"}",
-              "f:1:9: a backslash sequence that JSON does not have; write \\\\ for a \\"),
+              "{\"a\": \"\\d+\"}", "f:1:9: an invalid JSON escape sequence; write \\\\ for a \\"),
           new Refused(
               "{\"a\": 0123}",
               "f:1:8: not a JSON number; write digits without leading zeros or +, such as 8140 or"

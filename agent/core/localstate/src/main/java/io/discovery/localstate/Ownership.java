@@ -203,7 +203,7 @@ final class Ownership {
   private void refuseTaken(String id, StepContext step) {
     FileDefinitions.FileService file = files.services.get(id);
     if (ownServices.containsKey(id)) {
-      step.refuse(false, "service \"" + id + "\" is this agent's own; choose another id");
+      step.refuse(false, "service \"" + id + "\" is built into this agent; choose another id");
     } else if (file != null) {
       step.refuse(false, belongsToFile("service", id, file.path()));
     }
@@ -215,7 +215,7 @@ final class Ownership {
     if (reserved != null) {
       step.refuse(false, "check \"" + id + "\" cannot be registered: " + reserved);
     } else if (ownChecks.containsKey(id)) {
-      step.refuse(false, "check \"" + id + "\" is this agent's own; choose another id");
+      step.refuse(false, "check \"" + id + "\" is built into this agent; choose another id");
     } else if (file != null) {
       step.refuse(false, belongsToFile("check", id, file.path()));
     }

@@ -175,7 +175,7 @@ public final class GitCommand extends VerbGroup {
         throw new ApiException(
             "No source waits with commit "
                 + commit
-                + ": discovery git status shows the commits that wait.");
+                + ": discovery git status shows the commits that wait to be accepted.");
       }
       String query = "?commit=" + ApiClient.encode(commit);
       boolean all = true;

@@ -167,7 +167,7 @@ public final class GitKeys {
             .toList();
     if (parts.contains("..") || hasControl(text)) {
       fields.refuse(
-          key, "contains .. or a control character", "write one such as hiera/production");
+          key, "contains .. or a control character", "write a path such as hiera/production");
     }
     return String.join("/", parts);
   }

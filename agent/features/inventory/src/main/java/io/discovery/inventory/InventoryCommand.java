@@ -68,7 +68,7 @@ public final class InventoryCommand extends ApiVerb {
             each.node()
                 + "/"
                 + each.id()
-                + " is left out: Ansible would run the tasks for its own machine there; rename the"
+                + " is left out: Ansible uses this name for the control machine; rename the"
                 + " node");
       } else if (Member.isHost(each.node()) && Member.isHost(each.nodeAddress())) {
         members.add(each);

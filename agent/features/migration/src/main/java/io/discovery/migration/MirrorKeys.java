@@ -55,7 +55,8 @@ public final class MirrorKeys {
         new TlsFiles(
             file(fields, "ca_file"), file(fields, "cert_file"), file(fields, "key_file"), "");
     if (fields.has("cert_file") != fields.has("key_file")) {
-      fields.refuse("cert_file", "and key_file must be set together", "set both, or neither");
+      fields.refuse(
+          "cert_file", "only one of cert_file and key_file is set", "set both, or neither");
     }
     if ((fields.has("ca_file") || fields.has("cert_file"))
         && !addresses.stream().allMatch(HttpUrl::tls)) {

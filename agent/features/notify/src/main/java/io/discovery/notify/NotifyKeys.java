@@ -150,7 +150,9 @@ public final class NotifyKeys {
   private static Optional<Channel> channel(String name, Fields fields) {
     if (!name.matches(Contacts.NAME)) {
       fields.refuse(
-          "", "is not the name of a channel", "write at most 64 letters, digits, -, _ and .");
+          "",
+          "is not a valid channel name",
+          "use at most 64 letters, digits, hyphens, underscores and dots");
     }
     Format format = oneOf(fields, "format", Format.JSON);
     Secret routingKey = routingKey(fields, format);
