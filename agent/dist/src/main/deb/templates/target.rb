@@ -68,7 +68,8 @@ module Discovery
     def validate(staged)
       return if @plan.validate.empty?
 
-      words = @plan.validates_in_place? ? in_place(staged) : @plan.validate.map { |word| word == '%' ? new_path : word }
+      words = @plan.validate.map { |word| word == '%' ? new_path : word }
+      words = in_place(staged) if @plan.validates_in_place?
       problem = enter { Command.failure('validate_cmd', words) }
       raise Rejection, problem if problem
     end

@@ -46,7 +46,7 @@ class MirrorKeysTest {
         "'token': 's3cr3t', 'token_file': '/t' | is set together with token",
         "'token_file': 's3cr3t' | token_file: is not an absolute path",
         "'ca_file': '/ca.pem' | has an address without TLS",
-        "'addresses': 'https://a:8501', 'cert_file': '/c' | must be set together",
+        "'addresses': 'https://a:8501', 'cert_file': '/c' | only one of cert_file",
         "'interval': '10ms' | is not between a second and a minute",
         "'adresses': [] | addresses"
       })
