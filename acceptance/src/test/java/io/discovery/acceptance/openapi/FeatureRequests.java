@@ -32,6 +32,8 @@ record FeatureRequests(CheckedClient api, Path home) {
                      'Failover': {'Targets': [{'Peer': '', 'Datacenter': 'paris'}]}}}
         """);
     api.get("query", "query/site/execute?limit=1&near=_agent", "query/site/explain");
+    String source = "{\"Sources\": {\"near\": {\"Kind\": \"query\", \"Name\": \"site\"}}}";
+    api.get("template/data?request=" + URLEncoder.encode(source, StandardCharsets.UTF_8));
     api.delete(query);
     api.expect(404, "GET", query, "");
   }
