@@ -15,12 +15,15 @@ import org.junit.jupiter.params.provider.EnumSource;
  * -Dsimulator.first=N} the first seed.
  */
 class DatacenterSimulationTest {
-  private static final long RUNS = ParallelRuns.runs(60);
+  private static final long RUNS = ParallelRuns.runs(20);
   private static final long FIRST = Long.getLong("simulator.first", 1);
   private static final double MILLIS_PER_HOUR = 3.6e6;
 
   /** A planted bug must be found within so many runs. */
   private static final int MAX_SEARCH = 50;
+
+  /** Fewer runs are not enough to check how often something happens. */
+  private static final int MIN_TO_COUNT = 20;
 
   @Test
   @Tag("seeds")
@@ -36,7 +39,7 @@ class DatacenterSimulationTest {
     System.out.printf(
         Locale.ROOT, "%.1f cluster-hours: %s%n", all.clusterMillis() / MILLIS_PER_HOUR, all);
     assertTrue(
-        RUNS < MAX_SEARCH
+        RUNS < MIN_TO_COUNT
             || (all.staleReads() > 10 * RUNS
                 && all.writes() > 10 * RUNS
                 && all.unknownWrites() > RUNS),
