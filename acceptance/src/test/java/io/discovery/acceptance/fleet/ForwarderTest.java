@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code discovery::forwarder} with Debian's resolvers, and the agent's self-test. */
 @Tag("container")
+@Tag("long")
 class ForwarderTest {
   private static final String WEB = "web.service.discovery";
   private static final String CHECK = "discovery-resolver";
