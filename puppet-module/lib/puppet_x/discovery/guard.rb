@@ -96,6 +96,7 @@ module PuppetX
 
         if status.failed || status.failed_to_restart
           @failures << resource
+          claim_turn(resource) unless routine?(resource) || @state.busy?
           @promised.each { |ref| @state.refreshes.delete(ref) } unless status.changed
         else
           settle(resource, status)
@@ -191,6 +192,13 @@ module PuppetX
         @state.open.replace(@state.open | unit.ids)
         remember_instances
         true
+      end
+
+      # A resource may fail before it changes anything, for example when its source is missing. That fails a turn, too.
+      def claim_turn(resource)
+        refused = owners(resource).select(&:needs_turn?).reject { |unit| unit.turn || take_turn(unit, false) }
+        @state.held[resource.ref] = refused.flat_map(&:ids) if refused.any?
+        @state.save if owners(resource).any?
       end
 
       def hold(resource, units)

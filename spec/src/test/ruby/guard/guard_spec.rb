@@ -112,6 +112,28 @@ RSpec.describe 'the guard of rolling changes' do
     end
   end
 
+  context 'when a guarded resource fails without a change' do
+    def page(attribute)
+      "class app::page { file { '#{machine.path('www/page')}': #{attribute} } } include app::page"
+    end
+
+    let(:good) { page("content => 'a'") }
+    let(:bad) { page("source => '#{machine.path('missing')}'") }
+
+    before { run(1, no_turn, instance, good) }
+
+    it 'fails a turn without a drain, until a run succeeds' do
+      2.times { expect(run(1, %w[change], instance, bad)).to include(/"Outcome":"failed".*page\] has failed/) }
+      expect(run(1, turn, instance, good)).to include(/"Outcome":"succeeded"/)
+      expect(run(1, turn, instance, good)).to be_empty
+    end
+
+    it 'withdraws its request after the revert, if it got no turn' do
+      expect(run(1, no_turn, instance, bad)).to include 'refused'
+      expect(run(1, no_turn, instance, good)).to eq %w[started withdraw]
+    end
+  end
+
   context 'with a schedule' do
     let(:never) { "schedule { 'window': period => never }" }
 
