@@ -212,7 +212,8 @@ final class ContentData {
                 .formatted(source.name(), count, source.minInstances()));
       }
       if (only == Source.Only.FOLDERS) {
-        return elements(id, below.keySet().stream().map(it -> Map.of("folder", it)).toList());
+        return elements(
+            id, below.keySet().stream().sorted().map(it -> Map.of("folder", it)).toList());
       }
       return source.keys().tree()
           ? KeyValues.tree(below, 0)

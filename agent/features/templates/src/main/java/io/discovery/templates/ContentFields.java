@@ -257,6 +257,12 @@ final class ContentFields extends BasicCollector {
       case "after" ->
           new Computed(
               start -> text(of).startsWith(start) ? text(of).substring(start.length()) : "");
+      case "before" ->
+          new Computed(
+              end ->
+                  text(of).endsWith(end)
+                      ? text(of).substring(0, text(of).length() - end.length())
+                      : "");
       case "lines" -> text(of).lines().filter(it -> !it.isBlank()).toList();
       case "words" -> Stream.of(text(of).split("[\\s,]+", -1)).filter(it -> !it.isEmpty()).toList();
       case "split" ->

@@ -95,6 +95,7 @@ class ContentTest {
           {'service': 'web'} | {{#s.by_meta.zone}}{{group}}:{{#instances}}{{node}}{{/instances}};{{/s.by_meta.zone}} | z1:a;z2:b;
           {'service': 'web'} | {{#s.by_tag}}{{#instances.count.equals.2}}{{group}}{{/instances.count.equals.2}}{{/s.by_tag}} | http
           {'service': 'web'} | {{#s}}{{#tags}}{{after.host=}}{{/tags}}{{/s}} | w.lan
+          {'service': 'web'} | {{#s}}{{status.before.ning}};{{/s}} | ;war;
           {'services': true} | {{#s}}{{instances.0.node}};{{/s}} | a;;a;
           {'service': 'db', 'data': {'p': {'prefix': 'latin'}}} | {{s.0.p.count}} | 0
           {'services': true, 'tags': ['http']} | {{#s}}{{has_tag.green}};{{/s}} | false;true;
