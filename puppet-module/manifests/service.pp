@@ -143,9 +143,7 @@ define discovery::service (
 
   if $ensure == 'present' and $discovery::ensure == 'present' and ($manages != [] or $rolling['whole_run']) {
     $instance = $given.get('id', $id)
-    $agent = $rolling['http_addr'].lest || { discovery::http_address($discovery::config) }.lest || {
-      $discovery::config.get('addresses.http', '').split(/\s+/).filter |$bound| { $bound =~ /\Aunix:/ }[0]
-    }
+    $agent = $rolling['http_addr'].lest || { discovery::agent_address($discovery::config) }
     unless $agent {
       warning("discovery: Discovery::Service['${title}'] cannot tell the agent's address: set http_addr in its parameter rolling")
     }

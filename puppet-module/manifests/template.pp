@@ -1,7 +1,7 @@
 # @summary Declares a file that follows the catalog, such as the pool of a load balancer.
 #
-# Puppet creates the file without instances if it is missing, so that its consumer can start. From then on the
-# agent's helper writes its content.
+# A new or changed template gets its content within the run, or no instances if the catalog gives none yet. From then on,
+# the agent's helper writes the file.
 #
 # @example An upstream of nginx
 #   discovery::template { '/etc/nginx/conf.d/web.conf':
@@ -161,6 +161,16 @@ define discovery::template (
       'interval'      => $interval.then |$length| { discovery::duration($length) },
     }.filter |$_key, $value| { $value =~ NotUndef }
     $declaration = discovery::content({ 'templates' => [$template] })
+    $agent = discovery::agent_address($discovery::config)
+    if $discovery::ensure == 'present' and $discovery::packaged and $agent {
+      discovery_template_content { $path:
+        declaration     => $declaration,
+        initial_content => $initial_content.lest || { $empty },
+        installer       => ['/usr/libexec/discovery/install-template', '-token=local', "-http-addr=${agent}"],
+        require         => File[$path],
+        before          => Discovery::Definition["template ${title}"],
+      }
+    }
   }
 
   discovery::definition { "template ${title}":

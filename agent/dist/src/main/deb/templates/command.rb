@@ -4,6 +4,10 @@ module Discovery
   # For temporary files. In memory, because the disk may be full.
   SCRATCH = ENV.fetch('DISCOVERY_SCRATCH_DIR', '/run')
 
+  # The agent's contents, and the answers to it.
+  RENDERED = ENV.fetch('DISCOVERY_RENDERED_DIR', '/run/discovery-rendered')
+  STATE = ENV.fetch('DISCOVERY_TEMPLATE_STATE_DIR', '/var/lib/discovery-templates')
+
   # Why a file stays as it is, in words for the operator.
   class Problem < StandardError
     # Without the name of the C function, which Ruby adds to the message of a system call.
@@ -19,6 +23,7 @@ module Discovery
   module Command
     TIMEOUT_SECONDS = 60
     MAX_OUTPUT_BYTES = 1000
+    ENVIRONMENT = { 'LC_ALL' => 'C', 'PATH' => '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin' }.freeze
 
     # For the journal: the output may quote the file, and so the value of a key.
     def self.without_output(problem)

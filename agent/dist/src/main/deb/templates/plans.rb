@@ -63,11 +63,26 @@ module Discovery
       removed = withdrawn(missing, refused, files)
       return update(&block) unless removed
 
-      removed.each(&block).each { |plan| FileUtils.rm_f([marker(plan), record(plan), plan.successor_marker]) }
+      removed.each(&block).each { |plan| FileUtils.rm_f([marker(plan), record(plan), lock_file(plan), plan.successor_marker]) }
       @all = plans + (missing - removed)
       # A refused file is read again next time, because the remedy may concern its directory.
       @version = refused.empty? && missing == removed ? version : nil
       store
+    end
+
+    # The plan of a file with one declaration, or nil if it is refused.
+    def plan_of(file)
+      convert([file])&.dig(0, 0)
+    end
+
+    # Keeps the other of apply-templates and install-template away from a template, until the result is closed. Returns nil
+    # if that one has the lock.
+    def lock(plan, wait: false)
+      file = File.new(lock_file(plan), File::RDONLY | File::CREAT)
+      file.flock(wait ? File::LOCK_EX : File::LOCK_EX | File::LOCK_NB) ? file : file.close
+    rescue Errno::ENOSPC, Errno::EROFS
+      # The file itself may be on a disk that works.
+      File.new(File::NULL)
     end
 
     # The SHA-256 of the content that the file has last got from here, or nil.
@@ -101,6 +116,10 @@ module Discovery
       options.to_s.delete(%q('")).scan(/(?<!\S)--?config-format(?:=|\s+)(json|yaml|hcl)\b/).flatten.last
     rescue Errno::ENOENT
       nil
+    end
+
+    def lock_file(plan)
+      "#{@directory}/#{plan.id}.lock"
     end
 
     def marker(plan)

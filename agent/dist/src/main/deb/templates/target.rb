@@ -16,6 +16,13 @@ module Discovery
       nil
     end
 
+    # The content of a regular file, or nil.
+    def self.read(path)
+      File.open(path, File::RDONLY | File::NOFOLLOW | File::NONBLOCK) { |file| file.read(MAX_BYTES).to_s if file.stat.file? }
+    rescue Errno::ENOENT, Errno::ELOOP
+      nil
+    end
+
     # The paths whose files had no SELinux label, so that a host without labels starts no process for them again.
     def self.unlabeled
       @unlabeled ||= {}
@@ -25,13 +32,13 @@ module Discovery
     # of each before that, so that a reload is not lost if this process ends after the rename.
     #
     # @param contents by plan
-    def self.replace(contents)
+    def self.replace(contents, validate:)
       staged = []
       contents.each do |plan, content|
         target = new(plan)
         (staged << target).last.stage(content) unless target.current?(content)
       end
-      staged.first&.validate(staged)
+      staged.first&.validate(staged) if validate
       staged.each { |target| target.commit { yield target.plan } }
     ensure
       staged.each(&:discard)

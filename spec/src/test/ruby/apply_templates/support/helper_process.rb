@@ -40,6 +40,11 @@ class HelperProcess
     next_pause
   end
 
+  # Starts `install-template` on the same host.
+  def installer
+    IO.popen([environment, *RUBY, File.expand_path('../install-template', SCRIPT)], 'r+')
+  end
+
   def running?
     !@pid.nil?
   end
@@ -59,10 +64,14 @@ class HelperProcess
   private
 
   # A unit has no locale. Only root can write to /run, and not every file system has O_TMPFILE.
+  def environment
+    { 'DISCOVERY_COMMAND' => "#{@home}/discovery", 'DISCOVERY_DEFAULTS' => "#{@home}/defaults",
+      'DISCOVERY_RENDERED_DIR' => "#{@home}/rendered", 'DISCOVERY_TEMPLATE_STATE_DIR' => "#{@home}/state",
+      'DISCOVERY_TEMPLATE_SOCKET' => @listener.path,
+      'DISCOVERY_SCRATCH_DIR' => '/dev/shm', 'DISCOVERY_RELOAD_WAIT' => (@reload_wait || TIME_LIMIT).to_s }
+  end
+
   def start
-    environment = { 'DISCOVERY_COMMAND' => "#{@home}/discovery", 'DISCOVERY_DEFAULTS' => "#{@home}/defaults",
-                    'DISCOVERY_RENDERED_DIR' => "#{@home}/rendered", 'DISCOVERY_TEMPLATE_STATE_DIR' => "#{@home}/state",
-                    'DISCOVERY_SCRATCH_DIR' => '/dev/shm', 'DISCOVERY_RELOAD_WAIT' => (@reload_wait || TIME_LIMIT).to_s }
     @pauses, theirs = UNIXSocket.pair
     @pid = spawn(environment, *RUBY, "-r#{__dir__}/pauses", SCRIPT, *@configuration,
                  3 => @listener, 4 => theirs, %i[out err] => ["#{@home}/log", 'a'], unsetenv_others: true, umask: 0o077)

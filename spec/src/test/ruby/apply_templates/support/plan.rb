@@ -7,6 +7,12 @@
 
 require 'json'
 
+# `template render` prints the file `catalog`.
+if ARGV[1] == 'render'
+  print File.exist?('catalog') ? File.read('catalog') : abort('no leader')
+  exit
+end
+
 _, _, format, output, *files = ARGV.map { |word| word.dup.force_encoding('UTF-8') }
 File.write('calls', "#{[format, *files.map { |file| File.basename(file) }].join(' ')}\n", mode: 'a')
 exit 1 if File.exist?('failure')

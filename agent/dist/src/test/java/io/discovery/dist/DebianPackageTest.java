@@ -98,8 +98,9 @@ class DebianPackageTest {
     expected.put("/usr/share/selinux/packages/discovery.cil", plain);
     expected.put("/usr/libexec/discovery/announce-restart", program);
     expected.put("/usr/libexec/discovery/apply-templates", program);
+    expected.put("/usr/libexec/discovery/install-template", program);
     expected.put("/usr/libexec/discovery/templates/", directory);
-    Stream.of("command", "plans", "reloads", "target")
+    Stream.of("command", "installation", "plans", "reloads", "target")
         .forEach(part -> expected.put("/usr/libexec/discovery/templates/" + part + ".rb", plain));
     expected.put("/usr/libexec/discovery/", directory);
     expected.put("/usr/libexec/discovery/puppet-state", program);

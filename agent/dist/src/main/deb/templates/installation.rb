@@ -1,0 +1,83 @@
+# frozen_string_literal: true
+
+require 'open3'
+require 'socket'
+require_relative 'plans'
+require_relative 'target'
+
+module Discovery
+  # The steps of install-template for one file.
+  class Installation
+    SOCKET = ENV.fetch('DISCOVERY_TEMPLATE_SOCKET', '/run/discovery-templates.socket')
+
+    # Longer than the agent waits for a leader.
+    RENDER_SECONDS = 30
+
+    # For Puppet to write the declaration, and for the agent to render it.
+    AGENT_SECONDS = 10
+
+    # @param declaration a file with the declaration that Puppet is about to write
+    def initialize(path, declaration)
+      @path = path
+      @declaration = declaration
+    end
+
+    # @param fallback the content if the catalog gives none; with nil, the file then stays
+    def compare(options, fallback)
+      words = ['timeout', RENDER_SECONDS.to_s, Plans::COMMAND, 'template', 'render', *options, @declaration]
+      output, errors, status = Open3.capture3(*words, binmode: true)
+      @content = status.success? ? output : fallback&.b
+      differs = @content && @content != Target.read(@path)
+      return differs ? 'differs' : 'current' if status.success?
+
+      differs ? 'fallback' : "unknown #{errors.lines.last}"
+    end
+
+    # Returns whether the content is valid already.
+    def install
+      @plans = Plans.new("#{STATE}/plans", [])
+      @plan = @plans.plan_of(@declaration) || raise(Problem, 'the declaration is not valid')
+      @lock = @plans.lock(@plan, wait: true)
+      @old = Target.read(@path)
+      Target.replace({ @plan => @content }, validate: false) { @plans.note_reload(@plan) }
+      rejection.nil?
+    end
+
+    # Puts the old content back, and raises Problem, unless the new one is valid now.
+    def confirm
+      why = rejection
+      return @plans.note_written(@plan, Digest::SHA256.hexdigest(@content)) unless why
+
+      Target.replace({ @plan => @old.to_s }, validate: false) { nil }
+      raise Problem, "the old content stays, because #{why}"
+    end
+
+    # Until then, apply-templates would write what the agent has rendered from the old declaration.
+    def await_agent
+      (AGENT_SECONDS * 10).times do
+        break if Target.read("#{RENDERED}/#{@plan.id}") == @content
+
+        sleep 0.1
+      end
+    end
+
+    # Lets apply-templates reload the consumer, and follow the catalog again.
+    def release
+      return unless @lock
+
+      @lock.close
+      UNIXSocket.new(SOCKET).close
+    rescue SystemCallError
+      # The agent wakes it when it starts.
+      nil
+    end
+
+    private
+
+    def rejection
+      return if @plan.validate.empty?
+
+      Command.failure('validate_cmd', @plan.validate.map { |word| word == '%' ? @path : word }, chdir: File.dirname(@path))
+    end
+  end
+end

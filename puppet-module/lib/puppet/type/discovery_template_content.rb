@@ -1,0 +1,44 @@
+# frozen_string_literal: true
+
+require_relative '../../puppet_x/discovery/template_content'
+require_relative '../../puppet_x/discovery/template_hooks'
+
+Puppet::Type.newtype(:discovery_template_content) do
+  @doc = <<-TEXT
+    @summary Gives the file of a new or changed template its content within the run. `discovery::template` declares it.
+
+    @api private
+  TEXT
+
+  newparam(:name, namevar: true) { desc 'The path of the file.' }
+  newparam(:installer) { desc 'The program `install-template` with its options. The package of an older agent lacks it.' }
+  newparam(:initial_content) { desc 'The content while the catalog gives none.' }
+
+  newproperty(:declaration) do
+    desc 'The declaration that the content follows.'
+
+    def retrieve
+      :unknown
+    end
+
+    def insync?(_present)
+      resource.content.follows?(should)
+    end
+
+    def sync
+      resource.content.install
+    end
+
+    def should_to_s(_value)
+      'rendered from the catalog'
+    end
+
+    def change_to_s(_present, value)
+      should_to_s(value)
+    end
+  end
+
+  def content
+    @content ||= PuppetX::Discovery::TemplateContent.new(self[:name], Array(self[:installer]), self[:initial_content].to_s)
+  end
+end
