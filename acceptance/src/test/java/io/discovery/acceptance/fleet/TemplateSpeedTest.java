@@ -35,6 +35,8 @@ class TemplateSpeedTest {
       node.shell(
               """
               chmod +x /usr/local/bin/nomad
+              echo '{"limits": {"http_max_conns_per_client": 2000}}' >/etc/discovery/conf.d/limits.json
+              systemctl restart discovery
               install -d -o nobody /srv/nomad
               systemd-run --uid=nobody --unit=nomad nomad agent -dev -config=/srv/files/nomad.hcl
               """)
@@ -58,6 +60,37 @@ class TemplateSpeedTest {
       System.out.print(figures);
       System.out.print("memory of the helper in KiB: " + node.shell("ps -o rss= -C ruby").out());
       assertEquals(2, figures.lines().count(), figures);
+      withManyServices(node);
     }
+  }
+
+  /** Each has 500 services of its own, so that the other does not render at the same time. */
+  private static void withManyServices(Node node) {
+    node.run("ruby", "/srv/files/changes.rb", "fill", "many-ours", "many-peer").requireSuccess();
+    node.write(
+        "/etc/discovery/conf.d/many.yaml",
+        """
+        templates:
+          - path: /srv/many
+            services: true
+            tags: [many-ours]
+            interval: 0s
+            content: |
+              {{#services}}backend {{name}}
+              {{#instances}}  server {{endpoint}} {{meta.state}}
+              {{/instances}}{{/services}}
+        """);
+    node.run("nomad", "run", "-detach", "/srv/files/many.nomad").requireSuccess();
+    String peer = "/srv/nomad/data/alloc/*/many/local/many";
+    Eventually.await(
+        "both files are complete",
+        () -> node.shell("grep -hc server /srv/many " + peer).output(),
+        "5000\n5000\n"::equals);
+    System.out.print(
+        node.shell(
+                "ruby /srv/files/changes.rb latency many-ours=/srv/many many-peer=$(ls %s)"
+                    .formatted(peer))
+            .requireSuccess()
+            .out());
   }
 }
