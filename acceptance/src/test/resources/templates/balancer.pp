@@ -6,7 +6,10 @@ class role::balancer {
   -> Discovery::Template <| |>
   -> file {
     '/etc/nginx/sites-available/default':
-      content => "server { listen 8080; location / { proxy_pass http://web; } }\n",
+      content => @(NGINX),
+        server { listen 8080; location / { proxy_pass http://web; } }
+        server { listen 8082; root /etc/nginx/conf.d; index web.conf; }
+        | NGINX
       ;
     '/etc/haproxy/haproxy.cfg':
       content => "defaults\n mode http\nfrontend in\n bind :8081\n default_backend web\n",

@@ -7,3 +7,9 @@ operations:
     200: templates.Source.Answer
   GET /v1/agent/templates:
     200: list<templates.Follower.State>
+  GET /v1/agent/templates/pools:
+    description: Used by the agent of a drained instance. Files that also list unhealthy instances do not count.
+    query:
+      of!: string; The node of the instances.
+      id!: string; The id of an instance. It may be repeated.
+    200: list<string>; The paths of the files.

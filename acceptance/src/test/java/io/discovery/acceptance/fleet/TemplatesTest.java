@@ -160,9 +160,19 @@ class TemplatesTest extends Scenario {
     sh("discovery services register -name=web -port=80");
     await("cat " + UPSTREAM, balancer.address());
     String during =
-        sh("discovery rolling -service=web -min-healthy=0s -grace=30s -- cat " + UPSTREAM);
+        sh("discovery rolling -service=web -min-healthy=0s -grace=0s -- cat " + UPSTREAM);
     assertTrue(
         during.contains(web.address() + ":") && !during.contains(balancer.address() + ":"), during);
+    // The turn of another machine waits for this one, whose interval has not passed yet.
+    await("cat " + UPSTREAM, balancer.address());
+    String served =
+        web.shell(
+                "discovery rolling -service=web -min-healthy=0s -grace=0s -- curl -s "
+                    + balancer.address()
+                    + ":8082")
+            .requireSuccess()
+            .out();
+    assertTrue(served.contains("upstream web") && !served.contains(web.address() + ":"), served);
     sh("discovery services deregister -id=web");
     web.status("root", "PUT", "/v1/catalog/deregister", "{\"Node\": \"other\"}");
     await("grep -c server " + UPSTREAM + " | sed s/^/count=/", "count=1");

@@ -11,13 +11,19 @@ import io.discovery.catalog.Command;
 import io.discovery.catalog.RollingCommands;
 import io.discovery.rolling.RollingJson.NodeJson;
 import io.discovery.rolling.core.CatalogTurns;
+import io.discovery.rolling.core.LocalTurn;
 import io.discovery.rolling.core.Turns;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +39,14 @@ final class CatalogSync {
   private final RequestForwarder api;
   private final Scheduler scheduler;
   private final Loop loop;
+
+  /** By the ids of the turns that drain. */
+  private final Map<String, TemplateWait> waits = new HashMap<>();
+
   private @Nullable CompletableFuture<ForwardedResponse> reading;
   private @Nullable CompletableFuture<CatalogAccess.Applied> writing;
   private long index;
+  private @Nullable CatalogTurns latest;
   private long retryAt;
   private String warned = "";
 
@@ -71,6 +82,38 @@ final class CatalogSync {
         received(read.join(), turns);
       }
     }
+    CatalogTurns view = latest;
+    if (view != null) {
+      turns.observe(view.withoutDrains(awaitingTemplates(view, turns)));
+    }
+  }
+
+  /**
+   * The turns whose drain some template has yet to follow. Their grace period begins after that.
+   */
+  private Set<String> awaitingTemplates(CatalogTurns view, Turns turns) {
+    Map<String, LocalTurn> draining =
+        turns.all().stream()
+            .filter(turn -> turn.phase() == LocalTurn.Phase.DRAINING)
+            .collect(Collectors.toMap(turn -> turn.order().id(), turn -> turn));
+    waits.keySet().retainAll(draining.keySet());
+    Set<String> waiting = new HashSet<>();
+    long now = scheduler.nanos();
+    for (CatalogTurns.Seen seen : view.turns()) {
+      LocalTurn turn = draining.get(seen.id());
+      if (turn != null && seen.drained()) {
+        List<String> ids =
+            turn.order().serviceIds().stream().filter(id -> !turn.alone().contains(id)).toList();
+        if (!waits
+            .computeIfAbsent(
+                seen.id(), _ -> new TemplateWait(new Balancers(agent, api), ids, loop::wake, now))
+            .advance(now)) {
+          waiting.add(seen.id());
+          loop.wakeWithin(TemplateWait.POLL);
+        }
+      }
+    }
+    return waiting;
   }
 
   private void received(ForwardedResponse answer, Turns turns) {
@@ -80,7 +123,7 @@ final class CatalogSync {
       // An upgrade of the servers changes no index.
       index = view.supported() ? view.index() : 0;
       retryAt = view.supported() ? 0 : scheduler.nanos() + RETRY.toNanos();
-      turns.observe(view);
+      latest = latest == null || view.index() >= latest.index() ? view : latest;
     } else if (answer.status() == NOT_FOUND) {
       failed("a server has a version without rolling restarts", turns);
       turns.observe(new CatalogTurns(0, false, false, 0, List.of()));
@@ -103,6 +146,7 @@ final class CatalogSync {
     index = 0;
     outdated = -1;
     turns.observe(null);
+    latest = null;
   }
 
   /** Sends what is due. */

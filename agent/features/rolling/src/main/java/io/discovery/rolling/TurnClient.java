@@ -132,6 +132,14 @@ final class TurnClient {
     return answer.as(NodeJson.class).obstacles().getOrDefault(turn().id(), "");
   }
 
+  /** Whether a server shows the turn's drain. */
+  boolean isDrained() {
+    Response answer = send("GET", ApiClient.path("/v1/rolling/node/{}", node()), _ -> true);
+    return answer.status() == 200
+        && answer.as(NodeJson.class).catalog().turns().stream()
+            .anyMatch(each -> each.id().equals(turn().id()) && each.drained());
+  }
+
   private String node() {
     return client.self().config().nodeName();
   }

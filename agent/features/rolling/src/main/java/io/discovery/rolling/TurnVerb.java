@@ -169,6 +169,10 @@ abstract class TurnVerb extends ApiVerb {
       turn.step("drain");
     }
     turn.awaitEndOf(Phase.DRAINING, grace.plus(SETTLING));
+    if (turn.phase() == Phase.DRAINING && turn.isDrained()) {
+      show("Waiting until the templates have dropped the instance and reloaded.");
+      turn.awaitEndOf(Phase.DRAINING, grace.plus(TemplateWait.LONGEST));
+    }
     if (turn.phase() == Phase.DRAINING) {
       throw new Undecided("the servers do not show the drain");
     }

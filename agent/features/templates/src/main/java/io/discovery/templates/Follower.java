@@ -23,6 +23,7 @@ final class Follower {
   private static final long NEVER = Long.MAX_VALUE;
 
   final Template template;
+  final PoolMembers members = new PoolMembers();
 
   /** By their requests. */
   private final Map<String, Feed> feeds = new LinkedHashMap<>();
@@ -33,6 +34,7 @@ final class Follower {
   private @Nullable Machine renderedOn;
   private @Nullable Rendering rendering;
   private @Nullable String offered;
+  private String offeredDigest = "";
   private String problem = "";
   private List<String> omitted = List.of();
   private String silence = "";
@@ -85,6 +87,14 @@ final class Follower {
             .toList();
     try {
       rendering = Rendering.of(template, found, machine);
+      members.rendered(
+          template.sources().entrySet().stream()
+              .filter(each -> each.getValue().isPool())
+              .flatMap(each -> Objects.requireNonNull(found.get(each.getKey())).members().stream())
+              .filter(
+                  each ->
+                      each.datacenter().isEmpty()
+                          || each.datacenter().equals(machine.datacenter())));
       omitted = Stream.concat(reading.warnings.stream(), rendering.omitted().stream()).toList();
     } catch (Rendering.Stuck e) {
       problem = String.valueOf(e.getMessage());
@@ -125,6 +135,8 @@ final class Follower {
     try {
       helper.offer(template, text);
       offered = text;
+      offeredDigest = Template.digest(text);
+      members.offered();
       problem = "";
       return true;
     } catch (IOException e) {
@@ -141,8 +153,11 @@ final class Follower {
   /** Reads the helper's status. */
   State state(long now, Helper helper) {
     Helper.Status status = helper.status(template);
-    boolean handled = offered != null && status.digest().equals(Template.digest(offered));
+    boolean handled = offered != null && status.digest().equals(offeredDigest);
     confirmed = handled && status.problem().isEmpty();
+    if (confirmed) {
+      members.confirmed(rendering != null && !hasNews());
+    }
     String waitsFor =
         awaited.stream()
             .map(feed -> "the catalog cannot be read: " + feed.problem())

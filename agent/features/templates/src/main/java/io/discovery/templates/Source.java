@@ -59,6 +59,11 @@ record Source(
     YAML
   }
 
+  /** Whether a drain takes an instance out of it. */
+  boolean isPool() {
+    return kind == Kind.QUERY || (kind.hasInstances() && healthy);
+  }
+
   /** Whether other data completes this name or tag. */
   static boolean hasVariables(String text) {
     return text.contains("{{");

@@ -1,6 +1,9 @@
 package io.discovery.templates;
 
+import io.discovery.api.parts.TemplateService;
+import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Service;
 import io.discovery.local.LocalAgent;
 import io.discovery.localstate.definition.ServiceDefinition;
 import io.discovery.localstate.parser.DefinitionParser;
@@ -8,24 +11,19 @@ import io.discovery.localstate.parser.ParseResult;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The check for all templates of a machine. It has a service of its own, because a check of the
  * node would take the machine's other services out of DNS.
  */
 final class TemplateCheck {
-  static final String SERVICE = "discovery-templates";
+  static final String SERVICE = TemplateService.NAME;
   static final Duration REPEAT = Duration.ofSeconds(30);
 
   private static final String ID = "service:" + SERVICE;
-
-  /** A stuck template must not hold up the reboots of other machines. */
-  private static final String DEFINITION =
-      """
-      {"Name": "discovery-templates", "Meta": {"max_unavailable": "100%"},
-       "Check": {"Name": "Templates", "TTL": "5m", "Status": "passing"}}
-      """;
 
   private final LocalAgent local;
   private String reported = "";
@@ -36,16 +34,19 @@ final class TemplateCheck {
   }
 
   /** Registers, updates or removes the check. What fails is repeated by a later call. */
-  void report(List<Follower.State> states, long now) {
-    boolean registered = local.view().services().containsKey(SERVICE);
+  void report(List<Follower.State> states, Collection<Template> templates, long now) {
+    Service present = local.view().services().get(SERVICE);
     if (states.isEmpty()) {
-      if (registered) {
+      if (present != null) {
         var _ = local.deregisterService(SERVICE);
       }
       return;
     }
+    String follows = follows(templates);
+    boolean registered =
+        present != null && follows.equals(present.meta().get(TemplateService.FOLLOWS));
     if (!registered) {
-      byte[] json = DEFINITION.getBytes(StandardCharsets.UTF_8);
+      byte[] json = definition(follows).getBytes(StandardCharsets.UTF_8);
       if (DefinitionParser.service(SERVICE, json, false)
           instanceof ParseResult.Accepted<ServiceDefinition> parsed) {
         var _ = local.register(parsed.value(), true);
@@ -64,5 +65,32 @@ final class TemplateCheck {
       reportedAt = now;
       var _ = local.report(ID, stuck ? CheckStatus.CRITICAL : status, output);
     }
+  }
+
+  /** The services of which the files list only healthy instances. */
+  private static String follows(Collection<Template> templates) {
+    String names =
+        templates.stream()
+            .flatMap(each -> each.sources().values().stream())
+            .filter(Source::isPool)
+            .map(
+                each ->
+                    each.kind() == Source.Kind.SERVICE
+                        ? FoldedNames.fold(each.name())
+                        : TemplateService.ANY)
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining(","));
+    // Variables, special signs, or more than a value of metadata may hold.
+    return names.matches("[\\w.,-]{0,500}") ? names : TemplateService.ANY;
+  }
+
+  /** A stuck template must not hold up the reboots of other machines. */
+  private static String definition(String follows) {
+    return """
+    {"Name": "discovery-templates", "Meta": {"max_unavailable": "100%%", "%s": "%s"},
+     "Check": {"Name": "Templates", "TTL": "5m", "Status": "passing"}}
+    """
+        .formatted(TemplateService.FOLLOWS, follows);
   }
 }

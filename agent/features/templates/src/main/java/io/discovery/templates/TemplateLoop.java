@@ -2,6 +2,7 @@ package io.discovery.templates;
 
 import io.discovery.api.parts.AgentParts;
 import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.document.secret.CommandLine;
 import io.discovery.os.FileFailure;
 import io.discovery.runtime.Loop;
@@ -43,6 +44,7 @@ final class TemplateLoop {
 
   private volatile List<Template> declared = List.of();
   private volatile List<Follower.State> states = List.of();
+  private volatile List<Follower> published = List.of();
   private @Nullable List<Template> followed;
   private long triggeredAt;
   private Duration retry = FIRST_RETRY;
@@ -65,6 +67,14 @@ final class TemplateLoop {
   /** Any thread. */
   List<Follower.State> states() {
     return states;
+  }
+
+  /** The files whose consumers may still use one of these instances. Any thread. */
+  List<String> poolsWith(List<InstanceKey> instances) {
+    return published.stream()
+        .filter(each -> instances.stream().anyMatch(each.members::has))
+        .map(each -> each.template.path())
+        .toList();
   }
 
   private Duration step() {
@@ -155,7 +165,8 @@ final class TemplateLoop {
       }
     }
     states = next;
-    check.report(next, now);
+    published = List.copyOf(followers.values());
+    check.report(next, followers.keySet(), now);
   }
 
   void close() {

@@ -5,7 +5,10 @@ import io.discovery.api.http.Permission;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.Feature;
+import io.discovery.api.parts.TemplateService;
 import io.discovery.backend.forwarding.RequestForwarder;
+import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.FollowedValues;
 import io.discovery.runtime.Scheduler;
@@ -54,6 +57,22 @@ public final class TemplatesFeature implements Feature {
               Permission.DIAGNOSTICS,
               it -> it.json(states()),
               "This agent's templates and their problems.");
+      routes
+          .at("", Route.Scope.ANY_AGENT)
+          .get(
+              TemplateService.POOLS,
+              Permission.DIAGNOSTICS,
+              this::pools,
+              "The files of this agent that still list an instance.");
+    }
+
+    private void pools(HttpExchange exchange) {
+      exchange.requireWholeRegistry();
+      String node = FoldedNames.fold(exchange.query().text("of"));
+      List<InstanceKey> instances =
+          exchange.query().all("id").stream().map(id -> new InstanceKey(node, id)).toList();
+      TemplateLoop running = loop;
+      exchange.json(running == null ? List.<String>of() : running.poolsWith(instances));
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.discovery.api.json.Json;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
 import io.discovery.backend.forwarding.ResponsePart;
+import io.discovery.catalog.registry.InstanceKey;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -392,5 +393,16 @@ class TemplateLoopTest {
     assertEquals(1, wakeups());
     pass(600);
     assertEquals(0, wakeups());
+  }
+
+  @Test
+  void anInstanceIsInUseUntilAFileWithoutItIsReloaded() throws IOException {
+    List<InstanceKey> first = List.of(new InstanceKey("a", ""));
+    aGoodFile();
+    instances("web", "b");
+    helperReports("reload has failed");
+    assertEquals(List.of("/etc/web"), loop.poolsWith(first));
+    helperReports("");
+    assertEquals(List.of(), loop.poolsWith(first));
   }
 }

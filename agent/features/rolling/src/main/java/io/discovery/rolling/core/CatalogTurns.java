@@ -11,6 +11,7 @@ import io.discovery.catalog.rolling.RollingState;
 import io.discovery.catalog.rolling.Turn;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -133,6 +134,24 @@ public record CatalogTurns(
         .distinct()
         .limit(MAX_PROVED)
         .toList();
+  }
+
+  /** The same view, in which the instances of these turns still have traffic. */
+  public CatalogTurns withoutDrains(Set<String> ids) {
+    List<Seen> changed =
+        turns.stream()
+            .map(
+                it ->
+                    new Seen(
+                        it.id(),
+                        it.state(),
+                        it.alone(),
+                        it.drained() && !ids.contains(it.id()),
+                        it.refusal(),
+                        it.allowed(),
+                        it.proved()))
+            .toList();
+    return new CatalogTurns(index, supported, guarded, version, changed);
   }
 
   @Nullable Seen find(String id) {
