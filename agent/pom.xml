@@ -43,6 +43,7 @@
     <module>features/rolling</module>
     <module>features/templates</module>
     <module>features/inventory</module>
+    <module>features/reservations</module>
     <module>features/external</module>
     <module>features/watches</module>
     <module>features/snapshots</module>

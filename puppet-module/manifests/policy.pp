@@ -42,23 +42,29 @@
 #   Prefixes of the names of other nodes that may be registered, changed and removed.
 # @param operator
 #   The access to Raft peers and autopilot; `write` also allows `force-leave`.
+# @param reserve_services
+#   Names of services that only these certificates and the servers may register; `*` matches any text.
+# @param own_address
+#   Whether an instance of these services must have the address from which its machine connects to the servers.
 # @param rules
 #   Further rules in the language of Consul's ACLs: HCL or JSON text, or a hash.
 #
 define discovery::policy (
-  Enum['present', 'absent']            $ensure        = 'present',
-  Optional[String[1]]                  $description   = undef,
-  Discovery::Names                     $certnames     = [],
-  Discovery::Names                     $pp_roles      = [],
-  Discovery::Names                     $pp_auth_roles = [],
-  Discovery::Prefixes                  $read_keys     = [],
-  Discovery::Prefixes                  $write_keys    = [],
-  Variant[Boolean, Enum['own']]        $sessions      = false,
-  Discovery::Prefixes                  $read_events   = [],
-  Discovery::Prefixes                  $write_events  = [],
-  Discovery::Prefixes                  $write_nodes   = [],
-  Optional[Enum['read', 'write']]      $operator      = undef,
-  Variant[String[1], Discovery::Rules] $rules         = {},
+  Enum['present', 'absent']            $ensure           = 'present',
+  Optional[String[1]]                  $description      = undef,
+  Discovery::Names                     $certnames        = [],
+  Discovery::Names                     $pp_roles         = [],
+  Discovery::Names                     $pp_auth_roles    = [],
+  Discovery::Prefixes                  $read_keys        = [],
+  Discovery::Prefixes                  $write_keys       = [],
+  Variant[Boolean, Enum['own']]        $sessions         = false,
+  Discovery::Prefixes                  $read_events      = [],
+  Discovery::Prefixes                  $write_events     = [],
+  Discovery::Prefixes                  $write_nodes      = [],
+  Optional[Enum['read', 'write']]      $operator         = undef,
+  Variant[String[1], Discovery::Rules] $rules            = {},
+  Discovery::Names                     $reserve_services = [],
+  Boolean                              $own_address      = false,
 ) {
   include discovery
 
@@ -89,19 +95,24 @@ define discovery::policy (
       [$resource, Hash($pairs.flatten)]
     }
     $short = (Hash($named) + { 'operator' => $operator }).filter |$_resource, $value| { $value !~ Discovery::Nothing }
-    if $short.empty and $rules.empty {
+    if $own_address and $reserve_services.empty {
+      fail("${what} has own_address, which applies only to reserved services: set reserve_services")
+    }
+    if $short.empty and $rules.empty and $reserve_services.empty {
       fail("${what} grants nothing: set rules, or a parameter such as read_keys")
     }
     if $rules =~ Pattern[/\A\s*\{/] and ! $short.empty {
       fail("${what} has rules as JSON text, to which other parameters cannot add: write the rules as a hash or as HCL")
     }
     $policy = {
-      'name'          => $title,
-      'description'   => $description,
-      'rules'         => discovery::add_rules($rules, $short),
-      'certnames'     => [$certnames].flatten,
-      'pp_roles'      => [$pp_roles].flatten,
-      'pp_auth_roles' => [$pp_auth_roles].flatten,
+      'name'             => $title,
+      'description'      => $description,
+      'rules'            => discovery::add_rules($rules, $short),
+      'certnames'        => [$certnames].flatten,
+      'pp_roles'         => [$pp_roles].flatten,
+      'pp_auth_roles'    => [$pp_auth_roles].flatten,
+      'reserve_services' => [$reserve_services].flatten,
+      'own_address'      => if $own_address { true },
     }.filter |$_key, $value| { $value !~ Discovery::Nothing }
     $content = discovery::json({ 'policies' => [$policy] })
   }

@@ -23,6 +23,8 @@ discovery::policies:
     read_keys: puppet/
     operator: write
     write_nodes: ''
+    # No other machine may pose as the Puppet server.
+    reserve_services: puppet
   alarms:
     description: Machines with profile::alarms share a lock; servers need no policy for it
     pp_roles: alarms

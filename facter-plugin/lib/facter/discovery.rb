@@ -18,6 +18,7 @@ require 'timeout'
 # With the self-test of the class discovery::forwarder it also has resolver => { status, problem }.
 # While restarts are postponed or have failed, it has restarts => { ids of services, or 'reboot' => pending | failed }.
 # While files cannot follow the catalog, it has stuck_templates => { path => reason }.
+# While a reservation keeps instances out of the catalog, it has refused_services => { id => reason }.
 #
 # The fact `discovery_status` has the values that change often. It exists only with the parameter status_fact
 # of the class discovery: { leader, members => { alive, failed }, services => { name => status } }.
@@ -159,6 +160,7 @@ describe = lambda do
   if cluster.is_a?(Hash)
     fact.merge!('joined' => cluster['Joined'], 'servers' => cluster['Servers'], 'datacenters' => cluster['Datacenters'],
                 'services' => cluster['Services'].to_h.keys.sort)
+    fact['refused_services'] = cluster['Refused'] if cluster['Refused']
   end
   if definitions.is_a?(Hash)
     fact['quarantined'] = Array(definitions['Quarantined']).map { |file| file['File'] }.sort

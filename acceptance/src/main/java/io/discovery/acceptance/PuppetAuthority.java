@@ -67,6 +67,13 @@ public final class PuppetAuthority {
 
   /** Issues or renews a node's key and certificate, one file after the other as Puppet does. */
   public void issue(String certname) {
+    issue(certname, "");
+  }
+
+  /** The same with the extension {@code pp_role}, unless that is empty. */
+  public void issue(String certname, String role) {
+    String extension =
+        role.isEmpty() ? "" : "1.3.6.1.4.1.34380.1.1.13=ASN1:UTF8String:" + role + "\n";
     openssl("genrsa -traditional -out " + certname + ".key.new 2048");
     openssl(
         "req -new -key %1$s.key.new -out %1$s.csr".formatted(certname), "-subj", "/CN=" + certname);
@@ -74,7 +81,10 @@ public final class PuppetAuthority {
     sign(
         "signing",
         certname,
-        "extendedKeyUsage=serverAuth,clientAuth\nsubjectAltName=DNS:" + certname + "\n");
+        extension
+            + "extendedKeyUsage=serverAuth,clientAuth\nsubjectAltName=DNS:"
+            + certname
+            + "\n");
   }
 
   /**

@@ -9,6 +9,7 @@ import io.discovery.inventory.InventoryFeature;
 import io.discovery.migration.MigrationFeature;
 import io.discovery.notify.NotifyFeature;
 import io.discovery.queries.QueriesFeature;
+import io.discovery.reservations.ReservationsFeature;
 import io.discovery.rolling.RollingFeature;
 import io.discovery.runtime.Scheduler;
 import io.discovery.snapshots.SnapshotsFeature;
@@ -39,6 +40,7 @@ public final class Features {
           new MigrationFeature(),
           new NotifyFeature(),
           new QueriesFeature(),
+          new ReservationsFeature(),
           new RollingFeature(),
           new SnapshotsFeature(),
           new TemplatesFeature(),

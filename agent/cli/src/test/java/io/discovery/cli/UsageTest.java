@@ -42,6 +42,7 @@ class UsageTest {
         "import",
         "inventory",
         "notify",
+        "reservations",
         "rolling",
         "snapshot",
         "template",

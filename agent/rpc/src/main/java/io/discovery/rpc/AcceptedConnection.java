@@ -257,7 +257,10 @@ final class AcceptedConnection {
     return certificate == null
         ? callerByAddress()
         : new Caller.Certificate(
-            certificate.certname(), certificate.role(), certificate.authRole());
+            certificate.certname(),
+            certificate.role(),
+            certificate.authRole(),
+            socket.remoteAddress().hostAddress());
   }
 
   /** Returns what the connection proves without a certificate. */

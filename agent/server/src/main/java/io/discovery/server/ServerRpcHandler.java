@@ -163,6 +163,7 @@ final class ServerRpcHandler implements RpcHandler {
     }
     if (call.method() == Call.Method.SERVER_STATE && from.client()) {
       cluster.heard().called(from);
+      authorization.access().reservations().called(from.caller());
     }
     return switch (call.method()) {
       case BOOTSTRAP_STATUS -> exchangeBootstrapStatus(call.body());

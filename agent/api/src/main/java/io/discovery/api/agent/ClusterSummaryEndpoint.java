@@ -6,10 +6,12 @@ import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.Permission;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
+import io.discovery.api.json.Json;
 import io.discovery.api.model.AgentJson.MemberJson;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.ServerView;
 import io.discovery.catalog.acl.AclRule.Resource;
+import io.discovery.catalog.acl.Reservation;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Service;
@@ -24,6 +26,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * {@code /v1/agent/cluster}: the cluster as this agent knows it, for Puppet's facts. The answer
@@ -42,7 +46,8 @@ public record ClusterSummaryEndpoint(AgentParts of, long startedAt) implements E
       String leader,
       Set<String> datacenters,
       Map<String, String> services,
-      Counts members) {}
+      Counts members,
+      @Json.OmitEmpty Map<String, String> refused) {}
 
   private record Counts(long alive, long failed) {}
 
@@ -55,6 +60,32 @@ public record ClusterSummaryEndpoint(AgentParts of, long startedAt) implements E
   }
 
   private void answer(HttpExchange exchange) {
+    SortedMap<String, String> refused = new ConcurrentSkipListMap<>();
+    CompletableFuture<?>[] reports =
+        of.local().view().services().values().stream()
+            .map(Service::name)
+            .distinct()
+            .filter(
+                name -> of.backend().access().settings().certnames() && exchange.showsLocal(name))
+            .map(
+                name ->
+                    of.local()
+                        .serviceReport(name)
+                        .thenAccept(
+                            report ->
+                                report.declared().stream()
+                                    .filter(each -> each.problem().contains(Reservation.REFUSAL))
+                                    .forEach(
+                                        each -> refused.put(each.service().id(), each.problem())))
+                        .toCompletableFuture())
+            .toArray(CompletableFuture<?>[]::new);
+    exchange.after(CompletableFuture.allOf(reports), _ -> answer(exchange, refused));
+  }
+
+  /**
+   * @param refused why a reservation keeps an instance out of the catalog, by its id
+   */
+  private void answer(HttpExchange exchange, Map<String, String> refused) {
     List<MemberJson> members = of.info().members();
     SortedMap<String, String> servers = serverNames(members);
     // Servers that wait for bootstrap_expect know each other, but have no cluster yet. A client
@@ -73,7 +104,8 @@ public record ClusterSummaryEndpoint(AgentParts of, long startedAt) implements E
             servers.getOrDefault(of.catalog().published().leader(), ""),
             datacenters,
             health(exchange),
-            new Counts(count(members, MemberJson.ALIVE), count(members, MemberJson.FAILED))));
+            new Counts(count(members, MemberJson.ALIVE), count(members, MemberJson.FAILED)),
+            refused));
   }
 
   /**

@@ -63,7 +63,12 @@ public final class ClientConnection {
       Channel channel, @Nullable PeerCertificate certificate, AccessControl access) {
     if (certificate != null) {
       return new Caller.Certificate(
-          certificate.certname(), certificate.role(), certificate.authRole());
+          certificate.certname(),
+          certificate.role(),
+          certificate.authRole(),
+          channel.remoteAddress() instanceof InetSocketAddress from
+              ? from.getAddress().getHostAddress()
+              : "");
     }
     if (!(channel.localAddress() instanceof InetSocketAddress server)) {
       return Caller.LocalUser.UNKNOWN;

@@ -1,6 +1,7 @@
 package io.discovery.api.http;
 
 import io.discovery.acl.AuditedChange;
+import io.discovery.acl.Caller;
 import io.discovery.acl.CommandRequirements;
 import io.discovery.acl.Credential;
 import io.discovery.acl.Grant;
@@ -346,8 +347,21 @@ public final class HttpExchange {
     if (!(command instanceof Command.AclBootstrap && grant.mayBootstrap())) {
       CommandRequirements.ofClient(command, state).forEach(this::require);
     }
+    Credential.Agent via = request.via();
+    requireUnreserved(request.caller(), command, state);
+    if (via != null) {
+      requireUnreserved(via.caller(), command, state);
+    }
     return audit.submitted(
         AuditedChange.of(command, state), grant, catalog.submit(command, secret()));
+  }
+
+  private void requireUnreserved(Caller writer, Command command, Snapshot state) {
+    String denial = access().reservations().denial(writer, command, state);
+    if (denial != null) {
+      audit.pending = false;
+      throw new HttpProblem(403, denial);
+    }
   }
 
   /** Like {@link #submit}; answers whether the command has taken effect. */

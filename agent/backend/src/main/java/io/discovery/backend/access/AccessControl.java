@@ -34,6 +34,7 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
   private final AuditLog audit;
   private final Violations violations = new Violations();
   private final LoginLimit logins = new LoginLimit();
+  private final ReservationControl reservations = new ReservationControl(this, System::nanoTime);
 
   /** Combines the parts. */
   public AccessControl(
@@ -58,6 +59,10 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
 
   public AuditLog audit() {
     return audit;
+  }
+
+  public ReservationControl reservations() {
+    return reservations;
   }
 
   /** The settings in effect. */

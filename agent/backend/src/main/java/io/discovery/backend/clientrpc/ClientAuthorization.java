@@ -150,6 +150,10 @@ public final class ClientAuthorization {
         throw new CommandFailure(CommandFailure.Kind.REFUSED, denial);
       }
     }
+    String reserved = access.reservations().denial(peer.caller(), command, state);
+    if (reserved != null) {
+      throw new CommandFailure(CommandFailure.Kind.REFUSED, reserved);
+    }
     return access
         .audit()
         .add(

@@ -3,6 +3,7 @@ package io.discovery.config.keys;
 import io.discovery.catalog.acl.AclPolicy;
 import io.discovery.catalog.acl.AclRule;
 import io.discovery.catalog.acl.CertificateSelector;
+import io.discovery.catalog.acl.Reservation;
 import io.discovery.document.Fields;
 import io.discovery.document.Position;
 import io.discovery.document.Problem;
@@ -72,22 +73,36 @@ final class PolicyReader {
           name.isEmpty() ? "is missing" : "is not the name of a policy",
           "write at most 128 letters, digits, - and _");
     }
+    Reservation reservation = reservation(fields);
     Value rules = fields.raw("rules");
     AclPolicy policy =
         AclPolicy.ofFile(
-            name,
-            fields.text("description", ""),
-            rules instanceof Value.Text text
-                ? text.text()
-                : rules == null ? "" : ValueJson.spaced(rules),
-            rules(fields),
-            new CertificateSelector(
-                names(fields, "certnames"),
-                names(fields, "pp_roles"),
-                names(fields, "pp_auth_roles")),
-            fields.problems().source());
+                name,
+                fields.text("description", ""),
+                rules instanceof Value.Text text
+                    ? text.text()
+                    : rules == null ? "" : ValueJson.spaced(rules),
+                rules == null && !reservation.services().isEmpty() ? List.of() : rules(fields),
+                new CertificateSelector(
+                    names(fields, "certnames"),
+                    names(fields, "pp_roles"),
+                    names(fields, "pp_auth_roles")),
+                fields.problems().source())
+            .with(reservation);
     fields.finish();
     return policy;
+  }
+
+  private static Reservation reservation(Fields fields) {
+    List<String> services = names(fields, "reserve_services");
+    boolean ownAddress = fields.bool("own_address", false);
+    if (ownAddress && services.isEmpty()) {
+      fields.refuse(
+          "own_address",
+          "applies only to reserved services",
+          "add \"reserve_services\", or remove it");
+    }
+    return new Reservation(services, ownAddress);
   }
 
   private static List<AclRule> rules(Fields fields) {

@@ -35,8 +35,14 @@ public sealed interface Caller {
    *
    * @param role Puppet's extension {@code pp_role}, or empty
    * @param authRole Puppet's extension {@code pp_auth_role}, or empty
+   * @param address from which the holder connects; empty if another agent has the connection
    */
-  record Certificate(String certname, String role, String authRole) implements Caller {
+  record Certificate(String certname, String role, String authRole, String address)
+      implements Caller {
+    public Certificate(String certname, String role, String authRole) {
+      this(certname, role, authRole, "");
+    }
+
     @Override
     public String toString() {
       return "certificate " + certname;

@@ -31,7 +31,7 @@ public final class FeatureLevel {
    * Command.Transaction#BATCH_OPERATIONS} operations; 10: rolling restarts ({@link
    * Command.Rolling}); 11: external services ({@link Command.External}); 12: a restore may repeat a
    * part, and exceed 256 MiB; the budget for guarded changes ({@link RestartBudget}); incidents for
-   * risks.
+   * risks; reservations.
    */
   public static final int SUPPORTED = 12;
 
@@ -67,6 +67,9 @@ public final class FeatureLevel {
 
   /** The first level with incidents for risks. */
   public static final int RISKS = 12;
+
+  /** The first level at which policies reserve names of services. */
+  public static final int RESERVATIONS = 12;
 
   private FeatureLevel() {}
 

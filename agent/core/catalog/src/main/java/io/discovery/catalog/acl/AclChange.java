@@ -31,6 +31,10 @@ public final class AclChange {
 
   /** The lowest feature level at which the command may be proposed. */
   public static int since(Command.Acl command) {
+    if (command instanceof Command.DeclarePolicies c
+        && c.policies().stream().anyMatch(AclPolicy::reserves)) {
+      return FeatureLevel.RESERVATIONS;
+    }
     return AclGrants.of(command).templates().isEmpty()
         ? FeatureLevel.ACCESS_CONTROL
         : FeatureLevel.TEMPLATED_POLICIES;

@@ -18,7 +18,9 @@ final class AclModelCodec {
             .addAllCertnames(p.certificates().certnames())
             .addAllRoles(p.certificates().roles())
             .addAllAuthRoles(p.certificates().authRoles())
-            .setFile(p.file());
+            .setFile(p.file())
+            .addAllReservedServices(p.reservation().services())
+            .setOwnAddress(p.reservation().ownAddress());
     for (AclRule r : p.rules()) {
       m.addRules(
           AclWire.Rule.newBuilder()
@@ -87,7 +89,8 @@ final class AclModelCodec {
         m.getRulesList().stream().map(AclModelCodec::decode).toList(),
         m.getDatacentersList(),
         new CertificateSelector(m.getCertnamesList(), m.getRolesList(), m.getAuthRolesList()),
-        m.getFile());
+        m.getFile(),
+        new Reservation(m.getReservedServicesList(), m.getOwnAddress()));
   }
 
   private static AclRule decode(AclWire.Rule m) {

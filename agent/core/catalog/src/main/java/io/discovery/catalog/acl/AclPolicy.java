@@ -22,7 +22,9 @@ public record AclPolicy(
     List<AclRule> rules,
     List<String> datacenters,
     CertificateSelector certificates,
-    String file) {
+    String file,
+    Reservation reservation) {
+
   /** Id of the built-in policy {@code global-management}, as in Consul. */
   public static final String MANAGEMENT_ID = "00000000-0000-0000-0000-000000000001";
 
@@ -38,6 +40,30 @@ public record AclPolicy(
   public AclPolicy {
     rules = List.copyOf(rules);
     datacenters = List.copyOf(datacenters);
+  }
+
+  /** A policy that reserves nothing. */
+  public AclPolicy(
+      String id,
+      String name,
+      String description,
+      String text,
+      List<AclRule> rules,
+      List<String> datacenters,
+      CertificateSelector certificates,
+      String file) {
+    this(id, name, description, text, rules, datacenters, certificates, file, Reservation.NONE);
+  }
+
+  /** The same policy with a reservation for its certificates. */
+  public AclPolicy with(Reservation reserved) {
+    return new AclPolicy(
+        id, name, description, text, rules, datacenters, certificates, file, reserved);
+  }
+
+  /** Whether the policy reserves a name. */
+  public boolean reserves() {
+    return !reservation.services().isEmpty();
   }
 
   /** A policy of a file. Its id depends only on its name, so it is the same on all servers. */

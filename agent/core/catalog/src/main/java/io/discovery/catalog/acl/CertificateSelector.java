@@ -30,7 +30,7 @@ public record CertificateSelector(
         || certnames.stream().anyMatch(each -> matchesPattern(FoldedNames.fold(each), folded));
   }
 
-  private static boolean matchesPattern(String pattern, String name) {
+  static boolean matchesPattern(String pattern, String name) {
     String[] literals = pattern.split("\\*", -1);
     if (literals.length == 1) {
       return pattern.equals(name);

@@ -2,6 +2,7 @@ package io.discovery.localstate.explanation;
 
 import io.discovery.catalog.Addresses;
 import io.discovery.catalog.Versioned;
+import io.discovery.catalog.acl.Reservation;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Instance;
@@ -143,8 +144,11 @@ final class InstanceSteps {
           evidence.catalog().leader() && evidence.catalog().problem().isEmpty()
               ? Link.REGISTRATION.stops(
                   "it is not in the catalog: " + declared.problem(),
-                  "see the agent's log; if another writer changes the entry, look for a second"
-                      + " agent with the name of this node")
+                  declared.problem().contains(Reservation.REFUSAL)
+                      ? "correct the definition, or the policy on the servers; see `discovery"
+                          + " reservations`"
+                      : "see the agent's log; if another writer changes the entry, look for a"
+                          + " second agent with the name of this node")
               : leaderless(declared.problem());
     };
   }
