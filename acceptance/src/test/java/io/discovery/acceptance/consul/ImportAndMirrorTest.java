@@ -180,7 +180,7 @@ class ImportAndMirrorTest extends Scenario {
   void mistakesAreRefusedBeforeAnythingIsWritten() throws IOException {
     String self = "127.0.0.1:" + ours.httpPort();
     String plain = consul.plainAddress();
-    assertFails(run(ours, "import", "consul", "-from", self), "is discovery's");
+    assertFails(run(ours, "import", "consul", "-from", self), "is a discovery agent");
     assertFails(run(ours, "import", "consul", "-from", plain), "management token");
     assertFails(run(ours, "import", "consul", "-from", consul.address()), "no TLS connection");
     assertFails(

@@ -118,13 +118,14 @@ class GitFilesTest {
       String _ = repository.shell("git init -q --bare -b main ../origin.git");
       assertBlocked(agent, "is empty; push the branch main");
       String _ = repository.shell("git push -q ../origin.git main:other");
-      assertBlocked(agent, "has no branch main; push it, or set branch to one such as other");
+      assertBlocked(agent,
+          "has no branch main; push it, or set \"branch\" to an existing branch such as other");
       String _ = repository.shell("rm -rf ../origin.git");
       Files.move(away, repository.bare());
 
       agent.http().put("/v1/kv/application/mine", "by hand").requireSuccess();
       String deletion = repository.push("rm -r application");
-      assertBlocked(agent, "it deletes 1 of 1 keys");
+      assertBlocked(agent, "the commit deletes 1 of 1 keys");
       assertTrue(
           agent
               .command("git", "diff", "application")

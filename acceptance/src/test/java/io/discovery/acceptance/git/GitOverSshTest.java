@@ -102,7 +102,7 @@ class GitOverSshTest extends Scenario {
     String _ = repository.push("echo 'motd: forged' > common.yaml");
     Command.Finished refused = client.command("git", "sync").run();
     assertEquals(1, refused.status());
-    assertTrue(refused.err().contains("has the host key ssh-ed25519 SHA256:"), refused.err());
+    assertTrue(refused.err().contains("presents the host key ssh-ed25519 SHA256:"), refused.err());
     assertTrue(client.command("git", "status").run().out().contains("blocked: host_key"));
     awaitValue(client, "motd: one\n");
   }

@@ -55,7 +55,8 @@ class AgentSchemaTest {
         ConfigReader.inspectFile(AgentSchema.ALL, directory.resolve("agent.json"))
             .problems()
             .toString()
-            .contains("watches[0]: needs exactly one of args and handler; write \"args\":"));
+            .contains(
+                "watches[0]: needs exactly one of \"args\" and \"handler\"; write \"args\":"));
   }
 
   @Test

@@ -87,8 +87,8 @@ public final class DatacenterKeys {
     if (!tls && (!caFile.isEmpty() || !certnames.isEmpty())) {
       fields.refuse(
           "tls",
-          "is false, but the entry names certificates",
-          "remove tls, or ca_file and server_certnames");
+          "is false, but the entry configures certificates",
+          "remove either \"tls\", or ca_file and server_certnames");
     }
     if (caFile.isEmpty() && !crlFile.isEmpty()) {
       fields.refuse(
@@ -122,7 +122,7 @@ public final class DatacenterKeys {
         fields.refuse(
             "servers",
             "contains " + DisplayText.quoted(each) + ", which is not the address of a server",
-            "write one such as 192.0.2.7, [fd00::2]:8300 or a.paris.example.lan");
+            "write an address such as 192.0.2.7, [fd00::2]:8300 or a.paris.example.lan");
       } else {
         servers.add(address);
       }
@@ -133,7 +133,8 @@ public final class DatacenterKeys {
   private static String path(Fields fields, String key) {
     String path = fields.text(key, "");
     if (!path.isEmpty() && (!path.startsWith("/") || path.indexOf('\0') >= 0)) {
-      fields.refuse(key, "is not an absolute path", "write one such as /etc/discovery/paris.pem");
+      fields.refuse(key, "is not an absolute path",
+          "write a path such as /etc/discovery/paris.pem");
     }
     return path;
   }

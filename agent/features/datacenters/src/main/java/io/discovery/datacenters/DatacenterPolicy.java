@@ -79,7 +79,8 @@ final class DatacenterPolicy {
     try {
       if (own == null) {
         throw new IOException(
-            "its entry has ca_file, but this server has no certificate; set cert_file and"
+            "the datacenter's entry sets ca_file, but this server has no certificate; set"
+                + " cert_file and"
                 + " key_file");
       }
       TlsSettings base = own.settings();
@@ -164,7 +165,8 @@ final class DatacenterPolicy {
     if (certnames == null) {
       return isNamed(directory, peer)
           ? null
-          : "the servers of %s do not admit %s as a server of %s; name it there in retry_join_wan, in datacenters, or with discovery join -wan"
+          : ("the servers of %s do not admit %s as a server of %s; on those servers, add the"
+              + " address to retry_join_wan or \"datacenters\", or run discovery join -wan")
               .formatted(directory.own(), peer.address().getHostAddress(), name);
     }
     Set<String> expected = new TreeSet<>(declared == null ? Set.of() : declared.certnames());
@@ -185,7 +187,8 @@ final class DatacenterPolicy {
           .forEach(domain -> expected.add("server." + name + "." + FoldedNames.fold(domain)));
     }
     return Collections.disjoint(expected, certnames)
-        ? "the servers of %s do not admit the certificate of %s as a server of %s; add it there to server_certnames in the entry of datacenters"
+        ? ("the servers of %s do not admit the certificate of %s as a server of %s; on those"
+            + " servers, add the certname to server_certnames in the \"datacenters\" entry")
             .formatted(directory.own(), certnames, name)
         : null;
   }

@@ -21,7 +21,7 @@ final class InboundRequests {
     ForwardedRequest request = ForwardingCodec.decodeRequest(call.body());
     if (!(request.caller() instanceof Caller.Remote client) || !request.about().isEmpty()) {
       throw new IllegalArgumentException(
-          "the request is not one of a client in another datacenter");
+          "the request does not come from a client in another datacenter");
     }
     Permissions.BuiltIn permissions = client.permissions();
     if (readOnly && permissions == Permissions.BuiltIn.ALL) {
@@ -41,7 +41,8 @@ final class InboundRequests {
     // A token or a permissive cluster would allow more than the permissions do.
     if (readOnly && !request.method().equals("GET")) {
       throw new IllegalArgumentException(
-          "%s: datacenter %s may only read in %s; remove read_only from its entry of datacenters there"
+          ("%s: datacenter %s may only read in %s; remove read_only from its"
+              + " \"datacenters\" entry there")
               .formatted(AccessControl.DENIED, from, own));
     }
     return new Call(call.method(), "", call.timeoutMillis(), ForwardingCodec.encode(limited));

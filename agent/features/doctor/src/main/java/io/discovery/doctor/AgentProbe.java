@@ -32,12 +32,13 @@ final class AgentProbe {
           Finding.of(
               Finding.Status.PROBLEM,
               name + " runs, but " + refusal,
-              "correct that; the agent reconnects by itself"));
+              "correct the cause of the refusal; the agent reconnects by itself"));
     } else if (!lack.isEmpty()) {
       found.add(
           Finding.problem(
               name + " runs, but " + lack,
-              "see the probes servers and certificate; most servers must run and reach each"
+              "see the probes \"servers\" and \"certificate\"; a majority of the servers must"
+                  + " run and reach each"
                   + " other"));
     }
     if (!agent.stat("config", "refused").isEmpty()) {
@@ -71,19 +72,21 @@ final class AgentProbe {
     if (!agent.addressKnown() && agent.answer() == 0) {
       return List.of(
           Finding.unknown(
-              "no agent answers at the default address " + address + ", and its own is unknown",
-              "see the probe configuration, or name the address with -http-addr"));
+              "no agent answers at the default address "
+                  + address + ", and the configured address is unknown",
+              "see the probe \"configuration\", or specify the address with -http-addr"));
     }
     List<Finding> found = new ArrayList<>();
     found.add(
         agent.answer() == 0
             ? Finding.problem(
                 "no agent answers at " + address,
-                "run systemctl start discovery, or name its address with -http-addr")
+                "run systemctl start discovery, or specify the agent's address with -http-addr")
             : Finding.problem(
-                "the answer at %s, with status %d, is not that of a running agent"
+                "the answer at %s, with status %d, does not come from a running agent"
                     .formatted(address, agent.answer()),
-                "if Consul or another program has the port, stop it or change ports.http"));
+                "if Consul or another program uses the port, stop that program or"
+                    + " change ports.http"));
     AgentConfig config = agent.configuration().config();
     if (config != null) {
       Node node = Node.of(config);
@@ -105,7 +108,7 @@ final class AgentProbe {
       found.add(
           Finding.problem(
               "port " + port + " is in use by " + PortHolder.of(port),
-              "unless that is the agent, stop it or change ports." + key));
+              "unless that process is the agent, stop it or change ports." + key));
     }
   }
 }

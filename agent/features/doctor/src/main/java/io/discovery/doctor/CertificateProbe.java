@@ -26,7 +26,8 @@ final class CertificateProbe {
   /** Puppet renews a certificate 30 days before its end, so it has failed to by then. */
   private static final Duration SOON = Duration.ofDays(14);
 
-  private static final String RENEW = "renew it; the agent reads the new files without a restart";
+  private static final String RENEW =
+      "renew the certificate; the agent reads the new files without a restart";
 
   private CertificateProbe() {}
 

@@ -41,7 +41,8 @@ final class ClockProbe {
         isSynchronized()
             ? Finding.ok("synchronized according to the kernel; not compared with a server")
             : Finding.warning(
-                "the kernel's clock is not synchronized, and no server was compared", REMEDY));
+                "the kernel's clock is not synchronized, and was not compared with a server's clock"
+                    , REMEDY));
   }
 
   /** Counts only the offset that the duration of the request cannot explain. */

@@ -141,7 +141,8 @@ final class FirewallProbe {
   private Finding finding(Obstacle obstacle, List<Node.Port> ports) {
     String chain = obstacle.decision().chain();
     String name = obstacle.program() + " chain " + chain;
-    String remedy = "accept that in the chain, and in the file or manifest that creates it";
+    String remedy =
+        "allow this traffic in the chain, and in the file or manifest that creates the chain";
     IptablesRules table =
         chain.startsWith("filter ")
                 && rulesets.get(obstacle.program()) instanceof IptablesRules rules
@@ -162,7 +163,7 @@ final class FirewallProbe {
         ? Finding.problem(name + " blocks " + traffic, remedy)
         : Finding.unknown(
             name + " has rules for " + traffic + " whose result is unknown",
-            "read the rules, or see the probe ports");
+            "read the rules, or see the probe \"ports\"");
   }
 
   private String firewalld(List<Node.Port> ports) {

@@ -36,7 +36,7 @@ final class PlatformProbe {
       found.add(
           Finding.problem(
               "programs, such as those of script checks, cannot be run: " + e.getMessage(),
-              "correct that; if the host has no such fault, report this output"));
+              "correct that error; if the host has no such fault, report this output"));
     }
     return found;
   }

@@ -129,12 +129,12 @@ record ProbeEndpoint(AgentParts agent) implements Feature.Running {
     if (response.status() == OK) {
       return Json.readList(response.body().content(), ProbeJson.class).stream()
           .findFirst()
-          .orElse(ProbeJson.failed(server, "it has the name of the node"));
+          .orElse(ProbeJson.failed(server, "the server has the same name as the node"));
     }
     return ProbeJson.failed(
         server,
         response.status() == NOT_FOUND
-            ? "it has an older version"
-            : "it answers with status " + response.status());
+            ? "the server runs an older version"
+            : "the server answers with status " + response.status());
   }
 }

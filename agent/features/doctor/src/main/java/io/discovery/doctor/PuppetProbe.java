@@ -81,7 +81,8 @@ final class PuppetProbe {
                       current.name(),
                       existing(used.getLast().layout()),
                       used.getLast().layout().name()),
-              "remove them, or apply the class discovery, which names the right directories");
+              "remove the leftovers, or apply the class discovery, which configures the"
+                  + " right directories");
     }
     return outdatedCopy(current).orElse(result);
   }
@@ -92,7 +93,7 @@ final class PuppetProbe {
       if (!directories.isEmpty() && existing(new Layout("", directories, List.of())).isEmpty()) {
         return Finding.problem(
             SETTINGS
-                + " names "
+                + " refers to "
                 + String.join(", ", directories)
                 + ", which Puppet has not created",
             remedy);
@@ -104,7 +105,7 @@ final class PuppetProbe {
       if (other.layout().all().stream().noneMatch(named.all()::contains)) {
         if (other.last().isAfter(known)) {
           return Finding.problem(
-              "%s names %s, but Puppet has since used %s"
+              "%s refers to %s, but Puppet has since used %s"
                   .formatted(SETTINGS, existing(named), existing(other.layout())),
               remedy);
         }

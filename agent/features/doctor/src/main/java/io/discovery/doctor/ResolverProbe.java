@@ -64,8 +64,8 @@ final class ResolverProbe {
     // The class configures the resolver, but does not change resolv.conf.
     return Finding.warning(
         found.text(),
-        "if programs here need the names, include discovery::forwarder, and name the resolver of"
-            + " this machine first in /etc/resolv.conf");
+        "if programs on this host must resolve service names, include discovery::forwarder,"
+            + " and list this machine's resolver first in /etc/resolv.conf");
   }
 
   private static Finding finding(Check check) {

@@ -14,7 +14,7 @@ import java.util.List;
 record ServerReports(List<ProbeJson> servers, long asked, long answered) {
   private static final int OK = 200;
   private static final int NOT_FOUND = 404;
-  private static final String NO_SERVER = "see the probes agent and servers";
+  private static final String NO_SERVER = "see the probes \"agent\" and \"servers\"";
 
   /** Has the servers probe this agent. Blocks. */
   static ServerReports ask(LocalInstallation agent) throws NotExamined {
@@ -30,7 +30,7 @@ record ServerReports(List<ProbeJson> servers, long asked, long answered) {
           new ServerReports(response.list(ProbeJson.class), asked, System.currentTimeMillis());
       case NOT_FOUND ->
           throw new NotExamined(
-              "the agent or its server has an older version", "upgrade and restart them");
+              "the agent or its server runs an older version", "upgrade and restart them");
       case LocalInstallation.FORBIDDEN ->
           throw new NotExamined(
               "the request for a probe by the servers is denied", LocalInstallation.WITH_TOKEN);
@@ -68,7 +68,8 @@ record ServerReports(List<ProbeJson> servers, long asked, long answered) {
             Finding.problem(
                 "%s does not reach %s on %s"
                     .formatted(server.server(), node.address(), String.join(", ", closed)),
-                "allow that in the firewalls of this host and on the way, or correct"
+                "allow this traffic in the firewalls on this host and on the network"
+                    + " path, or correct"
                     + " advertise_addr"));
       } else {
         reaching.add(server.server());

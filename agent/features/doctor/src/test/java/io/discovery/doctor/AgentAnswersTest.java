@@ -114,7 +114,7 @@ class AgentAnswersTest {
   @Test
   void consulIsNotTakenForTheAgent() throws IOException {
     answers.put(SELF, OLDER.replace("\"pid\"", "\"goroutines\""));
-    assertFinding(agent(), PROBLEM, "is not that of a running agent", "Consul");
+    assertFinding(agent(), PROBLEM, "does not come from a running agent", "Consul");
   }
 
   @Test
@@ -145,7 +145,7 @@ class AgentAnswersTest {
         List.of(ResolverProbe.undeclared("the resolver does not forward the domain; configure it")),
         WARNING,
         "does not forward",
-        "if programs here need the names, include discovery::forwarder");
+        "if programs on this host must resolve service names, include discovery::forwarder");
   }
 
   @Test

@@ -24,7 +24,7 @@ record AllowedTargets(List<String> entries) {
         fields.refuse(
             key,
             "has an entry that is neither a network nor a host name",
-            "write ones such as 192.0.2.0/24, db1.example.lan or *.example.lan");
+            "write entries such as 192.0.2.0/24, db1.example.lan or *.example.lan");
       }
     }
     return valid;

@@ -129,6 +129,7 @@ record ExternalEndpoints(
     return "none of %s answers the leader%s"
         .formatted(
             machines,
-            of.isLocal() ? " and has the declaration in its own files, as programs require" : "");
+            of.isLocal() ?
+                " and has the declaration in its own files, which script checks require" : "");
   }
 }

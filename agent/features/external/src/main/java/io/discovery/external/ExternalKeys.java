@@ -63,7 +63,7 @@ final class ExternalKeys {
       fields.refuse(
           "node",
           "is not the name of a machine",
-          "write one such as \"node\": \"db1.example.lan\"");
+          "write a host name such as \"node\": \"db1.example.lan\"");
     }
     List<String> runOn = fields.textList("run_on");
     if (runOn.size() > MAX_RUNNERS
@@ -75,7 +75,8 @@ final class ExternalKeys {
     }
     boolean confirm = fields.bool("confirm", false);
     if (confirm && runOn.size() == 1) {
-      fields.refuse("confirm", "needs a second machine", "name two agents in run_on, or remove it");
+      fields.refuse("confirm", "needs a second machine",
+          "list two agents in run_on, or remove this key");
     }
     ServiceDefinition given = DefinitionParser.service(fields);
     Service own = given.service();
@@ -119,7 +120,8 @@ final class ExternalKeys {
 
   private static boolean isRunnable(Fields fields, ServiceDefinition given) {
     if (given.announce() != AnnouncePolicy.AT_ONCE || given.service().enableTagOverride()) {
-      fields.refuse("", "has announce or enable_tag_override, which need an agent", "remove it");
+      fields.refuse("",
+          "sets \"announce\" or \"enable_tag_override\", which need an agent", "remove it");
     }
     String key = fields.has("checks") ? "checks" : "check";
     if (given.checks().size() > MAX_CHECKS) {
@@ -138,7 +140,7 @@ final class ExternalKeys {
       if (!each.handling().deregisterAfter().isZero()) {
         fields.refuse(
             key,
-            "has deregister_critical_service_after, but a declared service stays",
+            "sets deregister_critical_service_after, but a declared service is never deregistered",
             "remove it");
       }
     }

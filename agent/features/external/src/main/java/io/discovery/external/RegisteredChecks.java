@@ -52,7 +52,7 @@ final class RegisteredChecks {
 
   /** Why a check is refused. */
   static final String REFUSAL =
-      "it is no valid network check, or external_check_targets lacks its host";
+      "the check is not a valid network check, or external_check_targets does not list its host";
 
   /** For a definition without one. */
   private static final String INTERVAL = "30s";

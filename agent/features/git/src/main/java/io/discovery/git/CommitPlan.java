@@ -82,7 +82,7 @@ public record CommitPlan(
     List<String> reasons = new ArrayList<>();
     if (rewritten) {
       reasons.add(
-          "it does not descend from the commit in force (a force push, or another branch or"
+          "the commit does not descend from the commit in force (a force push, or another branch or"
               + " repository), and changes "
               + changes.size()
               + " keys");
@@ -90,10 +90,12 @@ public record CommitPlan(
     if (100L * deleted.size() > (long) maxDeletePercent * keysBefore
         || (keysAfter == 0 && keysBefore > 0)) {
       reasons.add(
-          "it deletes %d of %d keys (%s)".formatted(deleted.size(), keysBefore, examples(deleted)));
+          "the commit deletes %d of %d keys (%s)"
+              .formatted(deleted.size(), keysBefore, examples(deleted)));
     }
     if (!overwritten.isEmpty()) {
-      reasons.add("it overwrites keys that others wrote (%s)".formatted(examples(overwritten)));
+      reasons.add(
+          "the commit overwrites keys that others wrote (%s)".formatted(examples(overwritten)));
     }
     return String.join("; ", reasons);
   }
@@ -142,7 +144,7 @@ public record CommitPlan(
         throw SyncFailure.ofFile(
             files.fullPath(file.path()),
             0,
-            "the name is not valid UTF-8; rename the file, or add it to exclude");
+            "the name is not valid UTF-8; rename the file, or add it to \"exclude\"");
       }
       for (Map.Entry<String, Found> each : files.read(file.path(), after).entrySet()) {
         GitKey key = new GitKey(each.getKey(), each.getValue().value());
@@ -170,7 +172,8 @@ public record CommitPlan(
       if (keys > GitState.MAX_KEYS || bytes > GitState.MAX_BYTES) {
         throw new SyncFailure(
             SyncFailure.Kind.SIZE,
-            "the files yield more than %d keys or %d MiB; select fewer with path or exclude"
+            ("the files yield more than %d keys or %d MiB; select fewer files with \"path\""
+                + " or \"exclude\"")
                 .formatted(GitState.MAX_KEYS, GitState.MAX_BYTES >> 20));
       }
     }

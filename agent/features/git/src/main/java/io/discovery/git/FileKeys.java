@@ -25,7 +25,7 @@ final class FileKeys {
   /** Most bytes from one document: aliases can make a short YAML file very large. */
   private static final long MAX_EXPANDED_BYTES = 16L << 20;
 
-  private static final String OR_EXCLUDE = ", or add the file to exclude";
+  private static final String OR_EXCLUDE = ", or add the file to \"exclude\"";
 
   /** A pointer file of Git LFS; the second host is that of its first versions. */
   private static final Pattern LFS_POINTER =
@@ -146,7 +146,7 @@ final class FileKeys {
       throw SyncFailure.ofFile(
           file,
           problem.at().line(),
-          "%s; %s, or set hiera to false if this source is not for Hiera"
+          "%s; %s, or set \"hiera\" to false if this source is not for Hiera"
               .formatted(problem.reason(), problem.remedy()));
     }
   }

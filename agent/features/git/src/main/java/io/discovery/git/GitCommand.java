@@ -173,7 +173,7 @@ public final class GitCommand extends VerbGroup {
       List<String> chosen = names.isEmpty() ? waiting() : names;
       if (chosen.isEmpty()) {
         throw new ApiException(
-            "No source waits with commit "
+            "No source is waiting for approval of commit "
                 + commit
                 + ": discovery git status shows the commits that wait to be accepted.");
       }
@@ -231,7 +231,7 @@ public final class GitCommand extends VerbGroup {
     @Override
     protected void run() {
       client().put("/v1/git/reset/" + ApiClient.encodePath(name));
-      println("The keys of " + name + " have their values from Git.");
+      println("The keys of " + name + " now match Git.");
     }
   }
 

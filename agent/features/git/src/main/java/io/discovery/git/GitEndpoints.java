@@ -108,7 +108,8 @@ record GitEndpoints(AgentParts agent, @Nullable GitSync sources) implements Endp
     String commit = exchange.query().text("commit").toLowerCase(Locale.ROOT);
     if (!commit.matches("[0-9a-f]{7,40}")) {
       throw HttpProblem.bad(
-          "Invalid commit: write ?commit= and at least 7 digits of the id that discovery git status"
+          "Invalid commit: set the parameter \"commit\" to at least 7 digits of the id that"
+              + " discovery git status"
               + " shows");
     }
     onLeader(

@@ -63,7 +63,7 @@ public final class GitKeys {
     }
     Duration interval = fields.duration("interval", INTERVAL);
     if (interval.compareTo(MIN_INTERVAL) < 0) {
-      fields.refuse("interval", "is shorter than a second", "write one such as 60s");
+      fields.refuse("interval", "is shorter than a second", "write a duration such as 60s");
     }
     String edits = fields.text("edits", "report");
     if (!edits.equalsIgnoreCase("report") && !edits.equalsIgnoreCase("revert")) {
@@ -90,7 +90,8 @@ public final class GitKeys {
     String url = SecretFields.text(fields, "source").reveal();
     Path key = file(fields, "ssh_key_file", "");
     if (Pattern.matches(WITH_PASSWORD, url)) {
-      fields.refuse("source", "contains credentials", "move them to username and password");
+      fields.refuse("source", "contains credentials",
+          "move the credentials to \"username\" and \"password\"");
     } else if (Pattern.matches(OVER_SSH, url)) {
       if (key == null) {
         fields.refuse(
@@ -104,7 +105,7 @@ public final class GitKeys {
     }
     String branch = fields.text("branch", "");
     if (!Pattern.matches(BRANCH, branch)) {
-      fields.refuse("branch", "is not the name of a branch", "write one such as main");
+      fields.refuse("branch", "is not the name of a branch", "write a branch name such as main");
     }
     String username = fields.text("username", "");
     Secret password = SecretFields.text(fields, "password");

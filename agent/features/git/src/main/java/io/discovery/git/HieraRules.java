@@ -29,7 +29,7 @@ final class HieraRules {
       }
       if (ValueJson.compact(top, MAX_EXPANDED + 1).length() > MAX_EXPANDED) {
         String reason = "aliases expand it to more than %d MiB".formatted(MAX_EXPANDED >> 20);
-        return Optional.of(problem(file, top.at(), reason, "use fewer of them"));
+        return Optional.of(problem(file, top.at(), reason, "use fewer aliases"));
       }
       if (yaml && !isJson(file, bytes)) {
         RubyYaml.check(file, bytes);

@@ -86,7 +86,8 @@ final class Synchronizer {
       throw new SyncFailure(
           SyncFailure.Kind.PATH,
           missing
-              + "; correct path or branch, or commit a file there. Symbolic links and submodules"
+              + "; correct \"path\" or \"branch\", or commit a file there. Symbolic links"
+              + " and submodules"
               + " are not followed");
     }
     return missing;
@@ -238,7 +239,8 @@ final class Synchronizer {
     if (!plan.links().isEmpty()) {
       LOG.log(
           Level.WARNING,
-          "symbolic links and submodules yield no keys name=%s paths=%s; use regular files, or add them to exclude"
+          ("symbolic links and submodules yield no keys name=%s paths=%s; use regular files,"
+              + " or add them to \"exclude\"")
               .formatted(settings.name(), LogText.value(CommitPlan.examples(plan.links()))));
     }
   }

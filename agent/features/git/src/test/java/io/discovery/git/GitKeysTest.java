@@ -97,8 +97,10 @@ class GitKeysTest {
         "name: a | source: is missing",
         "name: a, source: 'ftp://h/r' | is not the URL",
         "name: a, source: 'git@h:r' | ssh_key_file is missing",
-        "name: a, source: 'https://u:s3cr3t@h/r' | move them to username and password",
-        "name: a, source: 'https://u:ab/s3cr3t@h/r' | move them to username and password",
+        "name: a, source: 'https://u:s3cr3t@h/r' | move the credentials to \"username\""
+            + " and \"password\"",
+        "name: a, source: 'https://u:ab/s3cr3t@h/r' | move the credentials to \"username\""
+            + " and \"password\"",
         "name: a, source: /r, ssh_key_file: s3cr3t | not an absolute path",
         "name: a, source: /r, password: s3cr3t | must be set together",
         "name: a, source: /r, webhook_secret: s3cr3t | fewer than 16",

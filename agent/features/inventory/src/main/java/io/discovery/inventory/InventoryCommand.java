@@ -77,7 +77,7 @@ public final class InventoryCommand extends ApiVerb {
             each.node()
                 + "/"
                 + each.id()
-                + " is left out: the name or address of its node is no host name or IP address");
+                + " is left out: the name or address of its node is not a host name or IP address");
       }
     }
     Json.print(

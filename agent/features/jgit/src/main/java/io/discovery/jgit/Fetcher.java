@@ -76,7 +76,7 @@ final class Fetcher {
       transport = Transport.open(repository, new URIish(remote.url()));
     } catch (URISyntaxException e) {
       throw new SyncFailure(
-          SyncFailure.Kind.FETCH, remote + " is not the URL of a repository; correct source");
+          SyncFailure.Kind.FETCH, remote + " is not the URL of a repository; correct \"source\"");
     }
     transport.setTimeout(TIMEOUT_SECONDS);
     transport.setTagOpt(TagOpt.NO_TAGS);
@@ -124,7 +124,7 @@ final class Fetcher {
         SyncFailure.Kind.BRANCH,
         branches.isEmpty()
             ? "%s is empty; push the %s".formatted(remote, wanted)
-            : "%s has no %s; push it, or set branch to one such as %s"
+            : "%s has no %s; push it, or set \"branch\" to an existing branch such as %s"
                 .formatted(remote, wanted, String.join(", ", branches)));
   }
 
@@ -136,13 +136,15 @@ final class Fetcher {
     if (!unknownKey.isEmpty()) {
       return new SyncFailure(
           SyncFailure.Kind.HOST_KEY,
-          "the server of %s has the host key %s, which %s does not list for it; if that key is right, add it on all servers"
+          ("the server of %s presents the host key %s, which %s does not list for that"
+              + " server; if that key is right, add it on all servers")
               .formatted(remote, unknownKey, remote.knownHostsFile()));
     }
     if (http != null && !http.deniedOrigin().isEmpty()) {
       return new SyncFailure(
           SyncFailure.Kind.FETCH,
-          "%s redirects to %s, which gets no password; if the repository has moved there, write its new URL in source"
+          ("%s redirects to %s, to which the password is not sent; if the repository has"
+              + " moved there, write its new URL in \"source\"")
               .formatted(remote, http.deniedOrigin()));
     }
     StringJoiner causes = new StringJoiner(": ");
@@ -153,7 +155,8 @@ final class Fetcher {
       if (each instanceof TooLargeObjectInPackException) {
         return new SyncFailure(
             SyncFailure.Kind.SIZE,
-            "the history of %s has a file of more than %d MiB, an eighth of the leader's heap; use a branch without it"
+            ("the history of %s contains a file of more than %d MiB, an eighth of the"
+                + " leader's heap; use a branch without that file")
                 .formatted(remote, BoundedRepository.MAX_OBJECT_BYTES >> 20));
       }
       String message =
@@ -167,8 +170,8 @@ final class Fetcher {
     }
     String remedy =
         failure instanceof NoRemoteRepositoryException
-            ? "check source, and that the agent may read the repository"
-            : "check source, the network and the credentials";
+            ? "check \"source\", and that the agent may read the repository"
+            : "check \"source\", the network and the credentials";
     return new SyncFailure(
         SyncFailure.Kind.FETCH,
         "%s cannot be fetched (%s); %s"

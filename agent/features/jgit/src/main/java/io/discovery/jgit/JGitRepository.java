@@ -96,7 +96,7 @@ final class JGitRepository implements GitRepository {
         if (visited == MAX_PATHS) {
           throw new SyncFailure(
               SyncFailure.Kind.SIZE,
-              "the commit has more than %d paths; select fewer with path".formatted(MAX_PATHS));
+              "the commit has more than %d paths; select fewer with \"path\"".formatted(MAX_PATHS));
         }
         String path = walk.getPathString();
         if (excluded.isIgnored(path, walk.isSubtree()) == IgnoreNode.MatchResult.IGNORED) {

@@ -122,7 +122,7 @@ class FileKeysTest extends SyncFixture {
 
     origin.files.put("common.yaml", text);
     assertFalse(commitAndSync());
-    assertTrue(problem().text().contains("set hiera to false"), problem().text());
+    assertTrue(problem().text().contains("set \"hiera\" to false"), problem().text());
     assertEquals("a: 1", store.values().get("p/common.yaml"));
     origin.files.put("common.yaml", "expires: '2030-01-01'");
     assertTrue(commitAndSync());

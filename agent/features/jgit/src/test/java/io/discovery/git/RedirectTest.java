@@ -45,7 +45,9 @@ class RedirectTest {
     String source = serve("127.0.0.1", "http://" + other);
     String failure = failure("http://" + source + "/old");
     assertEquals(Set.of(source + "/old"), authorized);
-    assertTrue(failure.contains("redirects to http://" + other + ", which gets no pass"), failure);
+    assertTrue(
+        failure.contains("redirects to http://" + other + ", to which the password is not sent"),
+        failure);
   }
 
   @Test

@@ -156,7 +156,8 @@ final class Deliveries {
    */
   void expire(long now, Set<String> removed) {
     for (Outbox.Delivery each : outbox.expire(now, removed)) {
-      giveUp(each, removed.contains(each.contact()) ? "the contact is removed" : "it is a day old");
+      giveUp(each, removed.contains(each.contact()) ? "the contact is removed" :
+          "the notification is a day old");
     }
   }
 
@@ -194,7 +195,7 @@ final class Deliveries {
     (failure == null ? delivered : failed).increment();
     if (failure == null) {
       LOG.log(Level.INFO, "notification delivered " + describe(message, contact));
-      outbox.accepted(delivery).forEach(each -> giveUp(each, "a later one is delivered"));
+      outbox.accepted(delivery).forEach(each -> giveUp(each, "a later notification is delivered"));
     } else if (finished) {
       lose(message, contact, failure.logText());
     } else if (!String.valueOf(failure.getMessage())

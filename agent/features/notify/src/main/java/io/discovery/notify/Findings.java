@@ -124,7 +124,7 @@ final class Findings {
             .toList();
     List<String> all = resources.stream().map(ChangedResource::resource).toList();
     return own.isEmpty()
-        ? "; none is named after the service: " + Phrases.list(all, RESOURCES_NAMED)
+        ? "; no changed resource is named after the service: " + Phrases.list(all, RESOURCES_NAMED)
         : "; it changed the service's " + Phrases.list(own, RESOURCES_NAMED);
   }
 

@@ -120,16 +120,18 @@ final class Mailer {
     StringJoiner causes = new StringJoiner(": ");
     for (Throwable each = failure; each != null; each = each.getCause()) {
       if (each instanceof UnknownHostException) {
-        return "its name has no address; correct smtp.host";
+        return "the host name does not resolve; correct smtp.host";
       }
       if (each instanceof CertificateException) {
-        return "its certificate is refused; smtp.host must be a name in it, and this machine must"
+        return
+            "its certificate is refused; smtp.host must be a name in the certificate, and"
+                + " this machine must"
             + " trust its authority: "
             + each.getMessage();
       }
       String text = each.getMessage();
       if (text != null && !causes.toString().contains(text)) {
-        causes.add(text.replace("[EOF]", "it has closed the connection"));
+        causes.add(text.replace("[EOF]", "the mail server has closed the connection"));
       }
     }
     return causes.length() == 0 ? failure.toString() : causes.toString();

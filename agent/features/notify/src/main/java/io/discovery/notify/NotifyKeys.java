@@ -78,7 +78,7 @@ public final class NotifyKeys {
         SecretFields.hide(fields, "contacts");
         fields.refuse(
             "contacts",
-            "has " + shown + ", which is neither a mail address nor in channels",
+            "contains " + shown + ", which is neither a mail address nor a name in \"channels\"",
             "write a list such as [\"ops@example.lan\"]");
       }
     }
@@ -105,7 +105,7 @@ public final class NotifyKeys {
   private static long millis(Fields fields, String key, Duration fallback) {
     Duration time = fields.duration(key, fallback);
     if (time.compareTo(SHORTEST) < 0) {
-      fields.refuse(key, "is shorter than a second", "write one such as 30s");
+      fields.refuse(key, "is shorter than a second", "write a duration such as 30s");
     }
     return time.toMillis();
   }
@@ -116,7 +116,7 @@ public final class NotifyKeys {
     if (template.isBlank() || !unknown.isEmpty()) {
       fields.refuse(
           key,
-          template.isBlank() ? "is empty" : "has the unknown variables " + unknown,
+          template.isBlank() ? "is empty" : "uses the unknown variables " + unknown,
           "the variables are " + String.join(", ", MessageText.VARIABLES));
     }
     return template;
@@ -125,14 +125,16 @@ public final class NotifyKeys {
   private static NotifySettings.Smtp smtp(Fields fields) {
     String host = fields.text("host", "127.0.0.1");
     if (!host.matches("[A-Za-z0-9._-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*")) {
-      fields.refuse("host", "is not a host", "write a name or an address, and the port in port");
+      fields.refuse("host", "is not a host",
+          "write a name or an address, and set the port with the key \"port\"");
     }
     boolean local = host.equals("localhost") || host.matches("127\\.[0-9.]+") || host.equals("::1");
     Encryption encryption =
         oneOf(fields, "encryption", local ? Encryption.NONE : Encryption.STARTTLS);
     String from = fields.text("from", "");
     if (!from.isEmpty() && !from.matches(Contacts.ADDRESS)) {
-      fields.refuse("from", "is not a mail address", "write one such as discovery@example.lan");
+      fields.refuse("from", "is not a mail address",
+          "write an address such as discovery@example.lan");
     }
     String username = fields.text("username", "");
     Secret password = SecretFields.text(fields, "password");
@@ -187,7 +189,7 @@ public final class NotifyKeys {
   }
 
   private static Optional<HttpUrl> url(Fields fields, String key) {
-    return SecretFields.url(fields, key, "one such as https://chat.example.lan/hooks/ID");
+    return SecretFields.url(fields, key, "a URL such as https://chat.example.lan/hooks/ID");
   }
 
   private static <E extends Enum<E>> E oneOf(Fields fields, String key, E fallback) {

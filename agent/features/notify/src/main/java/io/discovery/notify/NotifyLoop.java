@@ -283,7 +283,7 @@ final class NotifyLoop {
     if (level > 0 && level < FeatureLevel.ALERTS) {
       throw new CommandFailure(
           CommandFailure.Kind.UNSUPPORTED,
-          "a server has a version without notifications; upgrade all servers");
+          "a server runs a version without notifications; upgrade all servers");
     }
     if (!decisions.isEmpty()) {
       decide(present, published.snapshot().alerts().version(), decisions);

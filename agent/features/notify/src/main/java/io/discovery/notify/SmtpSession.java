@@ -74,7 +74,8 @@ final class SmtpSession extends SMTPTransport {
     try {
       if (!smtp.username().isEmpty() && !supportsExtension("AUTH")) {
         throw new MessagingException(
-            "it offers no login; correct smtp.port and smtp.encryption, or remove smtp.username");
+            "the mail server offers no login; correct smtp.port and smtp.encryption, or"
+                + " remove smtp.username");
       }
       sendMessage(mail, mail.getAllRecipients());
     } finally {

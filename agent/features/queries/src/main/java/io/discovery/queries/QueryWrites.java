@@ -45,7 +45,7 @@ record QueryWrites(CatalogAccess catalog) implements Endpoints {
           QueryReader.Result read = read(body);
           if (!read.query().id().isEmpty()) {
             throw HttpProblem.asConsul(
-                "ID must be empty when creating a new prepared query; to choose it, use PUT"
+                "ID must be empty when creating a new prepared query; to choose the ID, use PUT"
                     + " /v1/query/ID?create");
           }
           PreparedQuery query =

@@ -197,7 +197,8 @@ final class SnapshotDirectory {
           case SnapshotTooLarge _ ->
               "free disk space, or set snapshots.directory to a directory on another disk";
           case AccessDeniedException _ ->
-              "make it writable for the agent (%s), or set snapshots.directory to another directory"
+              ("make the directory writable for the agent (%s), or set snapshots.directory to"
+                  + " another directory")
                   .formatted(
                       ShellWords.of(
                           "install",

@@ -26,7 +26,7 @@ public final class SnapshotKeys {
           .refuseIf(
               time -> !time.isZero() && time.toSeconds() == 0,
               "is shorter than a second",
-              "write one such as 24h, or 0 for none")
+              "write a duration such as 24h, or 0 for none")
           .doc("Time between two snapshots of a server; 0 turns them off. Default: 24h.");
 
   /**
@@ -43,7 +43,7 @@ public final class SnapshotKeys {
           .refuseIf(
               path -> !path.isEmpty() && !path.startsWith("/"),
               "is not an absolute path",
-              "write one such as /var/backups/discovery")
+              "write a path such as /var/backups/discovery")
           .doc(
               "Directory in which a server keeps its snapshots. Default: data_dir with the suffix"
                   + " -snapshots.");

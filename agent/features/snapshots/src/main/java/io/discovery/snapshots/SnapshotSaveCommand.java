@@ -86,7 +86,7 @@ final class SnapshotSaveCommand extends ApiVerb {
     Path file = Files.exists(named) ? named.toRealPath() : named;
     Path parent = file.getParent();
     if (parent == null || Files.isDirectory(file)) {
-      throw new IOException(file + " is a directory; name a file");
+      throw new IOException(file + " is a directory; specify a file");
     }
     // The JDK creates temporary files that only their owner can read.
     Path unverified = Files.createTempFile(parent, file.getFileName() + ".", ".unverified");

@@ -93,7 +93,7 @@ public final class WatchKeys {
           case "agent" -> Watch.Scope.AGENT;
           case "cluster" -> Watch.Scope.CLUSTER;
           default -> {
-            fields.refuse("scope", "is neither agent nor cluster", "write one of them");
+            fields.refuse("scope", "is neither \"agent\" nor \"cluster\"", "write one of them");
             yield Watch.Scope.AGENT;
           }
         };
@@ -138,12 +138,14 @@ public final class WatchKeys {
       return http(http);
     }
     if (!type.equals("script") && !type.equals("http")) {
-      fields.refuse("handler_type", "is neither script nor http", "write one of them");
+      fields.refuse("handler_type", "is neither \"script\" nor \"http\"", "write one of them");
     } else if (type.equals("http")) {
       fields.refuse("handler_type", "needs http_handler_config", "write {\"path\": \"http://…\"}");
     } else if (args.isEmpty() == shell.isEmpty()) {
       fields.refuse(
-          "", "needs exactly one of args and handler", "write \"args\": [\"/path/to/program\"]");
+          "",
+              "needs exactly one of \"args\" and \"handler\""
+                  , "write \"args\": [\"/path/to/program\"]");
     } else {
       if (!trust.commands()) {
         fields.refuse(args.isEmpty() ? "handler" : "args", trust.reason(), trust.remedy());
@@ -156,7 +158,7 @@ public final class WatchKeys {
 
   private static Watch.@Nullable Handler http(Fields http) {
     HttpUrl url =
-        SecretFields.url(http, "path", "one such as http://127.0.0.1:8080/changed").orElse(null);
+        SecretFields.url(http, "path", "a URL such as http://127.0.0.1:8080/changed").orElse(null);
     String method = http.text("method", "POST");
     if (!METHODS.contains(method)) {
       http.refuse("method", "cannot be used by a handler", "write POST or PUT");
@@ -173,7 +175,7 @@ public final class WatchKeys {
       of.refuse(
           "timeout",
           "is not between 0 and an hour",
-          "write one such as 30s, or let the handler start a systemd unit");
+          "write a duration such as 30s, or let the handler start a systemd unit");
     }
     return timeout;
   }

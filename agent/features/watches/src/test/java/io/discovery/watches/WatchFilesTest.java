@@ -94,7 +94,7 @@ class WatchFilesTest {
       delimiter = '|',
       value = {
         "'\"type\": \"key\", \"args\": [\"x\"]' | watches[0]: a watch of type key needs key;",
-        "'\"type\": \"nodes\"' | watches[0]: needs exactly one of args and handler; write"
+        "'\"type\": \"nodes\"' | watches[0]: needs exactly one of \"args\" and \"handler\"; write"
             + " \"args\":",
         "'\"type\": \"nodes\", \"args\": [\"x\"], \"scope\": \"all\"' | watches[0].scope: is"
             + " neither",

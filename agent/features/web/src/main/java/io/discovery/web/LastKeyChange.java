@@ -102,7 +102,8 @@ record LastKeyChange(AgentParts agent) implements Endpoints {
                 () ->
                     ResponseContent.text(
                         404,
-                        "no server that answers has this write in its audit log: it came from Git"
+                        "no server that answers has this write in its audit log: the write"
+                            + " came from Git"
                             + " or a snapshot, the log was rotated, or audit.enabled is false")));
   }
 

@@ -56,7 +56,8 @@ record RemoteInterventions(AgentParts agent) implements Endpoints {
   private void weight(HttpExchange exchange) {
     String id = exchange.query().text("service");
     if (id.isEmpty()) {
-      throw HttpProblem.bad("Missing service ID: write ?service= and the id of an instance");
+      throw HttpProblem.bad(
+          "Missing service ID: set the parameter \"service\" to the id of an instance");
     }
     relay(exchange, new Intervention.Key(Intervention.Kind.WEIGHT, id), "service/weight/");
   }
@@ -76,7 +77,8 @@ record RemoteInterventions(AgentParts agent) implements Endpoints {
     }
     if (service == null && !id.isEmpty()) {
       throw HttpProblem.notFound(
-          "node \"%s\" has no service with the id \"%s\"; /v1/catalog/node/NODE lists them"
+          ("node \"%s\" has no service with the id \"%s\"; /v1/catalog/node/NODE lists the"
+              + " node's services")
               .formatted(name, id));
     }
     if (!node.checks().containsKey(Check.SERF_HEALTH)) {

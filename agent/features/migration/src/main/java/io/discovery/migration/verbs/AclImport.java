@@ -161,7 +161,7 @@ final class AclImport {
     }
     String refusal = run.put("/v1/acl/token", Json.write(body));
     if (!refusal.isEmpty() && isValidHere(secret)) {
-      run.omitted("tokens whose secret is already that of another token here", name(theirs));
+      run.omitted("tokens whose secret is already used by another token here", name(theirs));
     } else {
       run.count("tokens", name(theirs), Outcome.NEW, refusal);
     }

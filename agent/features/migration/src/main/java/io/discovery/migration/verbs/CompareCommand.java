@@ -129,7 +129,7 @@ public final class CompareCommand extends ApiVerb {
     String port = settings(api, option).dnsPort();
     if (!port.matches("[1-9][0-9]{0,4}")) {
       throw new ApiException(
-          "The agent at %s serves no DNS; name one that does with %s."
+          "The agent at %s serves no DNS; specify a DNS address with %s."
               .formatted(httpAddress, option));
     }
     String host = ConsulAccess.url(httpAddress).host();

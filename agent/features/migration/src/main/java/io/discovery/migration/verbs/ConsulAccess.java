@@ -86,7 +86,8 @@ final class ConsulAccess {
     Response answer = client.send("GET", ConsulClient.ONLY_DISCOVERY);
     if (answer.status() == 404) {
       throw new ApiException(
-          "The agent at %s is not a discovery agent; give the address of one with -http-addr."
+          ("The agent at %s is not a discovery agent; give the address of a discovery agent"
+              + " with -http-addr.")
               .formatted(client.address()));
     }
     answer.ok();

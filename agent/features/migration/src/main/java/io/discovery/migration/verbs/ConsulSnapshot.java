@@ -80,7 +80,7 @@ final class ConsulSnapshot {
       if (origin != ArchiveOrigin.CONSUL) {
         throw new ApiException(
             file
-                + " was not saved by Consul; for discovery's own use `discovery snapshot"
+                + " was not saved by Consul; for a snapshot of discovery, use `discovery snapshot"
                 + " restore`.");
       }
       return new ConsulSnapshot().records(new MessagePackValues(content.toByteArray()));

@@ -112,7 +112,9 @@ final class ConsulStateReader {
             "Nothing was imported: Consul has ACLs, and does not let this token read them. Give a"
                 + " management token with -consul-token-file.");
       } else if (e.status() == 403) {
-        run.note("Consul's token is no management token; what it may not read is missing.");
+        run.note(
+            "Consul's token is not a management token, so entries that it may not"
+                + " read are missing.");
       } else if (e.status() != 401) {
         throw e;
       }

@@ -71,7 +71,7 @@ final class DnsProbe implements AutoCloseable {
         close();
         if (!again) {
           throw new ApiException(
-              "DNS at %s:%d gives no valid answer over TCP: %s. Name its address with %s."
+              "DNS at %s:%d gives no valid answer over TCP: %s. Specify the DNS address with %s."
                   .formatted(server.host(), server.port(), e.getMessage(), option));
         }
       }

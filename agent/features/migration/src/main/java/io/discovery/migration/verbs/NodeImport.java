@@ -37,7 +37,8 @@ final class NodeImport {
   void copy(ConsulState state) {
     run.kinds(NODES, SERVICES);
     for (String name : state.unreadableNodes) {
-      String why = "Consul's API cannot be asked for this name; register the node under another";
+      String why =
+          "Consul's API cannot be asked for this name; register the node under another name";
       run.count(NODES, name, Outcome.REFUSED, why);
     }
     state.nodes.forEach(

@@ -126,7 +126,7 @@ class CompareCommandTest {
   @Test
   void discoveryIsNotComparedWithItself() {
     consul.answer(ConsulClient.ONLY_DISCOVERY, 200, "{}");
-    compare().fails(1, "is discovery's");
+    compare().fails(1, "is a discovery agent");
   }
 
   @Test

@@ -162,7 +162,7 @@ class ImportConsulCommandTest {
     copy("-only=keys").fails(1, "The import is incomplete", "every key");
     assertEquals("1", value("a"));
     consul.answer(AUTHORIZE, 200, "[{'Allow': true}]");
-    assertReports(copy("-only=keys"), 0, "no management token");
+    assertReports(copy("-only=keys"), 0, "not a management token");
     consul.answer("/v1/kv/", 200, "[]", Map.of("X-Consul-Results-Filtered-By-ACLs", "true"));
     copy("-only=keys").fails(1, "The import is incomplete");
   }

@@ -40,7 +40,8 @@ public final class LeaderWatch {
               id,
               since,
               server
-                  + " has no leader: the servers have lost their majority, or it is cut off from"
+                  + " has no leader: the servers have lost their majority, or this server"
+                  + " is cut off from"
                   + " them",
               now,
               1,
