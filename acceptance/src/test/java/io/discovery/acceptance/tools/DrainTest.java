@@ -164,7 +164,7 @@ class DrainTest {
       assertTrue(advice.contains("HAProxy") && advice.contains("multiples of 256"), advice);
       haproxy.await("each gets a half again", ofB, count -> Math.abs(count - 22) <= 1);
       advice = run("drain -service=shop-b -weight=100").requireSuccess().err();
-      assertTrue(advice.contains("does not lower its share"), advice);
+      assertTrue(advice.contains("does not lower the instance's share of the traffic"), advice);
 
       run("drain -service=shop-b").requireSuccess();
       haproxy.await("the drained one gets nothing", ofB, count -> count == 0);

@@ -345,7 +345,7 @@ public final class ApiClient {
     if (e instanceof SSLException) {
       return new ApiException(
           "No TLS connection to the agent at %s: %s. ".formatted(address(), why)
-              + "-ca-file names the authority that has signed the agent's certificate,"
+              + "-ca-file specifies the authority that has signed the agent's certificate,"
               + " -tls-server-name the name in that certificate, -client-cert and -client-key the"
               + " certificate of this client.");
     }
@@ -354,6 +354,7 @@ public final class ApiClient {
             + address()
             + " does not answer: "
             + (e instanceof UnknownHostException ? "unknown host name" : why)
-            + ". Check that it runs, or name another address with -http-addr (https:// for TLS).");
+            + ". Check that it runs, or specify another address with -http-addr"
+            + " (https:// for TLS).");
   }
 }

@@ -141,7 +141,7 @@ public final class HttpOptions {
       throw new ApiException(
           "Cannot read the token file: "
               + FileFailure.why(e)
-              + ". Name another one with -token-file.");
+              + ". Specify another file with -token-file.");
     }
   }
 

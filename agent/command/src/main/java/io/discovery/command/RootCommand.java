@@ -130,6 +130,6 @@ public final class RootCommand extends Verb {
 
   @Override
   protected void run() {
-    throw usageError("Name a command, such as members.");
+    throw usageError("Specify a command, such as \"members\".");
   }
 }

@@ -9,6 +9,6 @@ public abstract class VerbGroup extends Verb {
   protected final void run() {
     List<String> names = new ArrayList<>(spec.subcommands().keySet());
     String last = names.removeLast();
-    throw usageError("Name a subcommand: " + String.join(", ", names) + " or " + last + ".");
+    throw usageError("Specify a subcommand: " + String.join(", ", names) + " or " + last + ".");
   }
 }

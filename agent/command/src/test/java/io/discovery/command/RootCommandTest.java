@@ -68,7 +68,7 @@ class RootCommandTest {
   @Test
   void aGroupNamesItsSubcommands() {
     assertEquals(2, run("group"));
-    assertTrue(printed.toString().startsWith("Name a subcommand: echo or fail.\n"));
+    assertTrue(printed.toString().startsWith("Specify a subcommand: echo or fail.\n"));
   }
 
   @Test

@@ -74,7 +74,7 @@ final class AclGrantOptions {
   /** Like {@link #given(ApiClient)}, for a verb with further options that take the variables. */
   Grants given(ApiClient client, boolean variablesAreUsed) {
     if (!variables.isEmpty() && template == null && !variablesAreUsed) {
-      throw new ApiException("-var needs a template; name it with -templated-policy.");
+      throw new ApiException("-var needs a template; specify the template with -templated-policy.");
     }
     return new Grants(
         AclKind.POLICY.links(client, policyNames, policyIds),

@@ -55,7 +55,7 @@ enum AclKind {
   String id(ApiClient client, String prefix) {
     if (prefix.isEmpty()) {
       throw new ApiException(
-          "Name the %s with -id%s.".formatted(singular(), this == TOKEN ? "" : " or -name"));
+          "Specify the %s with -id%s.".formatted(singular(), this == TOKEN ? "" : " or -name"));
     }
     if (this == TOKEN && prefix.equals("anonymous")) {
       return AclToken.ANONYMOUS_ID;

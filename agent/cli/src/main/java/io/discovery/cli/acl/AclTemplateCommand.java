@@ -66,7 +66,7 @@ final class AclTemplateCommand {
     protected void run() {
       List<TemplatedPolicy> given = TemplateArguments.read(name, variables, file);
       if (given.size() != 1) {
-        throw new ApiException("Name exactly one templated policy, with -name or -file.");
+        throw new ApiException("Specify exactly one templated policy, with -name or -file.");
       }
       TemplatedPolicy only = given.getFirst();
       byte[] body = Json.write(only.templateVariables());

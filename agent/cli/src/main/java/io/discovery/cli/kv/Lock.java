@@ -178,7 +178,8 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
       if (each.key().endsWith(KEY) && each.flags().longValue() != flags) {
 
         throw new PermanentFailure(
-            "Existing key does not match lock use: %s was made with another -n, or by another program. "
+            ("Existing key does not match lock use: %s was created with a different value of"
+                + " -n, or by another program. ")
                     .formatted(each.key())
                 + "If it is no longer used, delete it: "
                 + ShellWords.of("discovery", "kv", "delete", each.key()));

@@ -105,7 +105,8 @@ public final class KeyringCommand extends ApiVerb {
     } else if (action.list || action.listPrimary) {
       list(query, action.listPrimary ? KeyringJson::primaryKeys : KeyringJson::keys);
     } else {
-      throw usageError("Name an action: -list, -list-primary, -rotate, -install, -use or -remove.");
+      throw usageError(
+          "Specify an action: -list, -list-primary, -rotate, -install, -use or -remove.");
     }
   }
 

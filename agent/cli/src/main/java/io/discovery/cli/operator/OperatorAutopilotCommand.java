@@ -141,7 +141,7 @@ final class OperatorAutopilotCommand extends VerbGroup {
       add(changes, "MinQuorum", minQuorum);
       add(changes, "ServerStabilizationTime", serverStabilizationTime);
       if (changes.isEmpty()) {
-        throw usageError("Name a setting to change, such as -last-contact-threshold=1s.");
+        throw usageError("Specify a setting to change, such as -last-contact-threshold=1s.");
       }
       long read = client().get(CONFIGURATION).as(AutopilotJson.class).modifyIndex();
       if (!client().put(CONFIGURATION + "?cas=" + read, Json.write(changes)).isTrue()) {

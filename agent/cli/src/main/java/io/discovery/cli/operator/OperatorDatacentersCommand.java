@@ -78,7 +78,7 @@ final class OperatorDatacentersCommand extends ApiVerb {
       throw new ApiException(
           "These servers did not answer: "
               + String.join(", ", unconfirmed)
-              + ". Repeat the command when they run.");
+              + ". Repeat the command when they are running.");
     }
   }
 }

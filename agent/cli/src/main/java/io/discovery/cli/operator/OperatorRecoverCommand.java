@@ -50,7 +50,7 @@ final class OperatorRecoverCommand extends Verb {
   @Override
   protected void run() {
     if (directories.isEmpty()) {
-      throw usageError("Name the data directory of this server, such as /var/lib/discovery.");
+      throw usageError("Specify the data directory of this server, such as /var/lib/discovery.");
     }
     try {
       recover(out());
@@ -138,8 +138,8 @@ final class OperatorRecoverCommand extends Verb {
           "The last acknowledged writes may be lost: only %d of %d servers %s complete, and the others may have had newer entries. Usually only writes just before the failure are affected."
               .formatted(complete, voters, complete == 1 ? "is" : "are"));
       out.println(
-          "If you can still read the data directory of one of these servers, copy it here and name"
-              + " it, too:");
+          "If you can still read the data directory of one of these servers, copy it here and"
+              + " pass it as a further argument:");
       recovery.missing().stream()
           .filter(each -> !each.id().equals(recovery.best().server()))
           .forEach(each -> out.println("  %s (server %s)".formatted(each.address(), each.id())));
@@ -154,7 +154,8 @@ final class OperatorRecoverCommand extends Verb {
     }
     out.println();
     out.println(
-        "A new cluster with one server will be created from it in %s. The other servers of the old cluster do not belong to it."
+        ("A new cluster with one server will be created from this state in %s. The other"
+            + " servers of the old cluster do not belong to the new cluster.")
             .formatted(directories.getFirst()));
     out.println(
         "To add one of them: stop its agent, move the directory raft out of its data directory, and"
@@ -168,7 +169,7 @@ final class OperatorRecoverCommand extends Verb {
     }
     Console console = System.console();
     if (console == null || !console.isTerminal()) {
-      out.println("Nothing was changed. To do it, run this again with -yes.");
+      out.println("Nothing was changed. To rebuild the cluster, run this command again with -yes.");
       return false;
     }
     out.flush();
