@@ -184,7 +184,8 @@ class WhyTest extends Scenario {
         "bad | definition | bad.json:2:11: service.port: | write a whole number | false",
         "deaf | check | connect: connection refused | deaf.json:2; the service itself is declared"
             + " with port 80 | false",
-        "ill | check | is critical for | run it yourself, on server1: /bin/sh -c | false",
+        "ill | check | is critical for | run the check's command yourself, on server1:"
+            + " /bin/sh -c | false",
         "warm | check | is warning for | /bin/sh | true",
         "silent | check | TTL expired | PUT /v1/agent/check/pass/service:silent | false",
         "new | announcement | waiting for the end of a Puppet run | at_once | false",
@@ -339,7 +340,7 @@ class WhyTest extends Scenario {
     explained("near", "node", "the agent on client cannot be reached", "force-leave -prune client");
     awaitOutput(
         first,
-        "the agent of client did not answer (no server has a connection to it",
+        "the agent of client did not answer (no server has a connection to that agent",
         "why",
         "far",
         "-node=client");

@@ -137,7 +137,7 @@ final class AgentControl implements Lifecycle {
                 (_, failure) -> {
                   if (failure != null) {
                     exit.failed(
-                        "it received a signal to leave the cluster, but cannot leave: "
+                        "the agent received a signal to leave the cluster, but cannot leave: "
                             + failure.getMessage());
                   }
                 });

@@ -195,7 +195,7 @@ final class AgentStartup implements AutoCloseable {
                     System.Logger.Level.ERROR,
                     "configuration refused, the last good one is in force: "
                         + problem
-                        + " (fix it and restart the agent)"));
+                        + " (fix the configuration and restart the agent)"));
   }
 
   /** Opens the catalog while the event loops load: a server reads its log without them. */

@@ -112,8 +112,8 @@ final class ClientListeners {
     } catch (IOException e) {
       LOG.log(
           System.Logger.Level.WARNING,
-          ("unix_sockets: user and group not set socket=%s why=%s; name a group of the agent's"
-                  + " user, and no other user")
+          ("unix_sockets: user and group not set socket=%s why=%s; set \"group\" to a group"
+              + " of the agent's user, and do not set \"user\" to another user")
               .formatted(socket, FileFailure.why(e)));
     }
     Files.setAttribute(socket, "unix:mode", wanted.mode());

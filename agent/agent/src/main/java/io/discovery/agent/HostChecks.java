@@ -83,7 +83,8 @@ public final class HostChecks {
       existing = existing.getParent();
     }
     if (existing != null && !Files.isDirectory(existing)) {
-      failures.add("data_dir cannot be created: " + existing + " is a file; name a directory");
+      failures.add("data_dir cannot be created: " + existing +
+          " is a file; set data_dir to a directory");
     }
     if (!config.get(NodeKeys.PID_FILE).isEmpty()) {
       requireDirectory("pid_file", config.get(NodeKeys.PID_FILE));
@@ -130,7 +131,8 @@ public final class HostChecks {
     for (Listener other : listeners) {
       if (added.collidesWith(other)) {
         failures.add(
-            "ports.%s and ports.%s are both %d; choose another".formatted(other.key(), key, port));
+            "ports.%s and ports.%s are both %d; choose another port for one of them"
+                .formatted(other.key(), key, port));
       }
     }
     listeners.add(added);

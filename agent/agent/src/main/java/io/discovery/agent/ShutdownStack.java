@@ -65,7 +65,7 @@ final class ShutdownStack {
       stop(part);
     }
     if (stopRequested) {
-      throw new IOException("it was stopped during its start");
+      throw new IOException("the agent was stopped during its start");
     }
   }
 

@@ -24,13 +24,14 @@ public final class StartChecks {
     List<String> warnings = new ArrayList<>();
     if (!config.server() && config.get(MemberKeys.SERVERS).isEmpty()) {
       warnings.add(
-          "this client agent knows no server; join it to any member (discovery join ADDRESS), name"
-              + " servers in retry_join, or set \"server\": true to run a server");
+          "this client agent knows no server; join it to any member (discovery join ADDRESS),"
+              + " list servers in retry_join, or set \"server\": true to run a server");
     }
     if (ServerKeys.onlyJoins(config.values()) && config.get(MemberKeys.SERVERS).isEmpty()) {
       warnings.add(
-          "this server forms no cluster and knows none; join it to one (discovery join ADDRESS),"
-              + " name servers in retry_join, or set bootstrap_expect");
+          "this server neither bootstraps nor knows a cluster; join it to a cluster"
+              + " (discovery join ADDRESS),"
+              + " list servers in retry_join, or set bootstrap_expect");
     }
     if (config.get(DnsKeys.TRANSFERS).isPresent() && config.get(DnsKeys.PORT) >= 0) {
       if (!config.server()) {

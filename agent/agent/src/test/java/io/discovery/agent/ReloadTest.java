@@ -56,7 +56,9 @@ class ReloadTest {
       assertTrue(agent.put(RELOAD).contains("not changed: " + file + ":1:15: log_level \"loud\""));
       String refused = agent.put("/v1/agent/restart");
       assertTrue(
-          refused.startsWith("not restarted, it could not start: " + file + ":1:15: log_level"));
+          refused.startsWith(
+              "not restarted, because the agent would fail to start: "
+                  + file + ":1:15: log_level"));
       Files.delete(file);
       assertEquals("", agent.put(RELOAD));
     }

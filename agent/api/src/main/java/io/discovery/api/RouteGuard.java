@@ -48,7 +48,7 @@ final class RouteGuard {
       if (!exchange.grant().mayBootstrap()) {
         throw HttpProblem.denied(
             exchange.request().caller()
-                + " may not create the first token; run it as root on a server");
+                + " may not create the first token; run the command as root on a server");
       }
       return;
     }

@@ -59,7 +59,8 @@ class RemoteAgentRequestsTest {
       String history = "/v1/agent/check/none/history?node=far";
       assertAnswer(
           504,
-          "the agent of far did not answer (no server has a connection to it, or a server has"
+          "the agent of far did not answer (no server has a connection to that agent, or"
+              + " a server runs"
               + " an older version)",
           agent.get(history));
       agent.remoteAgents = new LocalAgentHandler("far", far.answering);

@@ -60,14 +60,15 @@ final class ResolverDiagnosis {
     }
     Optional<InetAddress> other = firstNameServer().filter(server -> !isLocal(server));
     if (other.isPresent()) {
-      return "%s sends queries to %s; name the resolver of this machine first"
+      return "%s sends queries to %s; list this machine's resolver as the first nameserver"
           .formatted(resolvConf, other.get().getHostAddress());
     }
     String resolver = unit.isEmpty() ? "the resolver" : unit;
     return kind.file().isEmpty()
         ? "%s does not forward the domain; configure it, and check %s"
             .formatted(resolver, resolvConf)
-        : "%s does not forward as %s says; restart it, and check that it reads this file and that %s names it"
+        : ("%s does not forward as configured in %s; restart the resolver, and check that it"
+            + " reads this file and that %s lists it as a nameserver")
             .formatted(resolver, kind.file(), resolvConf);
   }
 

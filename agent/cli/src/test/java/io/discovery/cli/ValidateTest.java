@@ -281,10 +281,10 @@ class ValidateTest {
     assertEquals("", err.toString());
     String reasons =
         """
-        .web.json:1:1: is hidden, so no definitions are read from it; rename it if it has any
+        .web.json:1:1: is hidden, so no definitions are read from it; rename the file if it contains definitions
         notes.txt:1:1: is not read because of its extension; rename it to end in .json, .yaml,\
          .yml or .hcl if it holds definitions
-        old:1:1: is a directory, and subdirectories are not read; name it with -config-dir
+        old:1:1: is a directory, and subdirectories are not read; pass it with another -config-dir
         web.jsn:1:1: is not read because of its extension; rename it to end in .json, .yaml, .yml\
          or .hcl if it holds definitions
         web.json~:1:1: has the name of a backup file, so it is not read; remove it, or rename it

@@ -70,7 +70,7 @@ public record ConfigFile(Path path, boolean named, boolean trusted, byte[] conte
               + directory
               + " cannot be read ("
               + FileFailure.why(e)
-              + "); correct its permissions, or name another with -config-dir");
+              + "); correct its permissions, or specify another directory with -config-dir");
     }
     Collections.sort(found);
     return found;

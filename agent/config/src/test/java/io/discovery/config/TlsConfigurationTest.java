@@ -134,8 +134,10 @@ class TlsConfigurationTest {
         "\"verify_outgoing\": true, \"ca_file\": \"/ca\" | write cert_file and key_file",
         "\"cert_file\": \"/cert\" | key_file is not set; write both",
         "\"key_file\": \"/key\" | cert_file is not set; write both",
-        "\"crl_file\": \"/crl\" | ca_file is not set; write the file of the authority",
-        "\"crl_url\": \"https://ca/crl\" | ca_file is not set; write the file of the authority",
+        "\"crl_file\": \"/crl\" | ca_file is not set; set ca_file to the certificate file of"
+            + " the authority",
+        "\"crl_url\": \"https://ca/crl\" | ca_file is not set; set ca_file to the certificate"
+            + " file of the authority",
         "\"crl_url\": [\"https://a/crl\", \"http://b/crl\"] | is not an HTTPS address",
         "\"tls_min_version\": \"ssl3\" | write TLSv1_2 or TLSv1_3",
         "\"tls\": {\"defualts\": {}} | tls.defualts: unknown key; did you mean defaults?",

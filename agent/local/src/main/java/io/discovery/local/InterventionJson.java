@@ -51,7 +51,7 @@ final class InterventionJson {
         return kind;
       }
     }
-    fields.refuse("kind", "is not a known value", "write maintenance or weight");
+    fields.refuse("kind", "is not a known value", "write \"maintenance\" or \"weight\"");
     return Intervention.Kind.MAINTENANCE;
   }
 

@@ -73,7 +73,7 @@ final class StoreWriter {
       one.stored.completeExceptionally(
           new LocalAgent.NotPersisted(
               "in force, but not stored, so a restart loses it: the disk does not respond;"
-                  + " repair it and repeat the request",
+                  + " repair the disk and repeat the request",
               new IOException(e)));
     }
     return one.stored;

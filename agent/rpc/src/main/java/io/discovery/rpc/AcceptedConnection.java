@@ -170,7 +170,7 @@ final class AcceptedConnection {
 
   /** Closes the connection in favor of a new one, because it has not sent its hello yet. */
   void evict() {
-    refusals.add(address(), "it sent no hello, and too many other connections were opened");
+    refusals.add(address(), "the peer sent no hello, and too many other connections were opened");
     closeNow();
   }
 
@@ -286,11 +286,13 @@ final class AcceptedConnection {
     if (!(peer.caller() instanceof Caller.Certificate certificate)) {
       return known
           ? handler.rejectionReason(peer)
-          : "it sent no certificate, and its address is neither in retry_join nor that of a member";
+          : "the peer sent no certificate, and its address is neither in retry_join nor"
+              + " that of a member";
     }
     return tls != null && tls.namesServer(NettyChannels.of(socket))
         ? null
-        : "the certificate of %s is not that of a server; add it to server_certnames if it is one"
+        : ("the certificate of %s is not that of a server; if the host is a server, add its"
+            + " certname to server_certnames")
             .formatted(certificate.certname());
   }
 

@@ -133,7 +133,8 @@ final class ConnectionRegistry implements MetricValues.Source {
       AcceptedConnection oldest = parts.keySet().iterator().next();
       forget(oldest);
       oldest.refuse(
-          "incomplete frames use too much memory, and its frame was incomplete for the longest"
+          "incomplete frames use too much memory, and this connection's frame was incomplete"
+              + " for the longest"
               + " time");
     }
   }

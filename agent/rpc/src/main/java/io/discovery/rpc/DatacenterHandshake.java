@@ -134,7 +134,8 @@ final class DatacenterHandshake {
       socket.write(FrameReader.buffer(name(tls != null))).onSuccess(_ -> secure(tls));
     } else if ((hello.getTlsOffer() == TlsOffer.TLS_OFFER_AVAILABLE) != (tls != null)) {
       refuse(
-          "only the servers of %s expect TLS; give certificates to those of %s, or set tls to false in its entry of datacenters"
+          ("only the servers of %s expect TLS; give certificates to the servers of %s, or set"
+              + " \"tls\" to false in its \"datacenters\" entry")
               .formatted(
                   tls == null ? datacenter : self.datacenter(),
                   tls == null ? self.datacenter() : datacenter));
@@ -153,7 +154,8 @@ final class DatacenterHandshake {
           !dialed.isEmpty(),
           why ->
               fail(
-                  "TLS with %s failed: %s (with two authorities, both datacenters need ca_file in datacenters)"
+                  ("TLS with %s failed: %s (with two authorities, both datacenters need"
+                      + " ca_file in \"datacenters\")")
                       .formatted(datacenter, why)));
     }
   }

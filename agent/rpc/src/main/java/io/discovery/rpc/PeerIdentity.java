@@ -61,7 +61,8 @@ public record PeerIdentity(
     if (hello.getOldestProtocol() > NEWEST_PROTOCOL
         || hello.getNewestProtocol() < OLDEST_PROTOCOL) {
       throw new IllegalArgumentException(
-          "it supports the protocol versions %d to %d, this server %d to %d; upgrade the older one"
+          ("the peer supports the protocol versions %d to %d, this server %d to %d; upgrade"
+              + " the older one")
               .formatted(
                   hello.getOldestProtocol(),
                   hello.getNewestProtocol(),
@@ -93,7 +94,9 @@ public record PeerIdentity(
    */
   @Nullable String rejectionReason(PeerIdentity other, ConnectionPurpose purpose) {
     if (!datacenter.equals(other.datacenter)) {
-      return "%s is in datacenter \"%s\", but %s is in \"%s\"; set the key datacenter to the same value on both"
+      return
+          ("%s is in datacenter \"%s\", but %s is in \"%s\"; set the key datacenter to"
+              + " the same value on both")
           .formatted(roleAndName(), datacenter, other.roleAndName(), other.datacenter);
     }
     // Agents of two clusters may call each other, because one cluster may have replaced the other.

@@ -129,7 +129,8 @@ class ServerPortLimitsTest {
     }
     String why = next(open.getFirst()).getRefusal().getWhy();
     assertEquals(
-        "incomplete frames use too much memory, and its frame was incomplete for the longest time",
+        "incomplete frames use too much memory, and this connection's frame was incomplete"
+            + " for the longest time",
         why);
   }
 }

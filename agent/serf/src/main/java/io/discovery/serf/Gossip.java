@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
 public final class Gossip implements MetricValues.Source, AutoCloseable {
 
   private static final String OFF =
-      "this agent takes no part in gossip: see the reason in its log, or ports.serf_lan is -1";
+      "this agent takes no part in gossip: either ports.serf_lan is -1, or the agent's log"
+          + " gives the reason";
 
   /** Longer than the core takes for {@link #probePaths}. */
   private static final long PROBE_SECONDS = 4;

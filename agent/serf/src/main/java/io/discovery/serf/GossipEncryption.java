@@ -66,7 +66,8 @@ public final class GossipEncryption {
       if (!configured.isEmpty() && !kept.keys().contains(new Key(configured))) {
         LOG.log(
             System.Logger.Level.WARNING,
-            "the key in encrypt is ignored, because it is not among the stored keys; use `discovery"
+            "the key in \"encrypt\" is ignored, because it is not among the stored keys;"
+                + " use `discovery"
                 + " keyring -install` to add it, or remove serf/local.keyring from the data"
                 + " directory");
       }

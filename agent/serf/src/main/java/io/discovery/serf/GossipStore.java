@@ -72,7 +72,7 @@ final class GossipStore {
               + file
               + " cannot be used: "
               + FileFailure.why(e)
-              + "; correct the file, or remove it to start with the key in encrypt",
+              + "; correct the file, or remove it to start with the key in \"encrypt\"",
           e);
     }
   }
@@ -105,7 +105,8 @@ final class GossipStore {
       System.getLogger("io.discovery.gossip")
           .log(
               System.Logger.Level.WARNING,
-              "addresses of members cannot be read file=%s why=%s; set one in retry_join"
+              ("addresses of members cannot be read file=%s why=%s; set a member's address"
+                  + " in retry_join")
                   .formatted(file, FileFailure.why(e)));
     }
     return GossipSnapshot.NOTHING;

@@ -292,7 +292,7 @@ final class GossipThread implements AutoCloseable {
   private void restart(Throwable bug) {
     LOG.log(
         System.Logger.Level.ERROR,
-        "gossip restarts after a bug in it; report this log to the developers",
+        "gossip restarts after an internal error; report this log to the developers",
         bug);
     if (now() - startedAt < MIN_RUN_NANOS && startedAt > 0) {
       LockSupport.parkNanos(PAUSE_NANOS);

@@ -106,7 +106,7 @@ final class SenderPolicy {
     return isLocal(from)
         ? "run both agents as the same user, or add %s to access.trusted_addresses"
             .formatted(address)
-        : ("let it join a server with a certificate or an agent token, or add %1$s to"
+        : ("let that agent join a server with a certificate or an agent token, or add %1$s to"
                 + " access.trusted_addresses of the servers, or run `%2$s` on a server")
             .formatted(address, ShellWords.of("discovery", "join", address));
   }

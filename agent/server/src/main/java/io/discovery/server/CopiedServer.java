@@ -27,7 +27,7 @@ final class CopiedServer {
   /** The leader's reply to a server at {@code copy} whose id still answers at {@code original}. */
   static Reply refusal(UUID id, String original, String copy) {
     return Reply.refused(
-        "%s %s: the server at %s is running, and the data directory of the one at %s is a copy"
+        "%s %s: the server at %s is running, and the data directory of the server at %s is a copy"
             .formatted(REFUSAL, id, original, copy));
   }
 

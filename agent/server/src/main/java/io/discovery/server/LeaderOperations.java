@@ -162,7 +162,7 @@ final class LeaderOperations {
       return Reply.refused(
               "leaving would stop the cluster: of the %d other voters %d answer, %d are needed; start"
                       .formatted(others.size(), alive, others.size() / 2 + 1)
-                  + " more servers first, or force it")
+                  + " more servers first, or force this server to leave")
           .now();
     }
     return remove(server);

@@ -96,7 +96,9 @@ final class ZoneNotifier implements AutoCloseable {
       } catch (PortUnreachableException e) {
         disconnect(target);
         failed(
-            target, "nothing listens on its port; start it, or correct zone_transfer.secondaries");
+            target,
+                "nothing listens on the secondary's port; start the secondary, or correct"
+                    + " zone_transfer.secondaries");
       } catch (IOException | RuntimeException e) {
         // The other secondaries must still be told.
         disconnect(target);

@@ -275,7 +275,7 @@ final class AclBodies {
       fields.refuse(
           "ExpirationTime",
           "is not within the next ten years",
-          "write such a time, or use ExpirationTTL");
+          "write a time within that period, or use ExpirationTTL");
     }
     return time.getAsLong();
   }
@@ -298,7 +298,7 @@ final class AclBodies {
         fields.refuse(
             key,
             "is not supported for tokens",
-            key.equals("Name") ? "use Description" : "create a policy and name it in Policies");
+            key.equals("Name") ? "use Description" : "create a policy and list it in \"Policies\"");
       }
     }
     return new GrantsReader(fields, state).ofToken();

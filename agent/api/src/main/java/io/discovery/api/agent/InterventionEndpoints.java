@@ -115,7 +115,7 @@ public record InterventionEndpoints(LocalAgent local) implements Endpoints {
     Long weight = query.unsigned("weight");
     if (weight == null || weight < 0 || weight > MAX_WEIGHT) {
       throw HttpProblem.bad(
-          "Missing weight: write ?weight= with a number from 0 to "
+          "Missing weight: set the parameter \"weight\" to a number from 0 to "
               + MAX_WEIGHT
               + "; 0 removes the instance from DNS");
     }

@@ -97,7 +97,8 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
   private void explainQuery(HttpExchange exchange, ExplanationRequest question) {
     if (!question.tag().isEmpty()) {
       throw HttpProblem.bad(
-          "the name of a prepared query takes no tag: leave it out; the query has its own tags");
+          "the name of a prepared query cannot be combined with a tag: omit the tag, because"
+              + " the query sets its own tags");
     }
     IdentitySource identities = exchange.access().identities();
     QueryExplainer explainer =
@@ -161,7 +162,8 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
     if (!clients.isEmpty()) {
       note.accept(
           "access.mode is permissive; an enforcing agent would refuse " + clients,
-          "grant what they need, as this agent's log says, then set access.mode to enforcing");
+          "grant the missing permissions that this agent's log lists, then set"
+              + " access.mode to enforcing");
     }
     return new Explanation(found.question(), steps, found.chains());
   }
@@ -206,7 +208,7 @@ public record WhyEndpoint(AgentParts agent, List<Feature.Running> features) impl
                   .map(ExplanationJson.Instance::parsed)
                   .toList());
     } catch (IllegalArgumentException e) {
-      return new Report.Unavailable("its agent has another version: " + e.getMessage());
+      return new Report.Unavailable("its agent runs another version: " + e.getMessage());
     }
   }
 }

@@ -128,7 +128,7 @@ public record KvEndpoints(CatalogAccess catalog) implements Endpoints {
     for (String parameter : List.of("acquire", "release")) {
       if (query.has(parameter) && query.text(parameter).isEmpty()) {
         throw HttpProblem.asConsul(
-            "missing session: write ?" + parameter + "= and the session's id");
+            "missing session: write ?" + parameter + "=SESSION_ID");
       }
     }
     return query.text("acquire") + query.text("release");

@@ -90,8 +90,8 @@ public record DatacenterEndpoints(AgentParts agent) implements Endpoints {
       throw HttpProblem.bad(
           "datacenter "
               + name
-              + " is declared in the configuration; remove its entry of datacenters, or its"
-              + " discovery::remote_datacenter, and it is forgotten at once");
+              + " is declared in the configuration; remove its entry in \"datacenters\", or its"
+              + " discovery::remote_datacenter, and the servers forget the datacenter at once");
     }
     boolean known = agent.datacenters().reach(name) != null;
     exchange.after(
@@ -114,7 +114,7 @@ public record DatacenterEndpoints(AgentParts agent) implements Endpoints {
       throw HttpProblem.bad(
           "\""
               + written
-              + "\" is not the address of a server; write one such as 192.0.2.7 or"
+              + "\" is not the address of a server; write an address such as 192.0.2.7 or"
               + " a.paris.example.lan:8300");
     }
     exchange.answerAfter(server.changes().join(address));

@@ -51,7 +51,8 @@ public record EventEndpoints(Gossip gossip) implements Endpoints {
           if (event.size() > Limits.EVENT_BYTES) {
             throw new HttpProblem(
                 413,
-                ("event refused: it has %d bytes with its name and filters, and at most %d are"
+                ("event refused: the event is %d bytes long, including its name and filters,"
+                    + " and at most %d are"
                      + " allowed; shorten it, or store the payload in the key/value store and send"
                      + " its key")
                     .formatted(event.size(), Limits.EVENT_BYTES));

@@ -107,7 +107,7 @@ final class Comparisons {
       return find(List.of(selector.text().split("\\.", -1))) != null
           ? "%s is a value: write the selector without quotation marks"
               .formatted(selector.written())
-          : "%s is a value, but a selector must be in its place: write one of %s"
+          : "%s is a value, but a selector is expected there: write one of %s"
               .formatted(selector.written(), String.join(", ", elements.childNames()));
     }
     return "Selector \"%s\" is not valid: %s".formatted(selector.written(), remedy(path));
@@ -153,7 +153,7 @@ final class Comparisons {
 
   private static String usage(Operand selector, Field field, Operator tried) {
     return field == Field.Simple.TEXT && tried == Operator.EMPTY
-        ? "it is a text, write %1$s == \"\" or %1$s != \"\"".formatted(selector.written())
+        ? "the field is a string; write %1$s == \"\" or %1$s != \"\"".formatted(selector.written())
         : example(selector.written(), field);
   }
 
@@ -163,11 +163,11 @@ final class Comparisons {
     }
     return switch (field) {
       case Field.Keys _ ->
-          "it is a map, write \"KEY\" in %1$s, or compare %1$s[\"KEY\"]".formatted(selector);
-      case Field.Many _ -> "it is a list, write \"VALUE\" in %s".formatted(selector);
-      case Field.Simple.NUMBER -> "it is a number, write %s == NUMBER".formatted(selector);
-      case Field.Simple.FLAG -> "it is true or false, write %s == true".formatted(selector);
-      default -> "it is a text, write %s == \"VALUE\"".formatted(selector);
+          "the field is a map; write \"KEY\" in %1$s, or compare %1$s[\"KEY\"]".formatted(selector);
+      case Field.Many _ -> "the field is a list; write \"VALUE\" in %s".formatted(selector);
+      case Field.Simple.NUMBER -> "the field is a number; write %s == NUMBER".formatted(selector);
+      case Field.Simple.FLAG -> "the field is a boolean; write %s == true".formatted(selector);
+      default -> "the field is a string; write %s == \"VALUE\"".formatted(selector);
     };
   }
 }

@@ -61,7 +61,8 @@ public final class BodyProblems {
   public static void requireDatacenter(String requested, String ours) {
     if (!requested.isEmpty() && !requested.equalsIgnoreCase(ours)) {
       throw HttpProblem.bad(
-          "No path to datacenter \"%s\": write \"%s\" or none; another datacenter must be known, and named by ?dc="
+          ("No path to datacenter \"%s\": write \"%s\" or omit the datacenter; another"
+              + " datacenter must be known, and selected with ?dc=")
               .formatted(requested, ours));
     }
   }

@@ -79,7 +79,7 @@ public final class ExternalDefinition {
       check.refuse(
           KEY,
           "has " + Secret.HIDDEN + " in place of a secret",
-          "read it from /v1/health/node/NODE as a client that may write the node");
+          "read the definition from /v1/health/node/NODE as a client that may write the node");
     }
     return text.equals("{}") ? "" : text;
   }

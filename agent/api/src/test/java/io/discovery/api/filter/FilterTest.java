@@ -124,22 +124,22 @@ class FilterTest {
           """
           Nam == x           | Selector "Nam" is not valid: instead of Nam write one of Name, Port, Down,
           Checks.X == 1      | Selector "Checks.X" is not valid: instead of X write one of Status, Tags
-          Name.x == 1        | Selector "Name.x" is not valid: Name has no fields of its own; it is a text
+          Name.x == 1        | Selector "Name.x" is not valid: Name has no fields of its own; the field is a string
           name == x          | Selector "name" is not valid: here it is spelled Name
           WeightsPassing == 1 | Selector "WeightsPassing" is not valid: here it is spelled Weights.Passing
           meta.os == x       | Selector "meta.os" is not valid: here it is spelled Meta["os"]
-          Tags.0 == a        | Selector "Tags.0" is not valid: it is a list, write "VALUE" in Tags
-          Port matches 8     | "Port" does not support matches: it is a number, write Port == NUMBER
-          Meta == x          | "Meta" does not support == or !=: it is a map, write "KEY" in Meta, or compare Meta["KEY"]
-          Tags == a          | "Tags" does not support == or !=: it is a list, write "VALUE" in Tags
-          Name is empty      | "Name" does not support is empty: it is a text, write Name == "" or Name != ""
+          Tags.0 == a        | Selector "Tags.0" is not valid: the field is a list; write "VALUE" in Tags
+          Port matches 8     | "Port" does not support matches: the field is a number; write Port == NUMBER
+          Meta == x          | "Meta" does not support == or !=: the field is a map; write "KEY" in Meta, or compare Meta["KEY"]
+          Tags == a          | "Tags" does not support == or !=: the field is a list; write "VALUE" in Tags
+          Name is empty      | "Name" does not support is empty: the field is a string; write Name == "" or Name != ""
           Weights == x       | "Weights" does not support == or !=: compare one of its fields: Passing
           Port == x          | "Port" cannot be "x": write a whole number
           Down == yes        | "Down" cannot be "yes": write true or false
           "Name" == x        | "Name" is a value: write the selector without quotation marks
           "x" == Name        | "x" is not a field of the elements, but Name is: swap the two operands
           Tags in a          | a is not a field of the elements, but Tags is: swap the two operands
-          1 == 1             | 1 is a value, but a selector must be in its place: write one of Name, Port
+          1 == 1             | 1 is a value, but a selector is expected there: write one of Name, Port
           """)
   void aWrongSelectorOrValueIsRefusedWithItsRemedy(String expression, String why) {
     assertRefused(expression, why);
@@ -167,9 +167,9 @@ class FilterTest {
           Down == t AND a    | AND has capital letters: write operators in lower case
           NOT Down == t      | NOT has capital letters: write operators in lower case
           !Down == t         | "!" is not an operator: write "not"
-          Name in ["a", "b"] | [ begins a list, but a value is single: join comparisons with "or"
+          Name in ["a", "b"] | [ begins a list, but only a single value is allowed: join comparisons with "or"
           Name is x          | "is" does not compare with x: write "==" or "!="
-          Meta is nil        | no value is nil: write "is empty", or "KEY" not in MAP
+          Meta is nil        | filters cannot compare with nil: write "is empty", or "KEY" not in MAP
           Name not == x      | "not ==" is not an operator: write "!="
           Name not x         | "x" is unexpected: write "in", "contains" or "matches" before it
           Name == x y        | y follows a complete comparison: write "and" or "or" before it, or put a value with spaces

@@ -157,21 +157,22 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
       return "use a token whose policies allow it";
     }
     if (caller instanceof Caller.Remote remote) {
-      return "run it as root on a server of "
+      return "run the command as root on a server of "
           + remote.datacenter()
           + ", which must not be read_only here";
     }
     if (client != null && !client.withoutAcls().allows(requirement)) {
       return caller instanceof Caller.LocalUser
-          ? "run it as root, or add the user to access.trusted_users"
+          ? "run the command as root, or add the user to access.trusted_users"
           : "use the agent on that machine, or HTTPS with a certificate, or add the address to"
               + " access.trusted_addresses";
     }
     if (via instanceof Caller.Host) {
       return "give that agent a certificate, or add its address to access.trusted_addresses";
     }
-    return "a machine may write only the node that its certname names; run it on a server, or grant"
-        + " it with discovery::policy";
+    return
+        "a machine may write only the node that matches its certname; run the command on a"
+            + " server, or grant the permission with discovery::policy";
   }
 
   private void record(

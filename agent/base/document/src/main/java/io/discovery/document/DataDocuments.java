@@ -51,7 +51,7 @@ public final class DataDocuments {
     // The parser limits the depth of the text. Aliases can nest values deeper than that.
     if (depth > 2 * JsonDocument.MAX_DEPTH) {
       throw JsonDocument.refuse(
-          source, value.at(), "", "aliases are nested too deeply", "use fewer of them");
+          source, value.at(), "", "aliases are nested too deeply", "use fewer aliases");
     }
     if (value instanceof Value.Arr list) {
       List<Value> items = new ArrayList<>();

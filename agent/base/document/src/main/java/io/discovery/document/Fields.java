@@ -302,7 +302,8 @@ public final class Fields {
       if (items.get(i) instanceof Value.Obj child) {
         found.add(child(child, key, place));
       } else {
-        members.mistyped(key, place, items.get(i), "an object", "write { } with its keys");
+        members.mistyped(key, place, items.get(i), "an object",
+            "write an object, with its keys between { and }");
       }
     }
     return found;
@@ -326,7 +327,8 @@ public final class Fields {
                 found.put(name, child(child, key, place));
               } else if (!(member.value() instanceof Value.Null)) {
                 members.mistyped(
-                    key, place, member.value(), "an object", "write { } with its keys");
+                    key, place, member.value(), "an object",
+                        "write an object, with its keys between { and }");
               }
             });
     return found;
@@ -385,7 +387,7 @@ public final class Fields {
         yield null;
       }
       case Value other -> {
-        mistyped(key, other, "an object", "write { } with its keys");
+        mistyped(key, other, "an object", "write an object, with its keys between { and }");
         yield null;
       }
     };

@@ -85,7 +85,8 @@ public final class HclDocument {
       return value(depth);
     }
     Position at = scanner.position();
-    String label = key("= or { is missing after a key", "write key = value or key \"name\" { }");
+    String label = key(
+        "\"=\" or \"{\" is missing after a key", "write key = value or key \"name\" { }");
     SequencedMap<String, Value.Member> members = new LinkedHashMap<>();
     members.put(label, new Value.Member(at, block(nextDepth(at, depth))));
     return new Value.Obj(at, members);
@@ -139,7 +140,7 @@ public final class HclDocument {
       if (!separated) {
         throw scanner.refuse(
             scanner.position(),
-            "a comma or ] is missing",
+            "a comma or \"]\" is missing",
             "separate the entries of a list by commas");
       }
       items.add(value(depth));

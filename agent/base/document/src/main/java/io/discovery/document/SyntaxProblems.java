@@ -141,7 +141,7 @@ final class SyntaxProblems {
     }
     if (message.contains("comma to separate")) {
       return new MessageParts(
-          "a comma is missing before this", "write , between two entries", true);
+          "a comma is missing before this", "write a comma between two entries", true);
     }
     if (message.contains("colon to separate")) {
       return new MessageParts("a colon is missing after the key", "write \"key\": value", true);

@@ -211,7 +211,7 @@ final class YamlDocument {
     while (!events.peekEvent().is(Event.ID.MappingEnd)) {
       Event key = events.getEvent();
       if (!(key instanceof ScalarEvent scalar)) {
-        throw refuse(key, "", "a key must be a plain string", "write it as one");
+        throw refuse(key, "", "a key must be a plain string", "write the key as a string");
       }
       String name = Utf8.asStored(scalar.getValue());
       Value.@Nullable Member first = members.get(name);

@@ -190,7 +190,8 @@ class FieldsTest {
     var _ = fields.child("check");
     assertMessages(
         "f:1:10: body: has no effect; remove it",
-        "f:1:29: check: is a string, not an object; write { } with its keys");
+        "f:1:29: check: is a string, not an object; write an object, with its keys"
+            + " between { and }");
   }
 
   @Test

@@ -27,7 +27,7 @@ class JsonDocumentTest {
               "[1,\n ]", "f:2:2: a comma before the closing bracket (']'); remove that comma"),
           new Refused(
               "{\"a\": 1 \"b\": 2}",
-              "f:1:9: a comma is missing before this ('\"'); write , between two entries"),
+              "f:1:9: a comma is missing before this ('\"'); write a comma between two entries"),
           new Refused("{\"a\" 1}", "f:1:6: a colon is missing after the key; write \"key\": value"),
           new Refused("{a: 1}", "f:1:2: a key must be in double quotes; write \"key\": value"),
           new Refused("{\"a\": 'x'}", "f:1:7: a string in single quotes ('''); use double quotes"),

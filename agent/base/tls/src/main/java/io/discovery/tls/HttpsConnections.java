@@ -46,7 +46,8 @@ public final class HttpsConnections extends SSLSocketFactory {
       }
     }
     throw new IOException(
-        "This host has no file of trusted authorities; name one with -ca-file or ca_file.");
+        "This host has no file of trusted authorities; specify such a file with"
+            + " -ca-file or ca_file.");
   }
 
   @Override

@@ -65,7 +65,8 @@ final class PeerVerifier extends X509ExtendedTrustManager {
     }
     if (server && !isExpected(chain[0])) {
       throw new CertificateException(
-          "the certificate of %s names none of %s; add it to server_certnames if it is a server"
+          ("the certificate of %s matches none of %s; add its certname to server_certnames if"
+              + " the host is a server")
               .formatted(CertificateNames.principal(chain[0]), names));
     }
   }
@@ -89,8 +90,9 @@ final class PeerVerifier extends X509ExtendedTrustManager {
     } catch (CertificateException _) {
       // Without a cause, because the log shows the innermost message.
       throw new CertificateException(
-          ("the certificate of %s was issued by \"%s\", which is not in ca_file and has no list in"
-                  + " crl_file; add it to one of them if it is to be trusted")
+          ("the certificate of %s was issued by \"%s\", which is not in ca_file and has no"
+              + " revocation list in"
+                  + " crl_file; to trust this issuer, add it to one of these files")
               .formatted(
                   CertificateNames.principal(chain[0]),
                   CertificateNames.principal(unlisted.getFirst())));

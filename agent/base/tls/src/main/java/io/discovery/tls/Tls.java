@@ -211,7 +211,7 @@ public final class Tls {
     Throwable root = Failures.rootCause(failure);
     return switch (root) {
       case NotSslRecordException _ ->
-          "it does not speak TLS, which this port requires; configure its certificates and"
+          "the peer does not speak TLS, which this port requires; configure its certificates and"
               + " verify_outgoing";
       case CertPathBuilderException _, SignatureException _ ->
           "its certificate was not issued by an authority in ca_file";
@@ -222,7 +222,7 @@ public final class Tls {
           "its certificate has expired (" + root.getMessage() + "); renew it";
       case CertificateNotYetValidException _ ->
           "its certificate is not valid yet (" + root.getMessage() + "); compare the clocks";
-      case ClosedChannelException _ -> "it closed the connection during the TLS handshake";
+      case ClosedChannelException _ -> "the peer closed the connection during the TLS handshake";
       default -> String.valueOf(root.getMessage());
     };
   }

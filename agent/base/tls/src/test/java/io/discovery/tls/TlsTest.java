@@ -128,7 +128,7 @@ class TlsTest {
    */
   private String refusalOf(TlsSettings settings) throws IOException {
     String reason = "";
-    for (int i = 0; i < MAX_ATTEMPTS && (i == 0 || reason.startsWith("it closed")); i++) {
+    for (int i = 0; i < MAX_ATTEMPTS && (i == 0 || reason.startsWith("the peer closed")); i++) {
       var _ = new Client(settings).send("hello");
       reason = next(refused);
     }
@@ -198,8 +198,10 @@ class TlsTest {
   }
 
   private static String unlisted(String name, String issuer) {
-    return ("the certificate of %s was issued by \"%s\", which is not in ca_file and has no list in"
-            + " crl_file; add it to one of them if it is to be trusted")
+    return (
+        "the certificate of %s was issued by \"%s\", which is not in ca_file and has no"
+            + " revocation list in"
+            + " crl_file; to trust this issuer, add it to one of these files")
         .formatted(name, issuer);
   }
 
@@ -231,7 +233,7 @@ class TlsTest {
     // A client need not have the name of a server.
     assertEquals("you are web.test", new Client(client("web.test")).send("hello"));
     String why = next(new Client(client("a.test", "other.test")).received);
-    assertTrue(why.startsWith("the certificate of server.test names none of [other.test]"), why);
+    assertTrue(why.startsWith("the certificate of server.test matches none of [other.test]"), why);
   }
 
   @Test
@@ -246,7 +248,7 @@ class TlsTest {
   void aClientWithoutTlsIsRefusedIfTlsIsRequired() throws IOException {
     listen(server());
     assertEquals("closed", new Client((Tls) null).send("hello"));
-    assertTrue(next(refused).startsWith("it does not speak TLS"));
+    assertTrue(next(refused).startsWith("the peer does not speak TLS"));
   }
 
   @Test

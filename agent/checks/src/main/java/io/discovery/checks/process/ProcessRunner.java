@@ -53,7 +53,7 @@ public final class ProcessRunner {
   private static final Duration MIN_START = Duration.ofSeconds(5);
 
   private static final String NOT_STARTED_IN_TIME =
-      "The program could not be started in time; check the file system on which it lies";
+      "The program could not be started in time; check the file system that contains the program";
 
   private final SerialExecutor thread = new SerialExecutor("check-programs");
   private final ProgramStarter starter;

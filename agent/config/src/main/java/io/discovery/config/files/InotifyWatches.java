@@ -76,7 +76,8 @@ final class InotifyWatches implements AutoCloseable {
           Level.WARNING,
           "directories not watched reason=\""
               + FileProbe.reason(e)
-              + "\"; they are checked every second instead: raise fs.inotify.max_user_instances");
+              + "\"; the directories are checked every second instead: raise"
+              + " fs.inotify.max_user_instances");
       return null;
     }
   }

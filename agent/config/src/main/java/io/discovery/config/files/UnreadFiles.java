@@ -72,11 +72,13 @@ final class UnreadFiles {
         put(
             path,
             "is a directory, and subdirectories are not read",
-            "name it with -config-dir",
+            "pass it with another -config-dir",
             found);
       }
     } else if (hidden) {
-      put(path, "is hidden, so no definitions are read from it", "rename it if it has any", found);
+      put(path,
+          "is hidden, so no definitions are read from it"
+              , "rename the file if it contains definitions", found);
     } else if (name.endsWith("~")) {
       put(
           path,

@@ -66,7 +66,7 @@ public final class AccessKeys {
           .refuseIf(
               path -> path.isBlank() || path.contains("\0"),
               "is not the name of a file",
-              "write one such as /var/log/discovery/audit.log")
+              "write a path such as /var/log/discovery/audit.log")
           .doc("File to which the audit log is appended. Default: audit.log in data_dir.");
   private static final ConfigKey<Long> ROTATE_BYTES =
       SECTION
@@ -95,7 +95,7 @@ public final class AccessKeys {
   private static Optional<Boolean> enforcing(Fields access, String key, Optional<Boolean> before) {
     String mode = access.text(key, "").toLowerCase(Locale.ROOT);
     if (!List.of("", "enforcing", "permissive").contains(mode)) {
-      access.refuse(key, "is not a mode", "write enforcing or permissive");
+      access.refuse(key, "is not a mode", "write \"enforcing\" or \"permissive\"");
     }
     return mode.isEmpty() ? before : Optional.of(mode.equals("enforcing"));
   }
@@ -109,7 +109,7 @@ public final class AccessKeys {
         access.refuse(
             key,
             "contains " + LogText.value(each) + ", which is not an IP address or a network",
-            "write one such as 192.0.2.7 or 192.0.2.0/24");
+            "write an address or network such as 192.0.2.7 or 192.0.2.0/24");
       }
     }
     return ranges;

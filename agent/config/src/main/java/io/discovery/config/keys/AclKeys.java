@@ -102,7 +102,7 @@ final class AclKeys {
   private static boolean allows(Fields fields, String key, boolean before) {
     String policy = word(fields, key);
     if (!List.of("", "allow", "deny").contains(policy)) {
-      fields.refuse(key, "is not a policy", "write allow or deny");
+      fields.refuse(key, "is not a policy", "write \"allow\" or \"deny\"");
     }
     return policy.isEmpty() ? before : policy.equals("allow");
   }
@@ -121,7 +121,7 @@ final class AclKeys {
               key,
               "has no effect: without a leader, the last known policies apply",
               "write extend-cache");
-      default -> fields.refuse(key, "is not a policy", "write extend-cache or deny");
+      default -> fields.refuse(key, "is not a policy", "write \"extend-cache\" or \"deny\"");
     }
     return before;
   }

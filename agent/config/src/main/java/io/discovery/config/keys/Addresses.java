@@ -49,7 +49,7 @@ public final class Addresses {
   static String checked(String key, String address) throws ConfigException {
     if (!isLiteral(address)) {
       throw ConfigException.of(
-          key, address, "is not an IP address; write one such as 127.0.0.1 or ::1");
+          key, address, "is not an IP address; write an address such as 127.0.0.1 or ::1");
     }
     return address;
   }
@@ -152,7 +152,7 @@ public final class Addresses {
     throw ConfigException.of(
         key,
         address,
-        "is not the address of a server; write one such as 10.0.0.2, [fd00::2]:8301 or"
+        "is not the address of a server; write an address such as 10.0.0.2, [fd00::2]:8301 or"
             + " server1.example.lan");
   }
 

@@ -30,7 +30,7 @@ public record AllowedNetworks(boolean restricted, List<AddressRange> ranges) {
         fields.notice(
             key,
             "contains " + DisplayText.quoted(each) + ", which is not a network and allows nobody",
-            "write one such as 192.0.2.0/24");
+            "write a network such as 192.0.2.0/24");
       }
     }
     return new AllowedNetworks(

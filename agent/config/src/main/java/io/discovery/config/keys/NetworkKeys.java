@@ -98,7 +98,8 @@ public final class NetworkKeys {
           tagged, Map.of("wan", address, address.contains(":") ? "wan_ipv6" : "wan_ipv4", address));
     }
     if (ConfigSection.isSet(fields, key)) {
-      fields.notice(key, "is not an IP address, and is ignored", "write one such as 192.0.2.7");
+      fields.notice(key,
+          "is not an IP address, and is ignored", "write an address such as 192.0.2.7");
     }
     return tagged;
   }
@@ -116,7 +117,7 @@ public final class NetworkKeys {
       fields.notice(
           key,
           "is not an " + (six ? "IPv6" : "IPv4") + " address, and is ignored",
-          "write one such as " + (six ? "2001:db8::7" : "192.0.2.7"));
+          "write an address such as " + (six ? "2001:db8::7" : "192.0.2.7"));
     }
     return tagged;
   }

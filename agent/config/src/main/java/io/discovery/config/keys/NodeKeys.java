@@ -69,7 +69,7 @@ public final class NodeKeys {
           .refuseIf(
               path -> !path.startsWith("/"),
               "is not an absolute path",
-              "write one such as /run/discovery/puppet")
+              "write a path such as /run/discovery/puppet")
           .doc(
               "Directory in which the agent finds the summary and the lock of Puppet's runs."
                   + " Default: /run/discovery/puppet.");
@@ -99,7 +99,7 @@ public final class NodeKeys {
           .duration("settle_run", Settings.SETTLE_RUN)
           .refuseIf(
               time -> time.compareTo(Settings.MAX_SETTLE_RUN) > 0,
-              "is longer than the agent waits for a Puppet run in progress",
+              "is longer than the maximum time that the agent waits for a Puppet run in progress",
               "write at most " + Settings.MAX_SETTLE_RUN.toMinutes() + "m")
           .doc(
               "How long a new service with announce after_run stays out of DNS if no Puppet run"

@@ -133,7 +133,8 @@ public final class ServerKeys {
       throw new ConfigException(
           Kind.CONDITIONAL,
           "a server needs bootstrap_expect, the number of servers that form its cluster, unless it"
-              + " can join one by retry_join or ports.serf_lan; write \"bootstrap_expect\": 1, or"
+              + " can join a cluster through retry_join or ports.serf_lan; write"
+              + " \"bootstrap_expect\": 1, or"
               + " use -bootstrap-expect=1");
     }
     if (expect > 1 && isolated) {

@@ -199,7 +199,8 @@ public final class TlsKeys {
       fields.refuse(
           key,
           "is not an HTTPS address",
-          "write one such as https://puppet:8140/puppet-ca/v1/certificate_revocation_list/ca, or a"
+          "write a URL such as"
+              + " https://puppet:8140/puppet-ca/v1/certificate_revocation_list/ca, or a"
               + " list of them");
     }
     return urls;
@@ -234,7 +235,8 @@ public final class TlsKeys {
         && files(config, Port.HTTPS).authorities().isEmpty()) {
       throw new ConfigException(
           Kind.INCOMPLETE,
-          "crl_url is set, but ca_file is not set; write the file of the authority that issues the"
+          "crl_url is set, but ca_file is not set; set ca_file to the certificate file of the"
+              + " authority that issues the"
               + " list");
     }
     boolean alone =
@@ -301,7 +303,8 @@ public final class TlsKeys {
     if (files.authorities().isEmpty() && !files.revocations().isEmpty()) {
       throw new ConfigException(
           Kind.INCOMPLETE,
-          "crl_file is set, but ca_file is not set; write the file of the authority that issued the"
+          "crl_file is set, but ca_file is not set; set ca_file to the certificate file of"
+              + " the authority that issued the"
               + " list");
     }
     return files;

@@ -64,7 +64,8 @@ final class ZoneTransferSection {
             seconds(fields, "retry", RETRY),
             seconds(fields, "expire", EXPIRE));
     if (timers.expire() < timers.refresh() + timers.retry()) {
-      fields.refuse("expire", "is shorter than refresh and retry together", "write a longer one");
+      fields.refuse("expire",
+          "is shorter than refresh and retry together", "write a longer duration");
     }
     int records = Math.toIntExact(fields.integer("max_records", RECORDS, 1, MAX_RECORDS));
     return secondaries.isEmpty() ? null : new TransferSettings(secondaries, timers, records);
@@ -85,7 +86,7 @@ final class ZoneTransferSection {
     boolean notifies = fields.bool("notify", single);
     TsigKey key = key(fields);
     if (notifies && !single) {
-      fields.refuse("notify", "needs the address of one host", "write such an address");
+      fields.refuse("notify", "needs the address of one host", "write a single IP address");
     }
     if (address.isEmpty()) {
       if (!fields.has("key_name") && !fields.has("key_secret")) {
@@ -101,7 +102,8 @@ final class ZoneTransferSection {
       fields.refuse(
           "address",
           "is not an IP address or a network",
-          "write one such as 192.0.2.53 or 192.0.2.0/24; the port has the key port");
+          "write an address or network such as 192.0.2.53 or 192.0.2.0/24; set the port with"
+              + " the key \"port\"");
       return new TransferSettings.Secondary(_ -> false, null, null, port);
     }
   }
@@ -117,7 +119,8 @@ final class ZoneTransferSection {
     byte[] secret = decode(text);
     if (!TsigKey.isName(name)) {
       fields.refuse(
-          "key_name", "is missing or not a DNS name", "write the key's name on the secondary");
+          "key_name", "is missing or not a DNS name",
+              "write the name that the key has on the secondary");
     } else if (!TsigKey.ALGORITHMS.contains(algorithm)) {
       fields.refuse(
           "key_algorithm", "is not supported", "write " + String.join(" or ", TsigKey.ALGORITHMS));

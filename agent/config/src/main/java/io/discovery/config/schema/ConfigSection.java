@@ -114,7 +114,7 @@ public final class ConfigSection {
   public static Duration positive(Fields fields, String name, Duration before) {
     Duration given = fields.duration(name, before);
     if (given.isZero()) {
-      fields.refuse(name, "must be greater than zero", "write one such as 30s");
+      fields.refuse(name, "must be greater than zero", "write a duration such as 30s");
       return before;
     }
     return given;

@@ -58,7 +58,8 @@ class ConfigValuesTest {
         List.of(
             "a.json:1:32: level: is empty (\"\"); write info",
             "a.json:1:11: pool.sice: unknown key; did you mean size?",
-            "a.json:1:10: pool: is a number, not an object; write { } with its keys"),
+            "a.json:1:10: pool: is a number, not an object; write an object, with its keys"
+                + " between { and }"),
         problems.all().stream().map(each -> each.toString().replace(" (7)", "")).toList());
   }
 

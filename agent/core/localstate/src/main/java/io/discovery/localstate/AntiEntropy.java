@@ -265,7 +265,7 @@ final class AntiEntropy {
     long longest = Math.min(MAX_PAUSE, MIN_PAUSE << Math.min(failures - 1, 10));
     long pause = longest / 2 + DeterministicJitter.below(longest / 2, commands, seed);
     if (failures == 1) {
-      step.notice("catalog not reachable why=" + why + "; retrying until it is");
+      step.notice("catalog not reachable why=" + why + "; retrying until it is reachable");
     }
     timers.set(new ScheduledEvent.Retry(), step.now + pause);
   }

@@ -352,7 +352,8 @@ final class Checks {
             + serviceId
             + " check="
             + id
-            + "; it has been critical for longer than its deregister_critical_service_after");
+            + "; the check has been critical for longer than its"
+            + " deregister_critical_service_after");
     return serviceId;
   }
 

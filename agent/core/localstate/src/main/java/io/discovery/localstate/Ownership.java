@@ -227,7 +227,7 @@ final class Ownership {
         + id
         + "\" is declared by "
         + path
-        + "; change that file, or remove it from there first";
+        + "; change that file, or remove the definition from it first";
   }
 
   /**

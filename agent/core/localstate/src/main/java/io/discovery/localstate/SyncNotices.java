@@ -23,7 +23,7 @@ final class SyncNotices {
 
   private static final String NOT_DECLARED =
       " reason=\"not registered with this node's agent\"; register it with the agent, or under a"
-          + " node without one";
+          + " node without an agent";
 
   private enum Action {
     REGISTERED,
@@ -176,8 +176,8 @@ final class SyncNotices {
     step.notice(
         named(subject, " registered", name)
             + " source=catalog; this agent does not declare it and deregisters it with its next"
-            + " full comparison; to keep it, register it with the agent, or under a node without"
-            + " one");
+            + " full comparison; to keep it, register it with the agent, or under a node"
+            + " without an agent");
   }
 
   private static String nameOf(@Nullable Service service) {

@@ -77,7 +77,7 @@ class UndeclaredEntriesTest {
     pass(MAX_UNTIL_COMPARED);
     String why =
         " reason=\"not registered with this node's agent\"; register it with the agent, or under a"
-            + " node without one";
+            + " node without an agent";
     assertEquals(
         List.of("service deregistered id=backup name=nightly" + why),
         m.logged("service deregistered"));

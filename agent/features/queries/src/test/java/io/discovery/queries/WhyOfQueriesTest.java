@@ -147,8 +147,8 @@ class WhyOfQueriesTest {
     assertEquals("a", answered(why("site-web-old")));
     assertSays("the template \"site\" selects the service \"web\"", why("site-web-old"));
     assertSays("no node has registered a service \"wb\"; did you mean web?", why("site-wb-old"));
-    assertSays("yields no name of a service for \"site-web\"", why("site-web"));
-    assertSays("a template is asked by a name, not by its ID", why(ID));
+    assertSays("yields no service name for \"site-web\"", why("site-web"));
+    assertSays("a template is looked up by name, not by its ID", why(ID));
   }
 
   @Test
@@ -200,10 +200,10 @@ class WhyOfQueriesTest {
           """
           'web', 'Failover': {'NearestN': 2} | a b | selects the service
           'web', 'Failover': {'Merge': true} | a b a@paris | selects instances in home, paris
-          'web', 'Tags': ['far'], 'Failover': {'NearestN': 2} | a@paris | it tries home, paris, and selects instances in paris
+          'web', 'Tags': ['far'], 'Failover': {'NearestN': 2} | a@paris | the query tries home, paris, and selects instances in paris
           'db', 'Failover': {'Datacenters': ['Paris']} | p@paris | no node has registered a service "db"
           'db', 'Failover': {'NearestN': 1} | `` | rome is skipped, because it cannot be reached
-          'none', 'Failover': {'NearestN': 2} | `` | it tries home, paris, and selects no instance
+          'none', 'Failover': {'NearestN': 2} | `` | the query tries home, paris, and selects no instance
           """)
   void failoverIsFollowed(String members, String nodes, String text) {
     query("'Service': {'Service': " + members + "}");
@@ -222,6 +222,6 @@ class WhyOfQueriesTest {
             + " 1}}}");
     ExplanationJson found = amongDatacenters("far.query.paris.consul");
     assertEquals("a", answered(found));
-    assertSays("it tries paris, home", found);
+    assertSays("the query tries paris, home", found);
   }
 }

@@ -92,7 +92,7 @@ final class RemoteExplainer {
               ExplanationStep.Link.REGISTRATION,
               ExplanationStep.Finding.STOPS,
               "datacenter " + reach.name() + " has no such instance, or hides it from DNS",
-              "run discovery why on the machine there that should have it"));
+              "run discovery why on the machine in that datacenter that should run the service"));
     }
     return new Explanation(request, steps, chains);
   }

@@ -280,7 +280,7 @@ public final class ServiceExplainer {
               if (published != null) {
                 into.published = published;
                 if (catalog.ageMillis().isPresent() && !published.knownLeader()) {
-                  into.problem = "no server is reachable that knows a leader";
+                  into.problem = "no reachable server knows a leader";
                 }
               }
               return into;

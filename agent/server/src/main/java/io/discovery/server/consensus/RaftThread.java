@@ -358,7 +358,8 @@ final class RaftThread<R> {
         && stored.term() > message.term()) {
       LOG.log(
           System.Logger.Level.WARNING,
-          "this server lacks entries that it has acknowledged, as after its disk was reverted; it"
+          "this server lacks entries that it has acknowledged, for example because its disk"
+              + " was reverted; it"
               + " votes again when it has caught up; keep the other servers running until then");
     }
   }

@@ -39,11 +39,13 @@ record RequestSignature(TSIGRecord request, @Nullable TsigKey key, int error) {
     return switch (error) {
       case Rcode.NOERROR -> "";
       case Rcode.BADKEY ->
-          "its key is unknown; compare key_name and key_algorithm in zone_transfer.secondaries";
+          "the TSIG key is unknown; compare key_name and key_algorithm in"
+              + " zone_transfer.secondaries";
       case Rcode.BADSIG ->
-          "its signature is wrong; compare key_secret in zone_transfer.secondaries";
-      case Rcode.BADTIME -> "its clock differs from that of this server; set both clocks";
-      default -> "its signature is truncated; use a key without truncation";
+          "the TSIG signature is wrong; compare key_secret in zone_transfer.secondaries";
+      case Rcode.BADTIME ->
+          "the client's clock differs from that of this server; synchronize both clocks";
+      default -> "the TSIG signature is truncated; use a key without truncation";
     };
   }
 

@@ -58,7 +58,7 @@ public final class SignedQuery {
   /** Why the query is refused, with the remedy; empty if it is not. */
   public String refusal() {
     return signature == null
-        ? "one of its records is damaged; check the client"
+        ? "a record of the query is damaged; check the client"
         : signature.refusal();
   }
 

@@ -112,7 +112,8 @@ public final class TransferResponder {
       // The library also reports invalid data of a record with unchecked exceptions.
       TransferRequest damaged =
           new TransferRequest(dns, settings, zone, withoutRecords(message, read), transport);
-      damaged.refuse(Rcode.FORMERR, "its TSIG, SOA or OPT record is damaged; check the client");
+      damaged.refuse(Rcode.FORMERR,
+          "the request's TSIG, SOA or OPT record is damaged; check the client");
       return damaged;
     }
     TransferRequest request = new TransferRequest(dns, settings, zone, query, transport);
@@ -129,7 +130,7 @@ public final class TransferResponder {
           Rcode.REFUSED,
           "no entry of zone_transfer.secondaries matches this address "
               + (key == null ? "without a key" : "with the key " + key)
-              + "; add one, or let the client sign with the key of its entry");
+              + "; add an entry, or let the client sign with the key of its entry");
     }
     return request;
   }

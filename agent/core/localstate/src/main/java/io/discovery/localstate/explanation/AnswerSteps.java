@@ -53,7 +53,7 @@ final class AnswerSteps {
     return Optional.of(
         Link.ACCESS.note(
             token(dns) + " may hide instances from this agent",
-            "a server knows all of them; run there: "
+            "a server knows all instances; run on a server: "
                 + ShellWords.of("discovery", "why", question.service())));
   }
 
@@ -116,13 +116,14 @@ final class AnswerSteps {
           met,
           tag.isEmpty()
               ? "remove the empty tag from the query; in a template, set remove_empty_tags"
-              : "add it to the definition, or remove it from the tags of the query");
+              : "add the tag to the definition, or remove it from the tags of the query");
     }
     String excluded = "the tag \"" + tag.substring(1) + "\", which the query excludes";
     return met
         ? Link.TAG.fine("it does not have " + excluded)
         : Link.TAG.stops(
-            "it has " + excluded, "remove it from the definition, or from the tags of the query");
+            "it has " + excluded,
+                "remove the tag from the definition, or from the tags of the query");
   }
 
   private static ExplanationStep required(Service service, String tag, boolean has, String remedy) {
@@ -165,8 +166,8 @@ final class AnswerSteps {
             + resource
             + ":read"
             + (dns.ofQuery()
-                ? "; if it was deleted or has expired, give the query another one"
-                : "; it is acl.tokens.dns of this agent, else acl.tokens.default, else the"
+                ? "; if the token was deleted or has expired, give the query another token"
+                : "; that token is acl.tokens.dns of this agent, else acl.tokens.default, else the"
                     + " anonymous token"));
   }
 

@@ -75,7 +75,8 @@ final class CheckSteps {
       case Check.ANNOUNCEMENT ->
           Link.ANNOUNCEMENT.stops(
               "it is new and " + check.output(),
-              "wait: the agent announces it after the run; to announce it now, set \"announce\":"
+              "wait: the agent announces the service after the run; to announce it now, set"
+                  + " \"announce\":"
                   + " \"at_once\" in its definition");
       default -> measured(measured).since(since(measured));
     };
@@ -113,7 +114,7 @@ final class CheckSteps {
     String text = "it is at " + check.output() + reason(check);
     String remedy =
         check.output().startsWith("drained by " + Turn.DRAIN_AUTHOR + " until")
-            ? "wait for the end of its turn; discovery rolling status shows the progress"
+            ? "wait for the end of this machine's turn; discovery rolling status shows the progress"
             : ShellWords.of("discovery", "drain", "-disable", "-service", check.serviceId()) + on();
     return service.weights().passing() == 0
         ? Link.INTERVENTION.stops(text.replaceFirst("at drained", "drained"), remedy)
@@ -200,12 +201,12 @@ final class CheckSteps {
     if (measured.kind() == null) {
       return external
           ? ExternalSteps.REMEDY
-          : "read its output; the agent on " + node + " has the details";
+          : "read the check's output; the agent on " + node + " has the details";
     }
     if (measured.sinceResult() == ServiceReport.UNKNOWN && check.output().isEmpty()) {
       return measured.kind() instanceof CheckKind.Ttl
           ? report(check)
-          : "wait for its first result, and ask again";
+          : "wait for the check's first result, and ask again";
     }
     if (measured.kind() instanceof CheckKind.Refused refused) {
       return "correct " + refused.problem().source() + "; the agent reads it at once";
@@ -224,7 +225,7 @@ final class CheckSteps {
     if (measured.kind() instanceof CheckKind.Ttl && check.output().startsWith("TTL expired")) {
       return report(check);
     }
-    return "read its output, on " + node;
+    return "read the check's output on " + node;
   }
 
   private ManualChecks manual(Measured measured) {

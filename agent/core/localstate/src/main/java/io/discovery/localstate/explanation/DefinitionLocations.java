@@ -101,7 +101,8 @@ final class DefinitionLocations {
                   + ", although "
                   + file.path()
                   + " declares it",
-              "to restore it, run discovery reload; to remove it permanently, remove the file");
+              "to restore the service, run discovery reload; to remove it permanently,"
+                  + " remove the file");
       case Owner.File file ->
           Link.DEFINITION.stops(
               "it was removed " + when + ", when " + file.path() + " no longer declared it",

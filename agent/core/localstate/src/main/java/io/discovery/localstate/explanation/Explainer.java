@@ -44,7 +44,7 @@ public final class Explainer {
                   + "\", not for \""
                   + requestedDatacenter
                   + '"',
-              "ask an agent of that datacenter, or leave it out of the name"));
+              "ask an agent of that datacenter, or leave the datacenter out of the name"));
       return new Explanation(question, steps, chains);
     }
     cluster();

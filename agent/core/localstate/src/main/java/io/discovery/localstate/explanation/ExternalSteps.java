@@ -10,7 +10,7 @@ import java.util.List;
 /** Explains that an instance is on a machine without an agent. */
 final class ExternalSteps {
   static final String REMEDY =
-      "read its output; discovery external shows which machine runs the check";
+      "read the check's output; discovery external shows which machine runs the check";
 
   private ExternalSteps() {}
 
@@ -39,7 +39,8 @@ final class ExternalSteps {
             each ->
                 Link.CHECK.note(
                     "the check " + each.id() + " has no output, so it may never have run",
-                    "list its host in external_check_targets on the servers, or run consul-esm;"
+                    "list the check's target host in external_check_targets on the servers,"
+                        + " or run consul-esm;"
                         + " discovery external shows what the servers run"))
         .toList();
   }

@@ -177,7 +177,7 @@ final class InstanceSteps {
     return Optional.of(
         selection.protects()
             ? Link.THRESHOLD.note(
-                share + ": too few, so unhealthy instances are answered, too",
+                share + ": too few, so unhealthy instances are returned, too",
                 "repair what their checks report; to turn this off, set protect_threshold to 0 in"
                     + " the definition")
             : Link.THRESHOLD.fine(share));

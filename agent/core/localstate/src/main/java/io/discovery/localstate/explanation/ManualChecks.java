@@ -17,7 +17,7 @@ import java.util.List;
 record ManualChecks(String node, String place, boolean showsSecrets) {
   String script(CommandLine command) {
     return showsSecrets
-        ? "run it yourself, on " + node + ": " + ShellWords.of(command.reveal())
+        ? "run the check's command yourself, on " + node + ": " + ShellWords.of(command.reveal())
         : "run " + command.program() + " yourself" + whereToFind();
   }
 

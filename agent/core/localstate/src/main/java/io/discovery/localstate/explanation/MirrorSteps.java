@@ -39,7 +39,7 @@ final class MirrorSteps {
     if (since.isEmpty()) {
       return Link.DEFINITION.note(
           ORIGIN + ", and is up to date",
-          "to move it, define it in the discovery agent of its machine");
+          "to migrate the service, define it in the discovery agent of its machine");
     }
     long age = TimeUnit.MILLISECONDS.toNanos(Math.max(0, now - since.getAsLong()));
     return Link.DEFINITION.note(

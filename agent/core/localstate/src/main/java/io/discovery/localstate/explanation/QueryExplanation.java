@@ -42,7 +42,7 @@ public final class QueryExplanation {
     } else if (selection.service().isEmpty()) {
       steps.add(
           Link.QUERY.stops(
-              subject + " yields no name of a service for \"" + question.query() + '"',
+              subject + " yields no service name for \"" + question.query() + '"',
               "check the name against the regexp and the variables of the template"));
     } else {
       steps.add(Link.QUERY.fine(subject + " selects the service \"" + selection.service() + '"'));
@@ -57,8 +57,8 @@ public final class QueryExplanation {
   public static Explanation missing(ExplanationRequest question, Collection<String> names) {
     List<String> near = NearNames.of(question.query(), names);
     String list =
-        "GET /v1/query lists the queries; a template is asked by a name, not by its ID, and a"
-            + " server's log says if it has refused a file";
+        "GET /v1/query lists the queries; a template is looked up by name, not by its ID, and a"
+            + " server's log says whether the server has refused a file";
     return stopped(
         question,
         Link.QUERY.stops(
@@ -130,13 +130,13 @@ public final class QueryExplanation {
         steps.add(
             Link.FAILOVER.note(
                 "the datacenter \"" + each + "\" is skipped, because it is unknown",
-                "correct the query; discovery catalog datacenters lists all of them"));
+                "correct the query; discovery catalog datacenters lists all datacenters"));
       }
     }
     if (tried.size() > 1) {
       steps.add(
           Link.FAILOVER.fine(
-              "it tries "
+              "the query tries "
                   + String.join(", ", tried)
                   + ", and selects "
                   + (answering.isEmpty()

@@ -30,7 +30,7 @@ final class HttpKeys {
               ValueForm.Shape.of(
                   SecretFields.HTTP_TOKEN,
                   "is not an HTTP method",
-                  "write GET, HEAD, POST or another"))
+                  "write GET, HEAD, POST or another method"))
           .byDefault("GET")
           .doc("The request method.");
 

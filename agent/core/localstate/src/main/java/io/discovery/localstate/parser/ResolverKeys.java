@@ -53,7 +53,7 @@ final class ResolverKeys {
           "remove it, or declare the check in a file");
     }
     if (SHA256.given(fields) && !FILE.given(fields)) {
-      SHA256.refuse(fields, "has no effect without file", "write file, or remove it");
+      SHA256.refuse(fields, "has no effect without \"file\"", "set \"file\", or remove this key");
     }
     return new CheckKind.Resolver(
         DOMAIN.text(fields), FILE.text(fields), SHA256.text(fields), UNIT.text(fields));

@@ -99,7 +99,7 @@ final class ServiceKeys {
       ValueForm.Shape.of(
           RestartBudget.LIMIT,
           "is neither a number of instances nor a percentage",
-          "write a whole number from 1 on, or a percentage such as \"25%\"");
+          "write a whole number of at least 1, or a percentage such as \"25%\"");
 
   static final DefinitionKey MAX_UNAVAILABLE =
       DefinitionKey.of(RestartBudget.KEY, new ValueForm.Count(RESTART_LIMIT))

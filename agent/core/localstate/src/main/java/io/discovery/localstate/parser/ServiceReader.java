@@ -146,12 +146,12 @@ final class ServiceReader {
       }
     }
     if (single != 0) {
-      ServiceKeys.PORTS.refuse(fields, "cannot be combined with port", "remove one of the two");
+      ServiceKeys.PORTS.refuse(fields, "cannot be combined with \"port\"", "remove one of the two");
     } else if (defaults.size() != 1) {
       ServiceKeys.PORTS.refuse(
           fields,
           "has " + defaults.size() + " default ports",
-          "write \"default\": true in exactly one");
+          "write \"default\": true in exactly one entry");
     } else if (named.size() > 1) {
       fields.notice(
           ServiceKeys.PORTS.name(),
@@ -211,7 +211,8 @@ final class ServiceReader {
     // Some clients of the HTTP API keep a URL or the path of a socket there.
     if (address.contains("/")) {
       fields.notice(
-          ADDRESS.name(), "cannot be answered in DNS", "write only an IP address or a host name");
+          ADDRESS.name(), "cannot be returned in DNS answers",
+              "write only an IP address or a host name");
     }
   }
 

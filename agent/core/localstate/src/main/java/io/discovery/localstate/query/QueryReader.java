@@ -206,7 +206,7 @@ public final class QueryReader {
   }
 
   private void checkMeta(Fields fields, Map<String, String> meta) {
-    String remedy = "no node has such meta data";
+    String remedy = "correct it, because no node can have such metadata";
     if (meta.size() > MAX_META_PAIRS) {
       String why = "Node metadata cannot contain more than " + MAX_META_PAIRS + " key/value pairs";
       refuse(fields, "node_meta", why, remedy);

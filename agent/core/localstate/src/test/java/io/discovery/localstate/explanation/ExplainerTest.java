@@ -193,8 +193,8 @@ class ExplainerTest {
       value = {
         "wbe | | | no node has registered a service \"wbe\" | did you mean web?",
         "x | | | no node has registered a service \"x\" | discovery why x -node NODE",
-        "web | | work | this agent answers for the datacenter \"home\", not for \"work\" | leave"
-            + " it",
+        "web | | work | this agent answers for the datacenter \"home\", not for \"work\" |"
+            + " leave the datacenter",
         "db | thera | | there is no node \"thera\" | did you mean there?"
       })
   void aRequestWithAWrongNameGetsASuggestion(

@@ -37,7 +37,8 @@ class RefusedDefinitionsTest {
               "check.intervall: unknown key; did you mean interval?"),
           new Refused(
               "{\"service\": []}",
-              "service: is a list, not an object ([]); write { } with its keys"),
+              "service: is a list, not an object ([]); write an object, with its keys"
+                  + " between { and }"),
           new Refused(
               "{\"services\": {\"name\": \"web\"}}",
               "services: is an object, not a list ({…}); write it between [ and ]"),
@@ -138,8 +139,8 @@ class RefusedDefinitionsTest {
                   + " number of seconds, at most ten years"),
           new Refused(
               check("\"ttl\": \"30s\", \"interval\": \"10s\""),
-              "check.interval: a ttl check does not run at intervals (\"10s\"); remove interval, or"
-                  + " ttl"),
+              "check.interval: a ttl check does not run at intervals (\"10s\"); remove either"
+                  + " \"interval\" or \"ttl\""),
           new Refused(
               check("\"ttl\": \"0s\""),
               "check.ttl: must be greater than zero (\"0s\"); write \"ttl\": \"30s\""),
@@ -204,7 +205,8 @@ class RefusedDefinitionsTest {
                   + " \"/run/discovery/puppet\""),
           new Refused(
               check("\"puppet\": \"1h\", \"interval\": 60"),
-              "check.puppet: is a string, not an object; write { } with its keys"),
+              "check.puppet: is a string, not an object; write an object, with its keys"
+                  + " between { and }"),
           new Refused(
               check("\"puppet\": {}"),
               "check.interval: a puppet check needs an interval; write \"interval\": \"10s\""),
