@@ -118,7 +118,8 @@ class GitFilesTest {
       String _ = repository.shell("git init -q --bare -b main ../origin.git");
       assertBlocked(agent, "is empty; push the branch main");
       String _ = repository.shell("git push -q ../origin.git main:other");
-      assertBlocked(agent,
+      assertBlocked(
+          agent,
           "has no branch main; push it, or set \"branch\" to an existing branch such as other");
       String _ = repository.shell("rm -rf ../origin.git");
       Files.move(away, repository.bare());

@@ -113,7 +113,7 @@ final class ClientListeners {
       LOG.log(
           System.Logger.Level.WARNING,
           ("unix_sockets: user and group not set socket=%s why=%s; set \"group\" to a group"
-              + " of the agent's user, and do not set \"user\" to another user")
+                  + " of the agent's user, and do not set \"user\" to another user")
               .formatted(socket, FileFailure.why(e)));
     }
     Files.setAttribute(socket, "unix:mode", wanted.mode());

@@ -83,8 +83,8 @@ public final class HostChecks {
       existing = existing.getParent();
     }
     if (existing != null && !Files.isDirectory(existing)) {
-      failures.add("data_dir cannot be created: " + existing +
-          " is a file; set data_dir to a directory");
+      failures.add(
+          "data_dir cannot be created: " + existing + " is a file; set data_dir to a directory");
     }
     if (!config.get(NodeKeys.PID_FILE).isEmpty()) {
       requireDirectory("pid_file", config.get(NodeKeys.PID_FILE));

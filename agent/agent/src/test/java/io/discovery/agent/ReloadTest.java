@@ -58,7 +58,8 @@ class ReloadTest {
       assertTrue(
           refused.startsWith(
               "not restarted, because the agent would fail to start: "
-                  + file + ":1:15: log_level"));
+                  + file
+                  + ":1:15: log_level"));
       Files.delete(file);
       assertEquals("", agent.put(RELOAD));
     }

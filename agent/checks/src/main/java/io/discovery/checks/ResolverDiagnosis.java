@@ -68,7 +68,7 @@ final class ResolverDiagnosis {
         ? "%s does not forward the domain; configure it, and check %s"
             .formatted(resolver, resolvConf)
         : ("%s does not forward as configured in %s; restart the resolver, and check that it"
-            + " reads this file and that %s lists it as a nameserver")
+                + " reads this file and that %s lists it as a nameserver")
             .formatted(resolver, kind.file(), resolvConf);
   }
 

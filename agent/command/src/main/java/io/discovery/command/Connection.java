@@ -92,7 +92,7 @@ public record Connection(
       if (!next.isSameOrigin(before) && !(anonymous && next.tls() == before.tls())) {
         throw new ApiException(
             ("The server at %s redirects to %s, which is not followed%s; if the agent is"
-                + " there, specify that address with -http-addr.")
+                    + " there, specify that address with -http-addr.")
                 .formatted(url.shown(), next.origin(), anonymous ? "" : " with credentials"));
       }
       return new URI(next.origin() + next.target().reveal());

@@ -135,7 +135,7 @@ final class DatacenterHandshake {
     } else if ((hello.getTlsOffer() == TlsOffer.TLS_OFFER_AVAILABLE) != (tls != null)) {
       refuse(
           ("only the servers of %s expect TLS; give certificates to the servers of %s, or set"
-              + " \"tls\" to false in its \"datacenters\" entry")
+                  + " \"tls\" to false in its \"datacenters\" entry")
               .formatted(
                   tls == null ? datacenter : self.datacenter(),
                   tls == null ? self.datacenter() : datacenter));
@@ -155,7 +155,7 @@ final class DatacenterHandshake {
           why ->
               fail(
                   ("TLS with %s failed: %s (with two authorities, both datacenters need"
-                      + " ca_file in \"datacenters\")")
+                          + " ca_file in \"datacenters\")")
                       .formatted(datacenter, why)));
     }
   }

@@ -62,7 +62,7 @@ public record PeerIdentity(
         || hello.getNewestProtocol() < OLDEST_PROTOCOL) {
       throw new IllegalArgumentException(
           ("the peer supports the protocol versions %d to %d, this server %d to %d; upgrade"
-              + " the older one")
+                  + " the older one")
               .formatted(
                   hello.getOldestProtocol(),
                   hello.getNewestProtocol(),
@@ -94,8 +94,7 @@ public record PeerIdentity(
    */
   @Nullable String rejectionReason(PeerIdentity other, ConnectionPurpose purpose) {
     if (!datacenter.equals(other.datacenter)) {
-      return
-          ("%s is in datacenter \"%s\", but %s is in \"%s\"; set the key datacenter to"
+      return ("%s is in datacenter \"%s\", but %s is in \"%s\"; set the key datacenter to"
               + " the same value on both")
           .formatted(roleAndName(), datacenter, other.roleAndName(), other.datacenter);
     }

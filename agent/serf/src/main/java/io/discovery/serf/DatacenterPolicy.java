@@ -26,8 +26,7 @@ record DatacenterPolicy(GossipSettings self, Predicate<InetAddress> networks)
     String ours = self.tags().get(DATACENTER);
     return theirs == null || ours == null || theirs.equals(ours)
         ? null
-        : (
-            "it is in datacenter \"%s\", but this agent is in \"%s\"; correct the key"
+        : ("it is in datacenter \"%s\", but this agent is in \"%s\"; correct the key"
                 + " \"datacenter\" on one of the two agents, or do not join them")
             .formatted(theirs, ours);
   }

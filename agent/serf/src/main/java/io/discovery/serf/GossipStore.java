@@ -106,7 +106,7 @@ final class GossipStore {
           .log(
               System.Logger.Level.WARNING,
               ("addresses of members cannot be read file=%s why=%s; set a member's address"
-                  + " in retry_join")
+                      + " in retry_join")
                   .formatted(file, FileFailure.why(e)));
     }
     return GossipSnapshot.NOTHING;

@@ -159,8 +159,9 @@ final class ExternalNames {
   private Cached failed(Missing question, long now) {
     failures.add(
         "recursors",
-        "no recursor has answered for " + question.name() +
-            " and DNS omits its address; check the recursors");
+        "no recursor has answered for "
+            + question.name()
+            + " and DNS omits its address; check the recursors");
     Cached old = valid(question, now);
     return old == null || old.records.isEmpty()
         ? new Cached(List.of(), now, now + SECOND, now + FAILURE_SECONDS * SECOND)

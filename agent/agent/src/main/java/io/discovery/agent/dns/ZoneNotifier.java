@@ -97,8 +97,8 @@ final class ZoneNotifier implements AutoCloseable {
         disconnect(target);
         failed(
             target,
-                "nothing listens on the secondary's port; start the secondary, or correct"
-                    + " zone_transfer.secondaries");
+            "nothing listens on the secondary's port; start the secondary, or correct"
+                + " zone_transfer.secondaries");
       } catch (IOException | RuntimeException e) {
         // The other secondaries must still be told.
         disconnect(target);

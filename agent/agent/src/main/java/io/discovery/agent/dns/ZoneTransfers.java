@@ -168,7 +168,8 @@ public final class ZoneTransfers implements AutoCloseable {
       LOG.log(
           Level.DEBUG, "zone transferred " + what + " serial=" + Integer.toUnsignedString(serial));
     } catch (CompletionException e) {
-      refused(client,
+      refused(
+          client,
           "the client did not read all of " + request.zone() + "; check the log of the client");
     }
   }

@@ -73,8 +73,9 @@ public record AgentMetricsEndpoint(MetricsCollector collector) implements Endpoi
     String format = exchange.query().text("format");
     if (!format.isEmpty() && !format.equals("prometheus")) {
       throw HttpProblem.bad(
-          "Unknown metrics format \"" + format +
-              "\": write \"prometheus\", or omit the parameter for JSON");
+          "Unknown metrics format \""
+              + format
+              + "\": write \"prometheus\", or omit the parameter for JSON");
     }
     exchange.after(
         collector.take(),

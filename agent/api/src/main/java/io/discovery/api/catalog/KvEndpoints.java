@@ -127,8 +127,7 @@ public record KvEndpoints(CatalogAccess catalog) implements Endpoints {
   private static String session(Query query) {
     for (String parameter : List.of("acquire", "release")) {
       if (query.has(parameter) && query.text(parameter).isEmpty()) {
-        throw HttpProblem.asConsul(
-            "missing session: write ?" + parameter + "=SESSION_ID");
+        throw HttpProblem.asConsul("missing session: write ?" + parameter + "=SESSION_ID");
       }
     }
     return query.text("acquire") + query.text("release");

@@ -40,8 +40,8 @@ final class SyntaxErrors {
         new Mistake("!", "\"!\" is not an operator: write \"not\""),
         new Mistake(
             "[\\[({]",
-                "$0 begins a list, but only a single value is allowed: join"
-                    + " comparisons with \"or\""),
+            "$0 begins a list, but only a single value is allowed: join"
+                + " comparisons with \"or\""),
         new Mistake("-?0[0-9]+(?![^\\s)])", "$0 has a leading zero: remove it, or write \"$0\""),
         new Mistake("[^\\s()]+", "$0 is neither a name nor a number: write \"$0\"")),
     OPERATOR(
@@ -64,7 +64,7 @@ final class SyntaxErrors {
         UPPER_CASE,
         new Mistake(
             "(?i:nil|null)\\b",
-                "filters cannot compare with $0: write \"is empty\", or \"KEY\" not in MAP"),
+            "filters cannot compare with $0: write \"is empty\", or \"KEY\" not in MAP"),
         new Mistake("[^\\s()]+", "\"is\" does not compare with $0: write \"==\" or \"!=\"")),
     KEY(
         "a key between quotation marks",

@@ -62,7 +62,7 @@ public final class BodyProblems {
     if (!requested.isEmpty() && !requested.equalsIgnoreCase(ours)) {
       throw HttpProblem.bad(
           ("No path to datacenter \"%s\": write \"%s\" or omit the datacenter; another"
-              + " datacenter must be known, and selected with ?dc=")
+                  + " datacenter must be known, and selected with ?dc=")
               .formatted(requested, ours));
     }
   }

@@ -77,8 +77,9 @@ public final class HttpProblem extends RuntimeException {
             case INDETERMINATE ->
                 new HttpProblem(
                     500,
-                        "the write may or may not take effect; read the current state"
-                            + " before you retry: " + message);
+                    "the write may or may not take effect; read the current state"
+                        + " before you retry: "
+                        + message);
           };
       case GossipFailure failed -> new HttpProblem(failed.busy() ? 429 : 500, message);
       case LocalAgent.NotPersisted notPersisted ->

@@ -99,8 +99,8 @@ public final class RemoteAgentRequests {
     if (response.about().isEmpty()) {
       response.body().drop();
       answer.completeExceptionally(
-          noAnswer(node,
-              "no server has a connection to that agent, or a server runs an older version"));
+          noAnswer(
+              node, "no server has a connection to that agent, or a server runs an older version"));
     } else if (response.status() == OK) {
       answer.complete(body);
     } else {

@@ -170,9 +170,8 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
     if (via instanceof Caller.Host) {
       return "give that agent a certificate, or add its address to access.trusted_addresses";
     }
-    return
-        "a machine may write only the node that matches its certname; run the command on a"
-            + " server, or grant the permission with discovery::policy";
+    return "a machine may write only the node that matches its certname; run the command on a"
+        + " server, or grant the permission with discovery::policy";
   }
 
   private void record(

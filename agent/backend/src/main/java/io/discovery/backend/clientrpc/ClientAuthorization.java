@@ -172,8 +172,8 @@ public final class ClientAuthorization {
       case CERTIFICATE ->
           resolve(peer, new Credential.Certificate(AccessCodec.certificate(m.getCertificate())));
       case DNS_TOKEN -> follow(peer, call, m);
-      case SUBJECT_NOT_SET -> throw new IllegalArgumentException(
-          "the request contains no credential");
+      case SUBJECT_NOT_SET ->
+          throw new IllegalArgumentException("the request contains no credential");
     };
   }
 

@@ -302,7 +302,11 @@ public final class Fields {
       if (items.get(i) instanceof Value.Obj child) {
         found.add(child(child, key, place));
       } else {
-        members.mistyped(key, place, items.get(i), "an object",
+        members.mistyped(
+            key,
+            place,
+            items.get(i),
+            "an object",
             "write an object, with its keys between { and }");
       }
     }
@@ -327,8 +331,11 @@ public final class Fields {
                 found.put(name, child(child, key, place));
               } else if (!(member.value() instanceof Value.Null)) {
                 members.mistyped(
-                    key, place, member.value(), "an object",
-                        "write an object, with its keys between { and }");
+                    key,
+                    place,
+                    member.value(),
+                    "an object",
+                    "write an object, with its keys between { and }");
               }
             });
     return found;

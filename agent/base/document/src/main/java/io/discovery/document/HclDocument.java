@@ -85,8 +85,8 @@ public final class HclDocument {
       return value(depth);
     }
     Position at = scanner.position();
-    String label = key(
-        "\"=\" or \"{\" is missing after a key", "write key = value or key \"name\" { }");
+    String label =
+        key("\"=\" or \"{\" is missing after a key", "write key = value or key \"name\" { }");
     SequencedMap<String, Value.Member> members = new LinkedHashMap<>();
     members.put(label, new Value.Member(at, block(nextDepth(at, depth))));
     return new Value.Obj(at, members);

@@ -48,8 +48,8 @@ class YamlDocumentTest {
               "a: 1\nb:\u00a02\n",
               "f.yaml:2:3: not valid YAML: a no-break space, as in text copied from a web page;"
                   + " replace it with a plain space"),
-          new Refused("[x]: 1\n",
-              "f.yaml:1:1: a key must be a plain string; write the key as a string"),
+          new Refused(
+              "[x]: 1\n", "f.yaml:1:1: a key must be a plain string; write the key as a string"),
           new Refused(
               "a: " + "[".repeat(40) + "]".repeat(40) + "\n",
               "f.yaml:1:35: nested deeper than 32 levels; check the" + " indentation"));

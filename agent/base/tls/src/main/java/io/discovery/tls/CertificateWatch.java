@@ -68,7 +68,7 @@ public final class CertificateWatch implements AutoCloseable {
       LOG.log(
           System.Logger.Level.WARNING,
           ("certificates not watched reason=\"%s\"; the files are read every %d s; raise"
-              + " fs.inotify.max_user_instances")
+                  + " fs.inotify.max_user_instances")
               .formatted(e.getMessage(), READ_SECONDS));
       return null;
     }

@@ -66,7 +66,7 @@ final class PeerVerifier extends X509ExtendedTrustManager {
     if (server && !isExpected(chain[0])) {
       throw new CertificateException(
           ("the certificate of %s matches none of %s; add its certname to server_certnames if"
-              + " the host is a server")
+                  + " the host is a server")
               .formatted(CertificateNames.principal(chain[0]), names));
     }
   }
@@ -91,7 +91,7 @@ final class PeerVerifier extends X509ExtendedTrustManager {
       // Without a cause, because the log shows the innermost message.
       throw new CertificateException(
           ("the certificate of %s was issued by \"%s\", which is not in ca_file and has no"
-              + " revocation list in"
+                  + " revocation list in"
                   + " crl_file; to trust this issuer, add it to one of these files")
               .formatted(
                   CertificateNames.principal(chain[0]),

@@ -198,8 +198,7 @@ class TlsTest {
   }
 
   private static String unlisted(String name, String issuer) {
-    return (
-        "the certificate of %s was issued by \"%s\", which is not in ca_file and has no"
+    return ("the certificate of %s was issued by \"%s\", which is not in ca_file and has no"
             + " revocation list in"
             + " crl_file; to trust this issuer, add it to one of these files")
         .formatted(name, issuer);

@@ -179,7 +179,7 @@ abstract sealed class Lock permits ExclusiveLock, Semaphore {
 
         throw new PermanentFailure(
             ("Existing key does not match lock use: %s was created with a different value of"
-                + " -n, or by another program. ")
+                        + " -n, or by another program. ")
                     .formatted(each.key())
                 + "If it is no longer used, delete it: "
                 + ShellWords.of("discovery", "kv", "delete", each.key()));

@@ -155,7 +155,7 @@ final class OperatorRecoverCommand extends Verb {
     out.println();
     out.println(
         ("A new cluster with one server will be created from this state in %s. The other"
-            + " servers of the old cluster do not belong to the new cluster.")
+                + " servers of the old cluster do not belong to the new cluster.")
             .formatted(directories.getFirst()));
     out.println(
         "To add one of them: stop its agent, move the directory raft out of its data directory, and"

@@ -122,17 +122,15 @@ final class InterventionEffect {
       return "";
     }
     if (weight >= highest) {
-      return (
-          "This does not lower the instance's share of the traffic: no other instance has a"
+      return ("This does not lower the instance's share of the traffic: no other instance has a"
               + " weight above %d. Give the"
               + " service higher \"weights\" in its definitions, such as 25600.")
           .formatted(highest);
     }
     if (Math.ceilDiv(weight, HAPROXY_STEP) == Math.ceilDiv(highest, HAPROXY_STEP)) {
-      return (
-          "HAProxy divides SRV weights by %d and rounds up, so it cannot distinguish %d from the %d"
-              + " of other instances. For HAProxy, use multiples of %1$d, such as 25600 in the"
-              + " \"weights\" of the definitions and 2560 here.")
+      return ("HAProxy divides SRV weights by %d and rounds up, so it cannot distinguish %d from"
+                  + " the %d of other instances. For HAProxy, use multiples of %1$d, such as 25600"
+                  + " in the \"weights\" of the definitions and 2560 here.")
           .formatted(HAPROXY_STEP, weight, highest);
     }
     return "";

@@ -76,9 +76,11 @@ final class UnreadFiles {
             found);
       }
     } else if (hidden) {
-      put(path,
-          "is hidden, so no definitions are read from it"
-              , "rename the file if it contains definitions", found);
+      put(
+          path,
+          "is hidden, so no definitions are read from it",
+          "rename the file if it contains definitions",
+          found);
     } else if (name.endsWith("~")) {
       put(
           path,

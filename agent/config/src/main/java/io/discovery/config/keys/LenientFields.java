@@ -28,7 +28,9 @@ final class LenientFields {
         Stream.concat(found.all().stream(), found.notices().stream())
             .forEach(problem -> notice(parent, problem));
       } else if (!each.isBlank()) {
-        parent.notice(key, "is not an object, and is ignored",
+        parent.notice(
+            key,
+            "is not an object, and is ignored",
             "write an object, with its keys between { and }");
       }
     }

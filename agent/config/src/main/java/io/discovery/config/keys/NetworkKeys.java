@@ -98,8 +98,8 @@ public final class NetworkKeys {
           tagged, Map.of("wan", address, address.contains(":") ? "wan_ipv6" : "wan_ipv4", address));
     }
     if (ConfigSection.isSet(fields, key)) {
-      fields.notice(key,
-          "is not an IP address, and is ignored", "write an address such as 192.0.2.7");
+      fields.notice(
+          key, "is not an IP address, and is ignored", "write an address such as 192.0.2.7");
     }
     return tagged;
   }

@@ -20,8 +20,8 @@ public record SocketPermissions(String user, String group, int mode) {
     String mode = fields.text("mode", "");
     boolean valid = mode.matches("0*[0-7]{1,4}");
     if (!valid && !mode.isEmpty()) {
-      fields.notice("mode",
-          "is not an octal mode, and is ignored", "write a mode such as \"0600\"");
+      fields.notice(
+          "mode", "is not an octal mode, and is ignored", "write a mode such as \"0600\"");
     }
     return new SocketPermissions(
         fields.text("user", before.user),

@@ -64,8 +64,8 @@ final class ZoneTransferSection {
             seconds(fields, "retry", RETRY),
             seconds(fields, "expire", EXPIRE));
     if (timers.expire() < timers.refresh() + timers.retry()) {
-      fields.refuse("expire",
-          "is shorter than refresh and retry together", "write a longer duration");
+      fields.refuse(
+          "expire", "is shorter than refresh and retry together", "write a longer duration");
     }
     int records = Math.toIntExact(fields.integer("max_records", RECORDS, 1, MAX_RECORDS));
     return secondaries.isEmpty() ? null : new TransferSettings(secondaries, timers, records);
@@ -119,8 +119,9 @@ final class ZoneTransferSection {
     byte[] secret = decode(text);
     if (!TsigKey.isName(name)) {
       fields.refuse(
-          "key_name", "is missing or not a DNS name",
-              "write the name that the key has on the secondary");
+          "key_name",
+          "is missing or not a DNS name",
+          "write the name that the key has on the secondary");
     } else if (!TsigKey.ALGORITHMS.contains(algorithm)) {
       fields.refuse(
           "key_algorithm", "is not supported", "write " + String.join(" or ", TsigKey.ALGORITHMS));

@@ -133,8 +133,8 @@ public final class DatacenterKeys {
   private static String path(Fields fields, String key) {
     String path = fields.text(key, "");
     if (!path.isEmpty() && (!path.startsWith("/") || path.indexOf('\0') >= 0)) {
-      fields.refuse(key, "is not an absolute path",
-          "write a path such as /etc/discovery/paris.pem");
+      fields.refuse(
+          key, "is not an absolute path", "write a path such as /etc/discovery/paris.pem");
     }
     return path;
   }

@@ -166,7 +166,7 @@ final class DatacenterPolicy {
       return isNamed(directory, peer)
           ? null
           : ("the servers of %s do not admit %s as a server of %s; on those servers, add the"
-              + " address to retry_join_wan or \"datacenters\", or run discovery join -wan")
+                  + " address to retry_join_wan or \"datacenters\", or run discovery join -wan")
               .formatted(directory.own(), peer.address().getHostAddress(), name);
     }
     Set<String> expected = new TreeSet<>(declared == null ? Set.of() : declared.certnames());
@@ -188,7 +188,7 @@ final class DatacenterPolicy {
     }
     return Collections.disjoint(expected, certnames)
         ? ("the servers of %s do not admit the certificate of %s as a server of %s; on those"
-            + " servers, add the certname to server_certnames in the \"datacenters\" entry")
+                + " servers, add the certname to server_certnames in the \"datacenters\" entry")
             .formatted(directory.own(), certnames, name)
         : null;
   }

@@ -42,7 +42,7 @@ final class InboundRequests {
     if (readOnly && !request.method().equals("GET")) {
       throw new IllegalArgumentException(
           ("%s: datacenter %s may only read in %s; remove read_only from its"
-              + " \"datacenters\" entry there")
+                  + " \"datacenters\" entry there")
               .formatted(AccessControl.DENIED, from, own));
     }
     return new Call(call.method(), "", call.timeoutMillis(), ForwardingCodec.encode(limited));

@@ -73,7 +73,8 @@ final class AgentProbe {
       return List.of(
           Finding.unknown(
               "no agent answers at the default address "
-                  + address + ", and the configured address is unknown",
+                  + address
+                  + ", and the configured address is unknown",
               "see the probe \"configuration\", or specify the address with -http-addr"));
     }
     List<Finding> found = new ArrayList<>();

@@ -41,8 +41,9 @@ final class ClockProbe {
         isSynchronized()
             ? Finding.ok("synchronized according to the kernel; not compared with a server")
             : Finding.warning(
-                "the kernel's clock is not synchronized, and was not compared with a server's clock"
-                    , REMEDY));
+                "the kernel's clock is not synchronized, and was not compared with a server's"
+                    + " clock",
+                REMEDY));
   }
 
   /** Counts only the offset that the duration of the request cannot explain. */

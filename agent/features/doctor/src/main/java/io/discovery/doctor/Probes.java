@@ -72,10 +72,10 @@ final class Probes {
       case NotExamined e -> e.finding();
       case AccessDeniedException e ->
           Finding.unknown("no permission to read " + e.getFile(), Finding.AS_ROOT);
-      case IOException e -> Finding.unknown(FileFailure.why(e),
-          "correct that error, and try again");
-      case ApiException e -> Finding.unknown(String.valueOf(e.getMessage()),
-          "see the probe \"agent\"");
+      case IOException e ->
+          Finding.unknown(FileFailure.why(e), "correct that error, and try again");
+      case ApiException e ->
+          Finding.unknown(String.valueOf(e.getMessage()), "see the probe \"agent\"");
       // Its message may quote what the probe has read.
       default -> Finding.unknown(place(failure), "report this bug");
     };

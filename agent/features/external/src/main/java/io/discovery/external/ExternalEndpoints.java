@@ -129,7 +129,8 @@ record ExternalEndpoints(
     return "none of %s answers the leader%s"
         .formatted(
             machines,
-            of.isLocal() ?
-                " and has the declaration in its own files, which script checks require" : "");
+            of.isLocal()
+                ? " and has the declaration in its own files, which script checks require"
+                : "");
   }
 }

@@ -75,8 +75,8 @@ final class ExternalKeys {
     }
     boolean confirm = fields.bool("confirm", false);
     if (confirm && runOn.size() == 1) {
-      fields.refuse("confirm", "needs a second machine",
-          "list two agents in run_on, or remove this key");
+      fields.refuse(
+          "confirm", "needs a second machine", "list two agents in run_on, or remove this key");
     }
     ServiceDefinition given = DefinitionParser.service(fields);
     Service own = given.service();
@@ -120,8 +120,8 @@ final class ExternalKeys {
 
   private static boolean isRunnable(Fields fields, ServiceDefinition given) {
     if (given.announce() != AnnouncePolicy.AT_ONCE || given.service().enableTagOverride()) {
-      fields.refuse("",
-          "sets \"announce\" or \"enable_tag_override\", which need an agent", "remove it");
+      fields.refuse(
+          "", "sets \"announce\" or \"enable_tag_override\", which need an agent", "remove it");
     }
     String key = fields.has("checks") ? "checks" : "check";
     if (given.checks().size() > MAX_CHECKS) {

@@ -173,7 +173,7 @@ public record CommitPlan(
         throw new SyncFailure(
             SyncFailure.Kind.SIZE,
             ("the files yield more than %d keys or %d MiB; select fewer files with \"path\""
-                + " or \"exclude\"")
+                    + " or \"exclude\"")
                 .formatted(GitState.MAX_KEYS, GitState.MAX_BYTES >> 20));
       }
     }

@@ -90,7 +90,9 @@ public final class GitKeys {
     String url = SecretFields.text(fields, "source").reveal();
     Path key = file(fields, "ssh_key_file", "");
     if (Pattern.matches(WITH_PASSWORD, url)) {
-      fields.refuse("source", "contains credentials",
+      fields.refuse(
+          "source",
+          "contains credentials",
           "move the credentials to \"username\" and \"password\"");
     } else if (Pattern.matches(OVER_SSH, url)) {
       if (key == null) {

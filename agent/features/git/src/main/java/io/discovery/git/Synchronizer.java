@@ -240,7 +240,7 @@ final class Synchronizer {
       LOG.log(
           Level.WARNING,
           ("symbolic links and submodules yield no keys name=%s paths=%s; use regular files,"
-              + " or add them to \"exclude\"")
+                  + " or add them to \"exclude\"")
               .formatted(settings.name(), LogText.value(CommitPlan.examples(plan.links()))));
     }
   }

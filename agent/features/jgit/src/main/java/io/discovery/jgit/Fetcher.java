@@ -137,14 +137,14 @@ final class Fetcher {
       return new SyncFailure(
           SyncFailure.Kind.HOST_KEY,
           ("the server of %s presents the host key %s, which %s does not list for that"
-              + " server; if that key is right, add it on all servers")
+                  + " server; if that key is right, add it on all servers")
               .formatted(remote, unknownKey, remote.knownHostsFile()));
     }
     if (http != null && !http.deniedOrigin().isEmpty()) {
       return new SyncFailure(
           SyncFailure.Kind.FETCH,
           ("%s redirects to %s, to which the password is not sent; if the repository has"
-              + " moved there, write its new URL in \"source\"")
+                  + " moved there, write its new URL in \"source\"")
               .formatted(remote, http.deniedOrigin()));
     }
     StringJoiner causes = new StringJoiner(": ");
@@ -156,7 +156,7 @@ final class Fetcher {
         return new SyncFailure(
             SyncFailure.Kind.SIZE,
             ("the history of %s contains a file of more than %d MiB, an eighth of the"
-                + " leader's heap; use a branch without that file")
+                    + " leader's heap; use a branch without that file")
                 .formatted(remote, BoundedRepository.MAX_OBJECT_BYTES >> 20));
       }
       String message =

@@ -48,8 +48,8 @@ class SynchronizerTest extends SyncFixture {
     origin.files.remove("d");
     String first = origin.commit();
     assertFalse(sync(""));
-    assertTrue(problem().text().startsWith(
-        "the commit deletes 1 of 4 keys (p/d)"), problem().text());
+    assertTrue(
+        problem().text().startsWith("the commit deletes 1 of 4 keys (p/d)"), problem().text());
     origin.files.remove("c");
     String second = origin.commit();
     assertFalse(sync(first));

@@ -43,8 +43,8 @@ public final class MirrorKeys {
   static MirrorSettings read(Fields fields) {
     Duration interval = fields.duration("interval", INTERVAL);
     if (interval.compareTo(INTERVAL) < 0 || interval.compareTo(MAX_INTERVAL) > 0) {
-      fields.refuse("interval",
-          "is not between a second and a minute", "write a duration such as 1s");
+      fields.refuse(
+          "interval", "is not between a second and a minute", "write a duration such as 1s");
     }
     Secret token = SecretFields.text(fields, "token");
     String tokenFile = file(fields, "token_file");

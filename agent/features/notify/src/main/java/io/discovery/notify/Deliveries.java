@@ -156,8 +156,11 @@ final class Deliveries {
    */
   void expire(long now, Set<String> removed) {
     for (Outbox.Delivery each : outbox.expire(now, removed)) {
-      giveUp(each, removed.contains(each.contact()) ? "the contact is removed" :
-          "the notification is a day old");
+      giveUp(
+          each,
+          removed.contains(each.contact())
+              ? "the contact is removed"
+              : "the notification is a day old");
     }
   }
 

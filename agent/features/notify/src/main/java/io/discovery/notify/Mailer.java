@@ -123,9 +123,8 @@ final class Mailer {
         return "the host name does not resolve; correct smtp.host";
       }
       if (each instanceof CertificateException) {
-        return
-            "its certificate is refused; smtp.host must be a name in the certificate, and"
-                + " this machine must"
+        return "its certificate is refused; smtp.host must be a name in the certificate, and"
+            + " this machine must"
             + " trust its authority: "
             + each.getMessage();
       }

@@ -125,7 +125,9 @@ public final class NotifyKeys {
   private static NotifySettings.Smtp smtp(Fields fields) {
     String host = fields.text("host", "127.0.0.1");
     if (!host.matches("[A-Za-z0-9._-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*")) {
-      fields.refuse("host", "is not a host",
+      fields.refuse(
+          "host",
+          "is not a host",
           "write a name or an address, and set the port with the key \"port\"");
     }
     boolean local = host.equals("localhost") || host.matches("127\\.[0-9.]+") || host.equals("::1");
@@ -133,8 +135,8 @@ public final class NotifyKeys {
         oneOf(fields, "encryption", local ? Encryption.NONE : Encryption.STARTTLS);
     String from = fields.text("from", "");
     if (!from.isEmpty() && !from.matches(Contacts.ADDRESS)) {
-      fields.refuse("from", "is not a mail address",
-          "write an address such as discovery@example.lan");
+      fields.refuse(
+          "from", "is not a mail address", "write an address such as discovery@example.lan");
     }
     String username = fields.text("username", "");
     Secret password = SecretFields.text(fields, "password");

@@ -198,7 +198,7 @@ final class SnapshotDirectory {
               "free disk space, or set snapshots.directory to a directory on another disk";
           case AccessDeniedException _ ->
               ("make the directory writable for the agent (%s), or set snapshots.directory to"
-                  + " another directory")
+                      + " another directory")
                   .formatted(
                       ShellWords.of(
                           "install",

@@ -62,8 +62,8 @@ public final class SnapshotsFeature implements Feature {
     public void explain(HttpExchange exchange, String service, BiConsumer<String, String> note) {
       String overdue = agent.explainer().isServerService(service) ? snapshots.whyOverdue() : "";
       if (!overdue.isEmpty()) {
-        note.accept(overdue,
-            "discovery operator snapshots shows the snapshot status of each server");
+        note.accept(
+            overdue, "discovery operator snapshots shows the snapshot status of each server");
       }
     }
 

@@ -144,8 +144,8 @@ public final class WatchKeys {
     } else if (args.isEmpty() == shell.isEmpty()) {
       fields.refuse(
           "",
-              "needs exactly one of \"args\" and \"handler\""
-                  , "write \"args\": [\"/path/to/program\"]");
+          "needs exactly one of \"args\" and \"handler\"",
+          "write \"args\": [\"/path/to/program\"]");
     } else {
       if (!trust.commands()) {
         fields.refuse(args.isEmpty() ? "handler" : "args", trust.reason(), trust.remedy());

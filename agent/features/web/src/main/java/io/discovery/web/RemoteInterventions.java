@@ -78,7 +78,7 @@ record RemoteInterventions(AgentParts agent) implements Endpoints {
     if (service == null && !id.isEmpty()) {
       throw HttpProblem.notFound(
           ("node \"%s\" has no service with the id \"%s\"; /v1/catalog/node/NODE lists the"
-              + " node's services")
+                  + " node's services")
               .formatted(name, id));
     }
     if (!node.checks().containsKey(Check.SERF_HEALTH)) {

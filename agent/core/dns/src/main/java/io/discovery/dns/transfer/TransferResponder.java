@@ -112,8 +112,8 @@ public final class TransferResponder {
       // The library also reports invalid data of a record with unchecked exceptions.
       TransferRequest damaged =
           new TransferRequest(dns, settings, zone, withoutRecords(message, read), transport);
-      damaged.refuse(Rcode.FORMERR,
-          "the request's TSIG, SOA or OPT record is damaged; check the client");
+      damaged.refuse(
+          Rcode.FORMERR, "the request's TSIG, SOA or OPT record is damaged; check the client");
       return damaged;
     }
     TransferRequest request = new TransferRequest(dns, settings, zone, query, transport);

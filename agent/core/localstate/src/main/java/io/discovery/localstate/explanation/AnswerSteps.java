@@ -123,7 +123,7 @@ final class AnswerSteps {
         ? Link.TAG.fine("it does not have " + excluded)
         : Link.TAG.stops(
             "it has " + excluded,
-                "remove the tag from the definition, or from the tags of the query");
+            "remove the tag from the definition, or from the tags of the query");
   }
 
   private static ExplanationStep required(Service service, String tag, boolean has, String remedy) {

@@ -132,8 +132,10 @@ final class CheckReader {
       if (kind.equals(AliasKeys.KIND)) {
         fields.notice(key.name(), "has no effect on an alias check", "no change is needed");
       } else {
-        key.refuse(fields,
-            "a ttl check does not run at intervals", "remove either \"interval\" or \"ttl\"");
+        key.refuse(
+            fields,
+            "a ttl check does not run at intervals",
+            "remove either \"interval\" or \"ttl\"");
       }
       return Duration.ZERO;
     }

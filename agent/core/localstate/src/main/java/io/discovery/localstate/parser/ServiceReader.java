@@ -211,8 +211,9 @@ final class ServiceReader {
     // Some clients of the HTTP API keep a URL or the path of a socket there.
     if (address.contains("/")) {
       fields.notice(
-          ADDRESS.name(), "cannot be returned in DNS answers",
-              "write only an IP address or a host name");
+          ADDRESS.name(),
+          "cannot be returned in DNS answers",
+          "write only an IP address or a host name");
     }
   }
 

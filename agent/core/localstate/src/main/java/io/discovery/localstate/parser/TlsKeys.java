@@ -15,8 +15,9 @@ final class TlsKeys {
               "tls_server_name",
               253,
               ValueForm.Shape.of(
-                  "[^\\s/:]+", "is not the name of a server",
-                      "write a host name such as www.example.com"))
+                  "[^\\s/:]+",
+                  "is not the name of a server",
+                  "write a host name such as www.example.com"))
           .byDefault("the host that it connects to")
           .doc("The name that is sent to the server (SNI) and that the certificate must contain.");
 

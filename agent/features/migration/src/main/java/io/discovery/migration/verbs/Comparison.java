@@ -65,8 +65,8 @@ final class Comparison {
 
   Comparison(Side consul, Side discovery, String domain) {
     if (!DnsProbe.isName(domain)) {
-      throw new ApiException("\"" + domain +
-          "\" is not a DNS domain; specify a domain with -domain.");
+      throw new ApiException(
+          "\"" + domain + "\" is not a DNS domain; specify a domain with -domain.");
     }
     this.consul = consul;
     this.discovery = discovery;

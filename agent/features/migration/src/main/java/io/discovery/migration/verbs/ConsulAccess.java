@@ -87,7 +87,7 @@ final class ConsulAccess {
     if (answer.status() == 404) {
       throw new ApiException(
           ("The agent at %s is not a discovery agent; give the address of a discovery agent"
-              + " with -http-addr.")
+                  + " with -http-addr.")
               .formatted(client.address()));
     }
     answer.ok();

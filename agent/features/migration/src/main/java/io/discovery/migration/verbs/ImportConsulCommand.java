@@ -102,8 +102,9 @@ final class ImportConsulCommand extends ApiVerb {
         parts.add(ConsulState.Part.valueOf(each.toUpperCase(Locale.ROOT)));
       } catch (IllegalArgumentException e) {
         throw usageError(
-            "-only contains the unknown part \"" + each +
-                "\"; write keys, nodes, queries or acls.");
+            "-only contains the unknown part \""
+                + each
+                + "\"; write keys, nodes, queries or acls.");
       }
     }
     return parts.isEmpty() ? EnumSet.allOf(ConsulState.Part.class) : parts;
