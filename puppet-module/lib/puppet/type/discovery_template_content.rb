@@ -17,12 +17,18 @@ Puppet::Type.newtype(:discovery_template_content) do
   newproperty(:declaration) do
     desc 'The declaration that the content follows.'
 
+    # Puppet stores the value of a property on the disk, even a Sensitive one.
+    munge do |text|
+      @text = text.respond_to?(:unwrap) ? text.unwrap : text
+      Digest::SHA256.hexdigest(@text)
+    end
+
     def retrieve
       :unknown
     end
 
     def insync?(_present)
-      resource.content.follows?(should)
+      resource.content.follows?(@text)
     end
 
     def sync

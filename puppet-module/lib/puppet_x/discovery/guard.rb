@@ -17,7 +17,7 @@ module PuppetX
     # @api private
     class Guard
       # Types whose changes interrupt no program, unless they refresh one.
-      PASSIVE = %i[file file_line cron ssh_authorized_key].freeze
+      PASSIVE = %i[file file_line cron ssh_authorized_key discovery_template_content].freeze
 
       # In seconds.
       UNKNOWN_AGE = 365 * 86_400

@@ -12,6 +12,9 @@ module PuppetX
     #
     # @api private
     class TemplateContent
+      # Whether the run has waited for the servers in vain. It does not wait again for each template.
+      attr_accessor :offline
+
       def initialize(path, installer, initial)
         @path = path
         @installer = installer
@@ -63,11 +66,13 @@ module PuppetX
         return true if accepted == @declared && !recreated
 
         @pipe = IO.popen([RbConfig.ruby, *@installer], 'r+', err: File::NULL)
-        verdict = ask(JSON.generate(path: @path, declaration: declaration, fallback: (@initial if present == placeholder)))
+        request = { path: @path, declaration: declaration, offline: offline, fallback: (@initial if present == placeholder) }
+        verdict, reason = ask(JSON.generate(request)).split(' ', 2)
+        self.offline ||= verdict == 'offline'
         @declared = '-' unless %w[current differs].include?(verdict)
         return false if %w[differs fallback].include?(verdict)
 
-        Puppet.info("#{@path} gets its content later: #{verdict.split(' ', 2).last}") unless verdict == 'current'
+        Puppet.public_send(verdict == 'failed' ? :warning : :info, "#{@path} gets its content later: #{reason}") if reason
         remember
         true
       end

@@ -11,9 +11,19 @@ module PuppetX
     module TemplateHooks
       def evaluate(&block)
         @discovery_consumers = {}.compare_by_identity
+        @discovery_undone = []
         super
       ensure
         @discovery_consumers.each_key { |template| discovery_conclude(template) }
+      end
+
+      # A service keeps running as it is, because its new configuration may need the content that was undone.
+      def skip?(resource)
+        return true if super
+        return false unless @discovery_undone&.include?(resource) && event_manager.enum_for(:queued_events, resource).any?
+
+        resource.warning('Skipping its refresh because a template has failed')
+        true
       end
 
       private
@@ -24,10 +34,12 @@ module PuppetX
 
         # The helper reloads the consumer. A content that is undone must not restart it in every run.
         relationship_graph.adjacent(resource, direction: :out, type: :edges).each { |edge| edge.event = :NONE }
+        resource.content.offline = @discovery_offline
         super.tap { discovery_await_consumers(resource) }
       end
 
       def discovery_await_consumers(template)
+        @discovery_offline = template.content.offline
         dependents = template.content.installed? ? relationship_graph.dependents(template) : []
         services = dependents.select { |other| other.type == :service && !other.tagged?('discovery::daemon') }
         return discovery_conclude(template) if services.empty? && !template.content.provisional?
@@ -41,6 +53,8 @@ module PuppetX
 
         template.err("#{why}; the check of the service discovery-templates has the details")
         resource_status(template).fail_with_event(why)
+        @discovery_undone += @discovery_consumers.fetch(template, [])
+        @discovery_guard&.after(template)
       end
     end
   end

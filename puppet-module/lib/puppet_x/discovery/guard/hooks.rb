@@ -2,6 +2,8 @@
 
 require 'puppet/transaction'
 require_relative '../guard'
+# Its hooks must be the inner ones, so that templates are concluded before turns.
+require_relative '../template_hooks'
 
 module PuppetX
   module Discovery

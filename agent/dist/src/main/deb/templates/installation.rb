@@ -13,28 +13,34 @@ module Discovery
     # Longer than the agent waits for a leader.
     RENDER_SECONDS = 30
 
+    # Shorter than that wait.
+    SLOW_SECONDS = 5
+
     # For Puppet to write the declaration, and for the agent to render it.
     AGENT_SECONDS = 10
 
     # @param declaration a file with the declaration that Puppet is about to write
-    def initialize(path, declaration)
+    # @param options for `discovery template render`; nil if the servers are known not to answer
+    def initialize(path, declaration, options)
       @path = path
       @declaration = declaration
+      @options = options
     end
 
     # @param fallback the content if the catalog gives none; with nil, the file then stays
-    def compare(options, fallback)
-      words = ['timeout', RENDER_SECONDS.to_s, Plans::COMMAND, 'template', 'render', *options, @declaration]
-      output, errors, status = Open3.capture3(*words, binmode: true)
-      @content = status.success? ? output : fallback&.b
+    def compare(fallback)
+      @content = fallback&.b
+      failure = render
       differs = @content && @content != Target.read(@path)
-      return differs ? 'differs' : 'current' if status.success?
+      return differs ? 'differs' : 'current' unless failure
 
-      differs ? 'fallback' : "unknown #{errors.lines.last}"
+      differs ? 'fallback' : failure
     end
 
     # Returns whether the content is valid already.
     def install
+      # Puppet may have waited for its turn since.
+      render if now - @rendered_at > SLOW_SECONDS
       @plans = Plans.new("#{STATE}/plans", [])
       @plan = @plans.plan_of(@declaration) || raise(Problem, 'the declaration is not valid')
       @lock = @plans.lock(@plan, wait: true)
@@ -73,6 +79,23 @@ module Discovery
     end
 
     private
+
+    # Returns why the catalog gives no content, or nil.
+    def render
+      begun = @rendered_at = now
+      return 'offline the servers do not answer' unless @options
+
+      words = ['timeout', RENDER_SECONDS.to_s, Plans::COMMAND, 'template', 'render', *@options, @declaration]
+      output, errors, status = Open3.capture3(*words, binmode: true)
+      @rendered_at = now
+      @content = output if status.success?
+      waited = now - begun > SLOW_SECONDS && !errors.include?('would stay as it is')
+      "#{waited ? 'offline' : 'unknown'} #{errors.lines.last}" unless status.success?
+    end
+
+    def now
+      Process.clock_gettime(Process::CLOCK_MONOTONIC)
+    end
 
     def rejection
       return if @plan.validate.empty?
