@@ -4,6 +4,7 @@ operations:
     uses: [blocking, consistency]
     query:
       request!: 'string; The sources as JSON, such as `{"Sources": {"pool": {"Kind": "service", "Name": "web"}}}`.'
+      changes: string; The `Cluster` of the answer with that `index`. Services that have not changed since then are left out.
     200: templates.Source.Answer
   GET /v1/agent/templates:
     200: list<templates.Follower.State>

@@ -5,6 +5,7 @@ import io.discovery.api.json.Json;
 import io.discovery.api.model.CatalogJson.HealthJson;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.TemplateService;
+import io.discovery.backend.access.AccessControl;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.FoldedNames;
@@ -50,7 +51,13 @@ record Balancers(AgentParts agent, RequestForwarder api) implements TemplateWait
     return (node.equalsIgnoreCase(agent.node())
             ? get(target)
             : agent.remoteAgents().ask(node, target))
-        .thenApply(body -> Json.readList(body, String.class));
+        .thenApply(body -> Json.readList(body, String.class))
+        // Waiting does not give an agent the permission to ask.
+        .exceptionallyCompose(
+            failure ->
+                String.valueOf(failure.getMessage()).contains(AccessControl.DENIED)
+                    ? CompletableFuture.completedFuture(List.of())
+                    : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<byte[]> get(String target) {

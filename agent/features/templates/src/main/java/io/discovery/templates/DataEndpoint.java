@@ -5,6 +5,7 @@ import io.discovery.api.http.HttpExchange;
 import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.http.Permission;
+import io.discovery.api.http.ReadOptions;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.http.TopicWait;
@@ -14,7 +15,6 @@ import io.discovery.catalog.Topic;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * {@code /v1/template/data}: all sources of a template that are in one datacenter, at one index.
@@ -52,11 +52,12 @@ record DataEndpoint(AgentParts agent) implements Endpoints {
           }
           Selection now = selection();
           require(exchange, sources, now);
-          Map<String, Source.Found> found = new TreeMap<>();
-          sources.forEach((name, source) -> found.put(name, now.find(source)));
-          long index =
-              topics(sources, now).stream().mapToLong(now.state()::indexOf).max().orElse(1);
-          exchange.json(new Source.Answer(index, found));
+          String cluster = agent.servers().cluster();
+          boolean hasPrevious =
+              !cluster.isEmpty() && cluster.equals(exchange.query().text("changes"));
+          exchange.json(
+              now.answer(
+                  sources, cluster, hasPrevious ? ReadOptions.of(exchange.query()).index() : 0));
         });
   }
 

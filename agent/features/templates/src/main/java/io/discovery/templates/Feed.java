@@ -1,5 +1,6 @@
 package io.discovery.templates;
 
+import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.ForwardedResponse;
@@ -62,7 +63,7 @@ final class Feed {
       problem = String.valueOf(done.exceptionNow().getMessage());
       retryAt = now + RETRY.toNanos();
     } else {
-      answer = done.join();
+      answer = answer == null ? done.join() : done.join().completedBy(answer);
       lastAnswer = answer;
     }
     return true;
@@ -77,7 +78,11 @@ final class Feed {
       loop.wakeWithin(Duration.ofNanos(retryAt - now));
       return;
     }
-    String blocking = target + "&wait=1m&index=" + (answer == null ? 0 : answer.index());
+    String changes =
+        answer == null || answer.cluster().isEmpty()
+            ? ""
+            : "&changes=" + PercentEncoding.encode(answer.cluster());
+    String blocking = target + changes + "&wait=1m&index=" + (answer == null ? 0 : answer.index());
     asked = api.ask(new ForwardedRequest("GET", blocking, List.of(), new byte[0], node));
     result =
         asked.thenCompose(

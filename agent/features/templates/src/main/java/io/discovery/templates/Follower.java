@@ -23,7 +23,7 @@ final class Follower {
   private static final long NEVER = Long.MAX_VALUE;
 
   final Template template;
-  final PoolMembers members = new PoolMembers();
+  final PoolMembers members;
 
   /** By their requests. */
   private final Map<String, Feed> feeds = new LinkedHashMap<>();
@@ -55,6 +55,7 @@ final class Follower {
 
   Follower(Template template) {
     this.template = template;
+    members = new PoolMembers(template.sources().values().stream().anyMatch(Source::isPool));
   }
 
   Collection<Feed> feeds() {
@@ -175,6 +176,9 @@ final class Follower {
             .filter(it -> !it.isEmpty())
             .findFirst()
             .orElse("");
+    if (!why.isEmpty()) {
+      members.stuck();
+    }
     return new State(
         template.path(),
         Stream.concat(

@@ -4,7 +4,7 @@ import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.MustacheException;
 import io.discovery.templates.Source.Found;
 import io.discovery.templates.Source.Member;
-import java.io.StringWriter;
+import java.io.Writer;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -180,15 +180,37 @@ final class OwnContent {
     return compiler.strictSections(false).defaultValue("");
   }
 
+  /**
+   * Collects a bounded text. The lock of a StringWriter would take a fifth of a large rendering.
+   */
+  private static final class Output extends Writer {
+    private final StringBuilder text = new StringBuilder();
+
+    @Override
+    public void write(String more) {
+      requireRoom(text.length() + more.length());
+      text.append(more);
+    }
+
+    @Override
+    public void write(char[] more, int from, int length) {
+      write(new String(more, from, length));
+    }
+
+    @Override
+    public void flush() {}
+
+    @Override
+    public void close() {}
+
+    @Override
+    public String toString() {
+      return text.toString();
+    }
+  }
+
   private static String execute(Mustache.Compiler compiler, String content, Object context) {
-    StringWriter out =
-        new StringWriter() {
-          @Override
-          public void write(String text) {
-            requireRoom(getBuffer().length() + text.length());
-            super.write(text);
-          }
-        };
+    Output out = new Output();
     try {
       compiler.compile(content).execute(context, out);
       return out.toString();

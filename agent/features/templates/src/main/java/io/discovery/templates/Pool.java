@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * One of many services.
@@ -15,6 +16,9 @@ import java.util.TreeMap;
  * @param first its first matching instance, healthy or not, which supplies tags and metadata
  */
 record Pool(String name, Member first, List<Member> members) {
+  private static final Pattern WELL_NAMED =
+      Pattern.compile("(?!.*\\.\\.)[a-z0-9][a-z0-9_.-]{0,58}");
+
   /** The services of a source, by name. */
   static SortedMap<String, Pool> of(Source.Found found) {
     SortedMap<String, Pool> pools = new TreeMap<>();
@@ -22,12 +26,15 @@ record Pool(String name, Member first, List<Member> members) {
       pools.computeIfAbsent(
           FoldedNames.fold(each.service()), name -> new Pool(name, each, new ArrayList<>()));
     }
+    Pool last = null;
     for (Member each : found.members()) {
-      pools
-          .computeIfAbsent(
-              FoldedNames.fold(each.service()), name -> new Pool(name, each, new ArrayList<>()))
-          .members()
-          .add(each);
+      // The instances of a service follow each other.
+      if (last == null || !last.name.equals(each.service())) {
+        last =
+            pools.computeIfAbsent(
+                FoldedNames.fold(each.service()), name -> new Pool(name, each, new ArrayList<>()));
+      }
+      last.members().add(each);
     }
     return pools;
   }
@@ -36,7 +43,7 @@ record Pool(String name, Member first, List<Member> members) {
   static List<Pool> wellNamed(Source.Found found, Collection<String> omitted) {
     List<Pool> kept = new ArrayList<>();
     for (Pool each : of(found).values()) {
-      if (each.name.matches("(?!.*\\.\\.)[a-z0-9][a-z0-9_.-]{0,58}")) {
+      if (WELL_NAMED.matcher(each.name).matches()) {
         kept.add(each);
       } else {
         omitted.add(

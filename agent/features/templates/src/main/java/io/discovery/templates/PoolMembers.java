@@ -2,8 +2,7 @@ package io.discovery.templates;
 
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.registry.InstanceKey;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -11,20 +10,29 @@ import java.util.stream.Stream;
  * has been written and reloaded. The loop of the templates writes; any thread reads.
  */
 final class PoolMembers {
-  private Set<InstanceKey> rendered = Set.of();
-  private Set<InstanceKey> offered = Set.of();
+  private List<Source.Member> rendered = List.of();
+  private List<Source.Member> offered = List.of();
 
   /** Those of the last content that the helper has confirmed. */
-  private Set<InstanceKey> confirmed = Set.of();
+  private List<Source.Member> confirmed = List.of();
 
   /** The helper may have loaded this content before it was given the next. */
-  private Set<InstanceKey> superseded = Set.of();
+  private List<Source.Member> superseded = List.of();
+
+  /** Whether the file is still that of an earlier process or declaration. */
+  private boolean unknown;
+
+  PoolMembers(boolean hasPool) {
+    unknown = hasPool;
+  }
+
+  /** A file that has never been written must not hold up every turn. */
+  synchronized void stuck() {
+    unknown = false;
+  }
 
   synchronized void rendered(Stream<Source.Member> members) {
-    rendered =
-        members
-            .map(each -> new InstanceKey(FoldedNames.fold(each.node()), each.id()))
-            .collect(Collectors.toSet());
+    rendered = members.toList();
   }
 
   synchronized void offered() {
@@ -38,11 +46,17 @@ final class PoolMembers {
   synchronized void confirmed(boolean newest) {
     offered = newest ? rendered : offered;
     confirmed = offered;
-    superseded = Set.of();
+    unknown = false;
+    superseded = List.of();
   }
 
   synchronized boolean has(InstanceKey instance) {
-    return Stream.of(rendered, offered, confirmed, superseded)
-        .anyMatch(each -> each.contains(instance));
+    return unknown
+        || Stream.of(rendered, offered, confirmed, superseded)
+            .flatMap(List::stream)
+            .anyMatch(
+                each ->
+                    each.id().equals(instance.serviceId())
+                        && FoldedNames.fold(each.node()).equals(instance.node()));
   }
 }

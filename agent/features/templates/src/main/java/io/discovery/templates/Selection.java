@@ -23,6 +23,9 @@ import io.discovery.templates.Source.Selector;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,10 +61,7 @@ record Selection(Snapshot state, String datacenter, List<String> others) {
           Stream.<Topic>concat(
                   Stream.of(new Topic.Services()),
                   serviceNames(of)
-                      .filter(
-                          name ->
-                              state.registry().instances(name).stream()
-                                  .anyMatch(it -> hasTags(of, it)))
+                      .filter(name -> definitions(name).anyMatch(it -> hasTags(of, it)))
                       .map(Topic.OfService::new))
               .toList();
       case NODES -> List.of(new Topic.Nodes());
@@ -89,10 +89,39 @@ record Selection(Snapshot state, String datacenter, List<String> others) {
     };
   }
 
+  /**
+   * Evaluates all sources. Of many services, only those are sent that have changed.
+   *
+   * @param since the index of an answer that the client has, or 0
+   */
+  Source.Answer answer(Map<String, Selector> sources, String cluster, long since) {
+    long index = sources.values().stream().mapToLong(this::index).max().orElse(1);
+    Map<String, Found> found = new TreeMap<>();
+    Map<String, List<String>> unchanged = new TreeMap<>();
+    Predicate<String> changed = name -> state.registry().indexOfService(name) > since;
+    sources.forEach(
+        (name, source) -> {
+          if (source.kind() == Source.Kind.SERVICES && since > 0 && since <= index) {
+            found.put(name, services(source, serviceNames(source).filter(changed)));
+            unchanged.put(name, serviceNames(source).filter(changed.negate()).toList());
+          } else {
+            found.put(name, find(source));
+          }
+        });
+    return new Source.Answer(index, found, cluster, unchanged);
+  }
+
+  /** At least the index of each of its topics; to find these among many services takes longer. */
+  private long index(Selector of) {
+    return of.kind() == Source.Kind.SERVICES
+        ? state.index()
+        : topics(of).stream().mapToLong(state::indexOf).max().orElse(1);
+  }
+
   Found find(Selector of) {
     return switch (of.kind()) {
       case SERVICE -> new Found(members(of, candidates(of, of.name())).toList(), List.of(), "");
-      case SERVICES -> services(of);
+      case SERVICES -> services(of, serviceNames(of));
       case QUERY -> {
         QuerySelection query = query(of);
         yield query == null
@@ -144,9 +173,9 @@ record Selection(Snapshot state, String datacenter, List<String> others) {
     return state.registry().services().keySet().stream().filter(name -> name.startsWith(beginning));
   }
 
-  private Found services(Selector of) {
+  private Found services(Selector of, Stream<String> names) {
     List<Member> firsts =
-        serviceNames(of)
+        names
             .map(name -> members(of, state.registry().instances(name)).toList())
             .filter(all -> !all.isEmpty())
             .map(
@@ -164,6 +193,21 @@ record Selection(Snapshot state, String datacenter, List<String> others) {
     return new Found(members, List.of(), "", firsts, null);
   }
 
+  /** The instances of a service, without the work of collecting their checks. */
+  private Stream<Service> definitions(String name) {
+    return state.registry().service(name).orElseThrow().instances().stream()
+        .map(
+            key ->
+                Objects.requireNonNull(
+                        state
+                            .registry()
+                            .node(key.node())
+                            .orElseThrow()
+                            .services()
+                            .get(key.serviceId()))
+                    .value());
+  }
+
   private List<Instance> candidates(Selector of, String service) {
     return of.healthy()
         ? QuerySelection.ofHealth(service, of.onlyPassing(), of.ignoredChecks())
@@ -171,15 +215,14 @@ record Selection(Snapshot state, String datacenter, List<String> others) {
         : state.registry().instances(service);
   }
 
-  private static boolean hasTags(Selector of, Instance instance) {
-    return of.tags().stream()
-        .allMatch(tag -> QuerySelection.meetsTag(instance.service().value(), tag));
+  private static boolean hasTags(Selector of, Service service) {
+    return of.tags().stream().allMatch(tag -> QuerySelection.meetsTag(service, tag));
   }
 
   private Stream<Member> members(Selector of, List<Instance> candidates) {
     Predicate<Record> filter = filter(of);
     return candidates.stream()
-        .filter(it -> hasTags(of, it))
+        .filter(it -> hasTags(of, it.service().value()))
         .filter(it -> of.filter().isEmpty() || filter.test(HealthJson.of(datacenter, it, false)))
         .map(it -> member(it, of.healthy()));
   }

@@ -2,10 +2,17 @@ package io.discovery.templates;
 
 import io.discovery.api.json.Json;
 import io.discovery.catalog.Addresses;
+import io.discovery.catalog.FoldedNames;
 import io.discovery.document.secret.Secret;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,8 +129,50 @@ record Source(
   /** The sources of one request, by name. */
   record Request(Map<String, Selector> sources) {}
 
-  /** What the sources of a request have at one index. */
-  record Answer(long index, Map<String, Found> found) {}
+  /**
+   * What the sources of a request have at one index.
+   *
+   * @param cluster the id of the cluster in which the index counts
+   * @param unchanged by source, the services that are left out because the client's previous answer
+   *     still holds for them
+   */
+  record Answer(
+      long index,
+      Map<String, Found> found,
+      @Json.OmitEmpty String cluster,
+      @Json.OmitEmpty Map<String, List<String>> unchanged) {
+    Answer(long index, Map<String, Found> found) {
+      this(index, found, "", Map.of());
+    }
+
+    /** The whole answer, with what was left out. */
+    Answer completedBy(Answer previous) {
+      Map<String, Found> whole = new TreeMap<>(found);
+      unchanged.forEach(
+          (source, names) -> {
+            Found old = Objects.requireNonNull(previous.found.get(source));
+            Found news = Objects.requireNonNull(found.get(source));
+            Set<String> kept = new HashSet<>(names);
+            whole.put(
+                source,
+                new Found(
+                    merged(old.members(), kept, news.members()),
+                    List.of(),
+                    "",
+                    merged(old.services(), kept, news.services()),
+                    null));
+          });
+      return new Answer(index, whole, cluster, Map.of());
+    }
+
+    private static List<Member> merged(List<Member> old, Set<String> kept, List<Member> news) {
+      List<Member> all = new ArrayList<>(old);
+      all.removeIf(each -> !kept.contains(FoldedNames.fold(each.service())));
+      all.addAll(news);
+      all.sort(Comparator.comparing(each -> FoldedNames.fold(each.service())));
+      return all;
+    }
+  }
 
   /**
    * What one source has, sorted; a query that does not exist has a problem.

@@ -1,0 +1,68 @@
+package io.discovery.templates;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.api.json.Json;
+import io.discovery.catalog.Apply;
+import io.discovery.catalog.Command;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Service;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class SelectionTest {
+  private static final List<String> NAMES = List.of("a", "A", "a-b", "b", "c", "d");
+  private static final Map<String, Source.Selector> SOURCES =
+      Map.of(
+          "all",
+          new Source.Selector(
+              Source.Kind.SERVICES, "", List.of("http"), "", true, false, List.of()));
+
+  private final Random random = new Random(1);
+
+  private Command change() {
+    Node node = Node.ofAgent("node" + random.nextInt(8), "", "192.0.2." + random.nextInt(2));
+    String id = "id" + random.nextInt(3);
+    Service service =
+        Service.of(
+            id,
+            NAMES.get(random.nextInt(NAMES.size())),
+            80,
+            random.nextInt(4) == 0 ? "other" : "http");
+    CheckStatus status = CheckStatus.values()[random.nextInt(3)];
+    Check check =
+        new Check(id, id, status, "", "", random.nextBoolean() ? id : "", "", List.of(), "", 0, "");
+    return switch (random.nextInt(8)) {
+      case 0 -> new Command.DeregisterNode(node.name());
+      case 1 -> new Command.DeregisterService(node.name(), id);
+      case 2, 3 -> new Command.Register(node, true, List.of(), List.of(check));
+      default -> new Command.Register(node, false, List.of(service), List.of());
+    };
+  }
+
+  @Test
+  void theChangedServicesCompleteThePreviousAnswer() {
+    Snapshot state = Snapshot.EMPTY;
+    Source.Answer known = new Source.Answer(0, Map.of());
+    int leftOut = 0;
+    for (int index = 1; index <= 2000; index++) {
+      state = Apply.apply(state, index, 0, change()).next();
+      if (random.nextBoolean()) {
+        Selection selection = new Selection(state, "home", List.of());
+        Source.Answer sent =
+            Json.read(
+                Json.write(selection.answer(SOURCES, "c", known.index())), Source.Answer.class);
+        leftOut += sent.unchanged().getOrDefault("all", List.of()).size();
+        known = sent.completedBy(known);
+        assertEquals(selection.answer(SOURCES, "c", 0), known, "index " + index);
+      }
+    }
+    assertTrue(leftOut > 1000, leftOut + " services were left out");
+  }
+}
