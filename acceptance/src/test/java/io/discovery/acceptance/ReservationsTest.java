@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acceptance.Command.Finished;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,6 +19,7 @@ class ReservationsTest extends Scenario {
 
   private final PuppetAuthority authority =
       new PuppetAuthority(Distribution.directory("reservations-ca"));
+  private final Path policies = Distribution.directory("reservations-policies");
   private Agent server;
   private Agent web;
   private Agent lab;
@@ -32,7 +35,9 @@ class ReservationsTest extends Scenario {
   @BeforeAll
   void start() {
     Servers servers =
-        closeAtEnd(new Servers("reservations", 2, 2, slot -> tls("server" + slot, "")));
+        closeAtEnd(
+            new Servers(
+                "reservations", 2, 2, slot -> tls("server" + slot, ""), "-config-dir=" + policies));
     server = servers.start();
     servers.start().ready();
     server.ready();
@@ -56,9 +61,9 @@ class ReservationsTest extends Scenario {
   @Test
   @Order(2)
   @Prerequisite
-  void theReservationRemovesTheOtherRole_whichLearnsWhy() {
-    server.drop(
-        "policy.yaml",
+  void theReservationRemovesTheOtherRole_whichLearnsWhy() throws IOException {
+    Files.writeString(
+        policies.resolve("policy.yaml"),
         "policies: [{name: web, pp_roles: web, reserve_services: web, own_address: true}]");
     awaitNodes("web", "web1");
     awaitRefusal(lab, "web", REFUSAL);
@@ -95,6 +100,21 @@ class ReservationsTest extends Scenario {
         web, "catalog/register", "{'Node': 'web1', 'Address': '192.0.2.7'}", "and not 192.0.2.7");
     web.drop("second.yaml", "service: {id: second, name: web}");
     awaitNodes("web", "web1", "web1");
+  }
+
+  @Test
+  @Order(6)
+  void anInstanceWhoseChangeIsRefusedIsStillChecked() throws IOException {
+    String service = "service: {id: third, name: web, check: {ttl: 1h, status: passing}";
+    web.drop("third.yaml", service + "}");
+    awaitNodes("web", "web1", "web1", "web1");
+    web.drop("third.yaml", service + ", address: 192.0.2.8}");
+    awaitRefusal(web, "third", "and not 192.0.2.8");
+    web.http().put("/v1/agent/check/fail/service:third?note=stopped", "").requireSuccess();
+    Eventually.await(
+        "the result arrives",
+        () -> server.http().get("/v1/health/checks/web").body(),
+        body -> body.contains("stopped"));
   }
 
   private static void assertDenied(Agent agent, String route, String body, String why)

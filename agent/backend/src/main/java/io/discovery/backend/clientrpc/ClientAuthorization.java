@@ -150,18 +150,33 @@ public final class ClientAuthorization {
         throw new CommandFailure(CommandFailure.Kind.REFUSED, denial);
       }
     }
-    String reserved = access.reservations().denial(peer.caller(), command, state);
-    if (reserved != null) {
-      throw new CommandFailure(CommandFailure.Kind.REFUSED, reserved);
-    }
+    Command allowed = unreserved(peer, command, state);
     return access
         .audit()
         .add(
             peer.caller(),
             "",
             grant.accessor(),
-            AuditedChange.of(command, state),
-            catalog.submit(command));
+            AuditedChange.of(allowed, state),
+            catalog.submit(allowed));
+  }
+
+  /**
+   * An agent sends its node with every registration. If only a new address of that node is refused,
+   * the results of its checks must still arrive.
+   */
+  private Command unreserved(PeerIdentity peer, Command command, Snapshot state) {
+    String denial = access.reservations().denial(peer.caller(), command, state);
+    if (denial == null) {
+      return command;
+    }
+    if (command instanceof Command.Register c
+        && !c.keepNode()
+        && !(c.services().isEmpty() && c.checks().isEmpty())) {
+      return unreserved(
+          peer, new Command.Register(c.node(), true, c.services(), c.checks()), state);
+    }
+    throw new CommandFailure(CommandFailure.Kind.REFUSED, denial);
   }
 
   /** Answers AUTHORIZE. The caller cancels the result if it no longer waits for it. */

@@ -1,6 +1,8 @@
 package io.discovery.acl;
 
 import io.discovery.catalog.Addresses;
+import io.discovery.catalog.Apply;
+import io.discovery.catalog.ApplyResult;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Versioned;
@@ -9,8 +11,6 @@ import io.discovery.catalog.acl.AclState;
 import io.discovery.catalog.acl.Reservation;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
-import io.discovery.catalog.registry.Registry;
-import io.discovery.catalog.registry.RegistryChange;
 import io.discovery.catalog.registry.Service;
 import io.discovery.catalog.registry.ServiceAddress;
 import java.util.List;
@@ -64,11 +64,7 @@ public record Reservations(List<AclPolicy> policies) {
         || !own.stream().allMatch(each -> each.reservation().ownAddress())) {
       return null;
     }
-    return addresses(node, service).stream()
-        .filter(
-            each ->
-                !each.equals(Addresses.fold(machine.address()))
-                    && !each.equalsIgnoreCase(machine.certname()))
+    return foreign(machine, node, service).stream()
         .findFirst()
         .map(
             foreign ->
@@ -80,21 +76,25 @@ public record Reservations(List<AclPolicy> policies) {
 
   /**
    * Why the machine may not submit the command; null if it may. An instance that is registered can
-   * always be checked and drained, so only a new instance or a new address is refused.
+   * always be checked and drained, so only a new instance or a foreign address is refused.
    */
   public @Nullable String refusal(Caller.Certificate machine, Command command, Snapshot state) {
     // Conditions are ignored, because they may hold by the time the command is applied.
-    Registry registry = state.registry();
+    Snapshot current = state;
     for (Command.Register each : registrations(command)) {
-      RegistryChange change = new RegistryChange(registry, state.index() + 1, state.featureLevel());
-      change.register(
-          new Command.Register(each.node(), each.keepNode(), each.services(), List.of()));
-      NodeEntry before = registry.findNode(each.node().name());
-      registry = change.finish();
+      NodeEntry before = current.registry().findNode(each.node().name());
+      ApplyResult applied =
+          Apply.apply(
+              current,
+              current.index() + 1,
+              0,
+              new Command.Register(each.node(), each.keepNode(), each.services(), List.of()));
+      current = applied.next();
+      NodeEntry after = current.registry().findNode(each.node().name());
       String refusal =
-          change.topics().isEmpty()
+          after == null || applied.changed().isEmpty()
               ? null
-              : refusalOfChanges(machine, before, registry.node(each.node().name()).orElseThrow());
+              : refusalOfChanges(machine, before, after);
       if (refusal != null) {
         return refusal;
       }
@@ -107,18 +107,18 @@ public record Reservations(List<AclPolicy> policies) {
     Node node = after.node().value();
     return after.services().values().stream()
         .map(Versioned::value)
-        .filter(each -> before == null || !has(before, node, each))
+        .filter(each -> before == null || !has(before, each, foreign(machine, node, each)))
         .map(each -> refusal(machine, node, each))
         .filter(Objects::nonNull)
         .findFirst()
         .orElse(null);
   }
 
-  private static boolean has(NodeEntry entry, Node node, Service service) {
+  private static boolean has(NodeEntry entry, Service service, List<String> foreign) {
     Versioned<Service> old = entry.services().get(service.id());
     return old != null
         && old.value().name().equals(service.name())
-        && addresses(entry.node().value(), old.value()).equals(addresses(node, service));
+        && addresses(entry.node().value(), old.value()).containsAll(foreign);
   }
 
   private static List<Command.Register> registrations(@Nullable Command command) {
@@ -130,6 +130,15 @@ public record Reservations(List<AclPolicy> policies) {
               .toList();
       case null, default -> List.of();
     };
+  }
+
+  private static List<String> foreign(Caller.Certificate machine, Node node, Service service) {
+    return addresses(node, service).stream()
+        .filter(
+            each ->
+                !each.equals(Addresses.fold(machine.address()))
+                    && !each.equalsIgnoreCase(machine.certname()))
+        .toList();
   }
 
   /** All addresses with which the instance may be answered. */

@@ -1,6 +1,7 @@
 package io.discovery.localstate;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.acl.Reservation;
 import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.Node;
 import io.discovery.catalog.registry.NodeEntry;
@@ -223,6 +224,11 @@ final class AntiEntropy {
     }
     step.warn("catalog refused subject=" + flight.subjects() + " why=" + why + "; retried in 30s");
     for (SyncItem subject : flight.subjects()) {
+      if (subject instanceof SyncItem.OfCheck
+          && flight.subjects().size() > 1
+          && why.contains(Reservation.REFUSAL)) {
+        continue;
+      }
       backoff.refused(subject, why);
       pause(subject, step.now + REFUSED_PAUSE);
     }
@@ -338,6 +344,12 @@ final class AntiEntropy {
 
   boolean busy(SyncItem subject) {
     return itemsInFlight.contains(subject) || backoff.has(subject);
+  }
+
+  /** Whether a reservation has refused the item. */
+  boolean isReserved(SyncItem subject) {
+    String why = backoff.why(subject);
+    return why != null && why.contains(Reservation.REFUSAL);
   }
 
   private void remove(SyncItem subject, StepContext step) {

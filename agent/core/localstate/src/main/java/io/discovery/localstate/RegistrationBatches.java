@@ -110,12 +110,14 @@ final class RegistrationBatches {
 
   /**
    * Whether the service of a check is in the catalog; otherwise the catalog would refuse the check.
+   * A service whose change a reservation refuses must not stay healthy for ever.
    */
   private boolean isRegistered(String serviceId) {
     SyncItem service = new SyncItem.OfService(serviceId);
     return serviceId.isEmpty()
         || subjects.contains(service)
-        || (catalog.service(serviceId) != null && !sync.busy(service));
+        || (catalog.service(serviceId) != null
+            && (!sync.busy(service) || sync.isReserved(service)));
   }
 
   private void take(SyncItem subject) {

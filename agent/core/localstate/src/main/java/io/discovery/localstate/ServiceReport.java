@@ -27,7 +27,8 @@ public record ServiceReport(List<Declared> declared, List<Gone> gone) {
    *
    * @param service with its current weights
    * @param syncStatus its progress towards the catalog
-   * @param problem why it cannot be registered, if it is {@link SyncStatus#KEPT}; else empty
+   * @param problem why it cannot be registered, if it is {@link SyncStatus#KEPT}, or why a
+   *     reservation refuses its change; else empty
    * @param checks all checks that affect it: its own, those of the node, and those that the agent
    *     created
    */

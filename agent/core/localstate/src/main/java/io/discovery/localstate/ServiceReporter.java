@@ -93,7 +93,10 @@ final class ServiceReporter {
       }
     }
     ServiceReport.SyncStatus syncStatus = syncStatus(id);
-    String problem = syncStatus == ServiceReport.SyncStatus.KEPT ? problem(id) : "";
+    boolean refused =
+        syncStatus == ServiceReport.SyncStatus.KEPT
+            || antiEntropy.isReserved(new SyncItem.OfService(id));
+    String problem = refused ? problem(id) : "";
     return new ServiceReport.Declared(
         service, owners.getOrDefault(id, new Owner.Agent()), syncStatus, problem, measuredChecks);
   }

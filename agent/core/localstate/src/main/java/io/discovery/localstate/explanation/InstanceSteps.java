@@ -18,6 +18,9 @@ import java.util.Optional;
 
 /** Collects the steps of one instance. */
 final class InstanceSteps {
+  private static final String RESERVED =
+      "correct the definition, or the policy on the servers; see `discovery reservations`";
+
   private final ExplanationRequest question;
   private final ExplanationInput evidence;
   private final QuerySelection rules;
@@ -63,6 +66,13 @@ final class InstanceSteps {
     steps.add(
         Link.REGISTRATION.fine(
             "it is in the catalog, last changed at index " + instance.service().modifyIndex()));
+    own.map(ServiceReport.Declared::problem)
+        .filter(why -> why.contains(Reservation.REFUSAL))
+        .ifPresent(
+            why ->
+                steps.add(
+                    Link.REGISTRATION.note(
+                        "its earlier definition is still in effect, because " + why, RESERVED)));
     MirrorSteps.of(instance, evidence.now()).ifPresent(steps::add);
     boolean external = !whole && ExternalSteps.applyTo(instance);
     if (external) {
@@ -145,8 +155,7 @@ final class InstanceSteps {
               ? Link.REGISTRATION.stops(
                   "it is not in the catalog: " + declared.problem(),
                   declared.problem().contains(Reservation.REFUSAL)
-                      ? "correct the definition, or the policy on the servers; see `discovery"
-                          + " reservations`"
+                      ? RESERVED
                       : "see the agent's log; if another writer changes the entry, look for a"
                           + " second agent with the name of this node")
               : leaderless(declared.problem());
