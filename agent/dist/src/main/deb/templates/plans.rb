@@ -79,7 +79,8 @@ module Discovery
     # if that one has the lock.
     def lock(plan, wait: false)
       file = File.new(lock_file(plan), File::RDONLY | File::CREAT)
-      file.flock(wait ? File::LOCK_EX : File::LOCK_EX | File::LOCK_NB) ? file : file.close
+      mode = wait ? File::LOCK_EX : File::LOCK_EX | File::LOCK_NB
+      file.flock(mode) ? file : file.close
     rescue Errno::ENOSPC, Errno::EROFS
       # The file itself may be on a disk that works.
       File.new(File::NULL)
