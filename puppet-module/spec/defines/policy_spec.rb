@@ -9,6 +9,10 @@ describe 'discovery::policy' do
   context 'on a server' do
     include_context 'on a server'
 
+    with_params(pp_roles: 'web', reserve_services: 'web', own_address: true) do
+      it { expect(content(file)).to eq json(policies: [{ name: 'x', pp_roles: ['web'], reserve_services: ['web'], own_address: true }]) }
+    end
+
     with_params(description: 'd', certnames: '*.lan', pp_roles: ['web'], pp_auth_roles: 'ops', read_keys: ['a/', 'b/'], write_keys: 'b/',
                 sessions: true, operator: 'read', read_events: '', write_events: 'deploy', write_nodes: 'db',
                 rules: { key_prefix: { 'a/secret/' => { policy: 'deny' } } }) do

@@ -150,7 +150,13 @@ public final class ClientAuthorization {
         throw new CommandFailure(CommandFailure.Kind.REFUSED, denial);
       }
     }
-    Command allowed = unreserved(peer, command, state);
+    String reserved = access.reservations().denial(peer.caller(), command, state);
+    Command allowed = reserved == null ? command : withoutNode(command);
+    if (reserved != null && access.reservations().denial(peer.caller(), allowed, state) != null) {
+      // After a failure, the agent would repeat this command, and hold back all its others.
+      return CompletableFuture.completedStage(
+          new CatalogAccess.Applied(state.index(), new Command.Result.Refused(reserved)));
+    }
     return access
         .audit()
         .add(
@@ -165,18 +171,11 @@ public final class ClientAuthorization {
    * An agent sends its node with every registration. If only a new address of that node is refused,
    * the results of its checks must still arrive.
    */
-  private Command unreserved(PeerIdentity peer, Command command, Snapshot state) {
-    String denial = access.reservations().denial(peer.caller(), command, state);
-    if (denial == null) {
-      return command;
-    }
-    if (command instanceof Command.Register c
-        && !c.keepNode()
-        && !(c.services().isEmpty() && c.checks().isEmpty())) {
-      return unreserved(
-          peer, new Command.Register(c.node(), true, c.services(), c.checks()), state);
-    }
-    throw new CommandFailure(CommandFailure.Kind.REFUSED, denial);
+  private static Command withoutNode(Command command) {
+    return command instanceof Command.Register c
+            && !(c.services().isEmpty() && c.checks().isEmpty())
+        ? new Command.Register(c.node(), true, c.services(), c.checks())
+        : command;
   }
 
   /** Answers AUTHORIZE. The caller cancels the result if it no longer waits for it. */

@@ -1,10 +1,12 @@
 package io.discovery.reservations;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acl.Caller;
 import io.discovery.api.FeatureAgent;
 import io.discovery.api.json.Json;
+import io.discovery.command.VerbRun;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,5 +71,14 @@ class ReservationsFeatureTest {
     assertEquals(List.of(), removed("wbe", DELAY));
     register("web", "critical");
     assertEquals(List.of(), removed("web", 2 * DELAY));
+  }
+
+  @Test
+  void theCommandListsTheInstancesOfAPlannedReservation() {
+    String table =
+        VerbRun.of(
+                new ReservationsFeature(), "reservations " + agent.addressOption(), "-service=w*")
+            .succeeds();
+    assertTrue(table.matches("(?s).*web +silent +web +unknown +no agent.*"), table);
   }
 }
