@@ -72,7 +72,7 @@ module PuppetX
         @declared = '-' unless %w[current differs].include?(verdict)
         return false if %w[differs fallback].include?(verdict)
 
-        Puppet.public_send(verdict == 'failed' ? :warning : :info, "#{@path} gets its content later: #{reason}") if reason
+        Puppet.public_send(verdict == 'failed' ? :warning : :notice, "#{@path} gets its content later: #{reason}") if reason
         remember
         true
       end

@@ -141,6 +141,21 @@ RSpec.describe 'apply-templates, when it runs commands' do
       expect(problem('slow')).to start_with 'reload has failed with status 3'
     end
 
+    it 'follows a slow validation, which holds up no other file' do
+      helper.reload_wait = 0
+      File.mkfifo(path('stop'))
+      File.mkfifo(path('reloaded'))
+      declare('slow', validate: shell('cat stop', '%'), reload: shell('cat out/slow >reloaded'))
+      declare('other')
+      round
+      render('other', 'newer')
+      round
+      expect([content('slow'), content('other')]).to eq [nil, 'newer']
+      write('stop', '')
+      helper.own_round
+      expect(File.read(path('reloaded'))).to eq 'new'
+    end
+
     it 'does not wait for a daemon that it starts' do
       File.mkfifo(path('stop'))
       declare('pool', reload: shell('{ timeout 100 cat stop & }'))

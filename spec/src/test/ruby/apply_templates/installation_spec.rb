@@ -62,6 +62,7 @@ RSpec.describe 'install-template' do
       declare('other', reload: reload('other'))
       round
       expect([content('pool'), content('sibling'), reloads]).to eq ['new', nil, %w[reload other]]
+      expect(status('sibling')).to start_with 'paused'
     end
 
     it 'keeps the content once that is written, and has the helper reload it' do

@@ -3,6 +3,7 @@
 require 'digest/sha2'
 require 'etc'
 require_relative 'command'
+require_relative 'validations'
 
 module Discovery
   # The file of a template. Its directory may belong to another user, so no path is resolved twice: all
@@ -77,7 +78,7 @@ module Discovery
 
       words = @plan.validate.map { |word| word == '%' ? new_path : word }
       words = in_place(staged) if @plan.validates_in_place?
-      problem = enter { Command.failure('validate_cmd', words) }
+      problem = Validations.await(@plan.path) { Command.failure('validate_cmd', words, chdir: File.dirname(@plan.path)) }
       raise Rejection, problem if problem
     end
 

@@ -100,7 +100,7 @@ class DebianPackageTest {
     expected.put("/usr/libexec/discovery/apply-templates", program);
     expected.put("/usr/libexec/discovery/install-template", program);
     expected.put("/usr/libexec/discovery/templates/", directory);
-    Stream.of("command", "installation", "plans", "reloads", "target")
+    Stream.of("command", "installation", "plans", "reloads", "target", "validations")
         .forEach(part -> expected.put("/usr/libexec/discovery/templates/" + part + ".rb", plain));
     expected.put("/usr/libexec/discovery/", directory);
     expected.put("/usr/libexec/discovery/puppet-state", program);

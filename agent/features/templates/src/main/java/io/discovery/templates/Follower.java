@@ -20,6 +20,9 @@ final class Follower {
   /** How long servers and helper may be silent before the template counts as stuck. */
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
+  /** The same for a Puppet run, which may wait five minutes for its turn. */
+  private static final Duration PUPPET_PATIENCE = Duration.ofMinutes(10);
+
   private static final long NEVER = Long.MAX_VALUE;
 
   final Template template;
@@ -166,9 +169,13 @@ final class Follower {
             .orElse(
                 handled || offered == null
                     ? ""
-                    : "the helper has not written the file; see journalctl -u discovery-templates");
+                    : status.isPaused()
+                        ? "a Puppet run has paused the file, and has not ended"
+                        : "the helper has not written the file; see journalctl -u"
+                              + " discovery-templates");
+    Duration patience = status.isPaused() && awaited.isEmpty() ? PUPPET_PATIENCE : PATIENCE;
     silentSince = waitsFor.isEmpty() ? NEVER : Math.min(silentSince, now);
-    silence = silentSince != NEVER && now - silentSince >= PATIENCE.toNanos() ? waitsFor : "";
+    silence = silentSince != NEVER && now - silentSince >= patience.toNanos() ? waitsFor : "";
     boolean outdated = !silence.isEmpty() && !awaited.isEmpty();
     // A failure of the helper stands until it has succeeded, whatever it was given since.
     String why =

@@ -27,7 +27,12 @@ record Helper(Path rendered, Path state, Path socket) {
    * @param digest of the content that it has handled
    * @param problem empty if the file has that content and its consumer was reloaded
    */
-  record Status(String digest, String problem) {}
+  record Status(String digest, String problem) {
+    /** Whether the helper waits for a Puppet run that changes the file or its consumer. */
+    boolean isPaused() {
+      return digest.equals("paused");
+    }
+  }
 
   void offer(Template of, String text) throws IOException {
     replace(of.id(), text);

@@ -221,6 +221,10 @@ record Source(
       if (address.startsWith("[") && Addresses.literal(address) != null) {
         address = address.substring(1, address.length() - 1);
       }
+      // DNS reads 10.0.0.09 as decimal. Consumers read it as octal, or refuse it.
+      if (address.indexOf(':') < 0) {
+        address = Addresses.fold(address);
+      }
     }
 
     Member(

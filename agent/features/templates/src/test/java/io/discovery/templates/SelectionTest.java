@@ -35,7 +35,7 @@ class SelectionTest {
             NAMES.get(random.nextInt(NAMES.size())),
             80,
             random.nextInt(4) == 0 ? "other" : "http");
-    CheckStatus status = CheckStatus.values()[random.nextInt(3)];
+    CheckStatus status = List.of(CheckStatus.values()).get(random.nextInt(3));
     Check check =
         new Check(id, id, status, "", "", random.nextBoolean() ? id : "", "", List.of(), "", 0, "");
     return switch (random.nextInt(8)) {

@@ -405,4 +405,15 @@ class TemplateLoopTest {
     helperReports("");
     assertEquals(List.of(), loop.poolsWith(first));
   }
+
+  @Test
+  void aFileThatPuppetPausesIsStuckOnlyAfterTenMinutes() throws IOException {
+    aGoodFile();
+    Files.writeString(helper.state().resolve(web.id() + ".status"), "paused\n\n");
+    instances("web", "b");
+    pass(590);
+    assertEquals("", problem());
+    pass(20);
+    assertStuck("a Puppet run");
+  }
 }
