@@ -68,8 +68,12 @@ RSpec.describe 'install-template' do
     it 'keeps the content once that is written, and has the helper reload it' do
       write('main', 'new')
       expect(conclude).to eq 'kept'
-      render('pool', 'new')
-      helper.own_round
+      UNIXServer.open(path('wakeups')) do |socket|
+        render('pool', 'new')
+        installer.close
+        socket.accept_nonblock.close
+      end
+      round
       expect([content('pool'), reloads]).to eq ['new', %w[reload reload]]
     end
 

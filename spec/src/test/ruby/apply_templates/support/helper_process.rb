@@ -67,7 +67,7 @@ class HelperProcess
   def environment
     { 'DISCOVERY_COMMAND' => "#{@home}/discovery", 'DISCOVERY_DEFAULTS' => "#{@home}/defaults",
       'DISCOVERY_RENDERED_DIR' => "#{@home}/rendered", 'DISCOVERY_TEMPLATE_STATE_DIR' => "#{@home}/state",
-      'DISCOVERY_TEMPLATE_SOCKET' => @listener.path,
+      'DISCOVERY_TEMPLATE_SOCKET' => "#{@home}/wakeups",
       'DISCOVERY_SCRATCH_DIR' => '/dev/shm', 'DISCOVERY_RELOAD_WAIT' => (@reload_wait || TIME_LIMIT).to_s }
   end
 

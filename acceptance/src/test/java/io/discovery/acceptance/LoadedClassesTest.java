@@ -41,7 +41,7 @@ class LoadedClassesTest {
       assertClasses(servers, 8_850, 120);
       try (Agent client = start(clients, "127.0.0.2", "\"retry_join\": [\"127.0.0.1\"]")) {
         awaitPassingCheck(client, "127.0.0.2");
-        assertClasses(clients, 7_150, 120);
+        assertClasses(clients, 7_200, 120);
       }
     }
   }

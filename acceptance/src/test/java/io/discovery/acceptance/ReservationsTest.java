@@ -129,7 +129,7 @@ class ReservationsTest extends Scenario {
     Eventually.await(
         id + " is refused",
         () -> agent.http().get("/v1/agent/cluster").body(),
-        body -> body.contains('"' + id + "\":\"Permission denied") && body.contains(why));
+        body -> body.contains('"' + id + "\":\"the catalog refused") && body.contains(why));
   }
 
   private void awaitNodes(String service, String... nodes) {

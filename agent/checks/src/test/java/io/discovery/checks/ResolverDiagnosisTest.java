@@ -71,6 +71,6 @@ class ResolverDiagnosisTest {
 
   @Test
   void otherwiseTheResolverDoesNotUseTheFile() {
-    assertCause("dnsmasq does not forward as " + file() + " says", /* stopped= */ false);
+    assertCause("dnsmasq does not forward as configured in " + file(), /* stopped= */ false);
   }
 }

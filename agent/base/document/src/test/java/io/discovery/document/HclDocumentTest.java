@@ -70,7 +70,7 @@ class HclDocumentTest {
     assertRefused("a = <<E\nx", "1:5: the heredoc is never closed");
     assertRefused("/*/", "1:1: the comment is never closed");
     assertRefused("a = [1 2]", "1:8: a comma");
-    assertRefused("a: 1", "1:2: = or {");
+    assertRefused("a: 1", "1:2: \"=\" or \"{\"");
     assertRefused("a {}}", "1:5: a key is expected");
     assertRefused("a = 1\na = 2", "2:1: a: the key is repeated");
   }

@@ -125,7 +125,10 @@ class ProbesTest {
     host.prints("nft", FakeMachine.recorded("own-iptables.nft"));
     host.prints("iptables-save", FakeMachine.recorded("own.iptables"));
     assertFinding(
-        firewall(host.machine()), PROBLEM, "iptables chain filter INPUT blocks 8301/udp", "accept");
+        firewall(host.machine()),
+        PROBLEM,
+        "iptables chain filter INPUT blocks 8301/udp",
+        "allow this traffic");
   }
 
   /** iptables-save 1.8.9 prints {@code tcp dport { 22, 80 } accept} without its ports. */
@@ -142,10 +145,10 @@ class ProbesTest {
     String blocked = "nft chain ip filter INPUT blocks 8301/tcp, 8301/udp";
     host.prints("nft", nft.formatted("drop", "accept"));
     host.prints("iptables-save", "*filter\n:INPUT DROP [0:0]\n-A INPUT -p tcp -j ACCEPT\n");
-    assertFinding(firewall(host.machine()), PROBLEM, blocked, "accept");
+    assertFinding(firewall(host.machine()), PROBLEM, blocked, "allow this traffic");
     // The legacy iptables has a table of the same name.
     host.prints("iptables-save", "*filter\n:INPUT ACCEPT [0:0]\n");
-    assertFinding(firewall(host.machine()), PROBLEM, blocked, "accept");
+    assertFinding(firewall(host.machine()), PROBLEM, blocked, "allow this traffic");
 
     host.prints("nft", nft.formatted("accept", "drop"));
     host.prints("iptables-save", "*filter\n:INPUT ACCEPT [0:0]\n-A INPUT -p tcp -j DROP\n");

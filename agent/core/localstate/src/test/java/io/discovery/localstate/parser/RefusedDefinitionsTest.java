@@ -94,7 +94,7 @@ class RefusedDefinitionsTest {
           new Refused(
               service("\"ports\": [{\"name\": \"a\", \"port\": 1}]"),
               "service.ports: has 0 default ports ([…]); write \"default\": true in"
-                  + " exactly one"),
+                  + " exactly one entry"),
           new Refused(
               service("\"kind\": \"connect-proxy\""),
               "service.kind: service mesh is not supported (\"connect-proxy\"); remove" + " it"),
