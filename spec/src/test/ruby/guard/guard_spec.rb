@@ -134,6 +134,54 @@ RSpec.describe 'the guard of rolling changes' do
     end
   end
 
+  context 'with a template' do
+    # Takes the place of install-template, which has its own spec. The pool must be the one that `etc/app` names.
+    before do
+      machine.write('installer', <<~RUBY)
+        Dir.chdir(__dir__)
+        $stdout.sync = true
+        pool = $stdin.gets[/secret-(\\d)/, 1]
+        File.write('journal', "rendered\\n", mode: 'a')
+        puts 'differs'
+        puts 'provisional' if $stdin.gets
+        $stdin.read
+        puts File.read('etc/app') == pool ? 'kept' : 'failed the old content stays'
+      RUBY
+      run(1, no_turn, instance, template(1))
+    end
+
+    def template(pool)
+      <<~PUPPET
+        class app::pool {
+          discovery_template_content { '#{machine.path('www/pool')}':
+            declaration => Sensitive('secret-#{pool}'), installer => ['#{machine.path('installer')}'],
+            before => File['#{machine.path('etc/app')}'], notify => Service['app'],
+          }
+        }
+        include app::pool
+      PUPPET
+    end
+
+    it 'validates a renamed pool after the configuration, and then starts no process' do
+      expect(run(2, turn, instance, template(2))).to include('rendered', /"Outcome":"succeeded"/)
+      expect(versions).to eq %w[2 2]
+      expect(run(2, turn, instance, template(2))).to be_empty
+      expect(machine.files('state').inspect).not_to include 'secret-'
+    end
+
+    it 'fails the turn and does not restart the program if the content is undone, until it is repaired' do
+      2.times { expect(run(2, turn, instance, template(3))).to include(/the old content stays/, /"Outcome":"failed"/) }
+      expect(versions).to eq %w[2 1]
+      expect(run(2, turn, instance, template(2))).to include(/"Outcome":"succeeded"/)
+      expect(versions).to eq %w[2 2]
+    end
+
+    it 'heals when the commit is reverted' do
+      run(1, turn, instance, template(3))
+      expect(run(1, turn, instance, template(1))).to include(/"Outcome":"succeeded"/)
+    end
+  end
+
   context 'with a schedule' do
     let(:never) { "schedule { 'window': period => never }" }
 
