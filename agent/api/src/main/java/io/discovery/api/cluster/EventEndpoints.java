@@ -52,8 +52,8 @@ public record EventEndpoints(Gossip gossip) implements Endpoints {
             throw new HttpProblem(
                 413,
                 ("event refused: the event is %d bytes long, including its name and filters, and at"
-                     + " most %d are allowed; shorten it, or store the payload in the key/value"
-                     + " store and send its key")
+                        + " most %d are allowed; shorten it, or store the payload in the key/value"
+                        + " store and send its key")
                     .formatted(event.size(), Limits.EVENT_BYTES));
           }
           exchange.after(gossip.fire(event), _ -> exchange.json(json(event)));

@@ -172,7 +172,7 @@ final class Follower {
                     : status.isPaused()
                         ? "a Puppet run has paused the file, and has not ended"
                         : "the helper has not written the file; see journalctl -u"
-                              + " discovery-templates");
+                            + " discovery-templates");
     Duration patience = status.isPaused() && awaited.isEmpty() ? PUPPET_PATIENCE : PATIENCE;
     silentSince = waitsFor.isEmpty() ? NEVER : Math.min(silentSince, now);
     silence = silentSince != NEVER && now - silentSince >= patience.toNanos() ? waitsFor : "";
