@@ -6,6 +6,7 @@ import io.discovery.backend.CatalogAccess;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
+import io.discovery.federation.EncodedTopic;
 import io.discovery.federation.Poll;
 import io.discovery.federation.Publisher;
 import io.discovery.federation.Scope;
@@ -24,13 +25,13 @@ import java.util.function.Supplier;
 public final class CatalogTopics {
   /**
    * Maximum size of the encoded contents, bytes: some hundred services with a hundred instances
-   * each.
+   * each. Their differences add at most half of that.
    */
   private static final int MAX_BYTES = 8 << 20;
 
   private record Key(Topic topic, Permissions visible) {}
 
-  private record Encoded(Version version, byte[] content) {}
+  private record Encoded(Version version, EncodedTopic content) {}
 
   private final CatalogAccess catalog;
   private final Scope scope;
@@ -63,17 +64,18 @@ public final class CatalogTopics {
         () -> content(state, topic, version, visible.get()));
   }
 
-  private byte[] content(Snapshot state, Topic topic, Version version, Permissions visible) {
+  private EncodedTopic content(Snapshot state, Topic topic, Version version, Permissions visible) {
     Key key = new Key(topic, visible.readsRegistry() ? Permissions.BuiltIn.ALL : visible);
     Encoded known = encoded.get(key);
     if (known == null || !known.version().equals(version)) {
-      bytes -= known == null ? 0 : known.content().length;
-      known = new Encoded(version, encode(state, topic, visible, scope));
-      bytes += known.content().length;
+      bytes -= known == null ? 0 : known.content().bytes().length;
+      EncodedTopic before = known == null ? EncodedTopic.NONE : known.content();
+      known = new Encoded(version, before.next(encode(state, topic, visible, scope)));
+      bytes += known.content().bytes().length;
     }
     encoded.putLast(key, known);
     while (bytes > MAX_BYTES) {
-      bytes -= encoded.pollFirstEntry().getValue().content().length;
+      bytes -= encoded.pollFirstEntry().getValue().content().bytes().length;
     }
     return known.content();
   }

@@ -50,7 +50,10 @@ public final class PollCodec {
         PollRequest.newBuilder().setDatacenter(datacenter).setAtOnce(poll.atOnce());
     for (Poll.Wanted each : poll.topics()) {
       WantedTopic.Builder m =
-          WantedTopic.newBuilder().setEpoch(each.seen().epoch()).setIndex(each.seen().index());
+          WantedTopic.newBuilder()
+              .setEpoch(each.seen().epoch())
+              .setIndex(each.seen().index())
+              .setBase(each.base());
       request.addTopics(
           switch (each.topic()) {
             case Topic.OfService t -> m.setService(t.name());
@@ -88,7 +91,7 @@ public final class PollCodec {
       if (!scope.covers(topic)) {
         throw new IllegalArgumentException("other datacenters cannot follow " + topic);
       }
-      wanted.add(new Poll.Wanted(topic, new Version(m.getEpoch(), m.getIndex())));
+      wanted.add(new Poll.Wanted(topic, new Version(m.getEpoch(), m.getIndex()), m.getBase()));
     }
     return new AddressedPoll(request.getDatacenter(), new Poll(scope, wanted, request.getAtOnce()));
   }
@@ -104,6 +107,7 @@ public final class PollCodec {
                 m.setUnchanged(true).setCurrentMillis(u.currentMillis()).setValidIndex(u.index());
             case Update.Changed u ->
                 m.setContent(UnsafeByteOperations.unsafeWrap(u.content()))
+                    .setDifference(u.difference())
                     .setEpoch(u.version().epoch())
                     .setIndex(u.version().index())
                     .setCurrentMillis(u.currentMillis());
@@ -127,6 +131,7 @@ public final class PollCodec {
                 new Update.Changed(
                     new Version(m.getEpoch(), m.getIndex()),
                     m.getContent().toByteArray(),
+                    m.getDifference(),
                     m.getCurrentMillis());
             case POSTPONED -> new Update.Postponed();
             case UNAVAILABLE -> new Update.Unavailable(m.getUnavailable());

@@ -11,11 +11,10 @@ public final class CachedTopic {
    * The content of a topic.
    *
    * @param view has the same registry object until the version changes
-   * @param encoded the view as it has arrived, for client agents; must not be changed. Empty in the
-   *     scope {@code LOCAL}
+   * @param encoded the view as it has arrived, for the next difference and for client agents
    * @param currentAt the view contains every change that was committed until then
    */
-  public record Content(Snapshot view, byte[] encoded, Version version, long currentAt) {}
+  public record Content(Snapshot view, EncodedTopic encoded, Version version, long currentAt) {}
 
   final Topic.Subscribable topic;
   final Poller poller;
@@ -30,6 +29,9 @@ public final class CachedTopic {
 
   /** Whether a poll has named the topic. */
   boolean polled;
+
+  /** Whether the next poll asks for the whole content, because a difference did not fit. */
+  boolean needsWhole;
 
   CachedTopic(Topic.Subscribable topic, Poller poller, long now) {
     this.poller = poller;
@@ -55,5 +57,12 @@ public final class CachedTopic {
   boolean exists() {
     Content now = content;
     return now != null && TopicView.exists(now.view(), topic);
+  }
+
+  Poll.Wanted wanted() {
+    Content now = content;
+    return now == null
+        ? new Poll.Wanted(topic, Version.NONE)
+        : new Poll.Wanted(topic, now.version(), needsWhole ? 0 : now.encoded().checksum());
   }
 }

@@ -12,8 +12,18 @@ public record Poll(Scope scope, List<Wanted> topics, boolean atOnce) {
   /** Longest time for which a publisher waits for a change of another datacenter's topics, ms. */
   public static final int HOLD_MILLIS = 2_000;
 
-  /** A topic and the version that the subscriber has. */
-  public record Wanted(Topic.Subscribable topic, Version seen) {}
+  /**
+   * A topic and the version that the subscriber has.
+   *
+   * @param base checksum of the content to which the subscriber can apply a difference; 0 if there
+   *     is none
+   */
+  public record Wanted(Topic.Subscribable topic, Version seen, long base) {
+    /** Asks for whole contents. */
+    public Wanted(Topic.Subscribable topic, Version seen) {
+      this(topic, seen, 0);
+    }
+  }
 
   public Poll {
     topics = List.copyOf(topics);

@@ -85,10 +85,9 @@ public final class Poller {
     List<Poll.Wanted> wanted = new ArrayList<>(order.size());
     urgent = atOnce;
     for (CachedTopic each : order) {
-      CachedTopic.Content content = each.content;
       urgent |= !each.polled;
       each.polled = true;
-      wanted.add(new Poll.Wanted(each.topic, content == null ? Version.NONE : content.version()));
+      wanted.add(each.wanted());
     }
     inProgress = new Poll(cache.scope, wanted, atOnce);
     due = false;

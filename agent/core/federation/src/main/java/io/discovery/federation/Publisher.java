@@ -27,7 +27,7 @@ public final class Publisher {
    * @param encoded returns what the subscriber may read, from {@link #encode}; called only if that
    *     is sent
    */
-  public record Content(Version version, long index, long currentAt, Supplier<byte[]> encoded)
+  public record Content(Version version, long index, long currentAt, Supplier<EncodedTopic> encoded)
       implements Found {}
 
   /** A topic without content, and the answer for it. */
@@ -51,16 +51,11 @@ public final class Publisher {
       Update update =
           switch (source.apply(wanted.topic())) {
             case Missing missing -> missing.update();
-            case Content content -> update(content, wanted.seen(), arrivedAt, room > 0);
+            case Content content -> update(content, wanted, arrivedAt, room > 0, most);
           };
       if (update instanceof Update.Changed changed) {
-        int bytes = changed.content().length;
-        if (bytes > most) {
-          update = new Update.TooLarge();
-        } else {
-          room -= bytes;
-          update = room < 0 ? new Update.Postponed() : update;
-        }
+        room -= changed.content().length;
+        update = room < 0 ? new Update.Postponed() : update;
       }
       news |= isNews(update, wanted);
       updates.add(update);
@@ -68,14 +63,24 @@ public final class Publisher {
     return news || !mayWait || poll.atOnce() ? updates : null;
   }
 
-  private static Update update(Content content, Version seen, long arrivedAt, boolean hasRoom) {
+  private static Update update(
+      Content content, Poll.Wanted wanted, long arrivedAt, boolean hasRoom, int maxBytes) {
+    Version seen = wanted.seen();
     long current = Math.floorDiv(content.currentAt() - arrivedAt, NANOS_PER_MILLI);
     if (!content.version().replaces(seen)) {
       return new Update.Unchanged(current, content.version().equals(seen) ? content.index() : 0);
     }
-    return hasRoom
-        ? new Update.Changed(content.version(), content.encoded().get(), current)
-        : new Update.Postponed();
+    if (!hasRoom) {
+      return new Update.Postponed();
+    }
+    EncodedTopic encoded = content.encoded().get();
+    if (encoded.bytes().length > maxBytes) {
+      return new Update.TooLarge();
+    }
+    byte[] difference = encoded.since(wanted.base());
+    return difference == null
+        ? new Update.Changed(content.version(), encoded.bytes(), current)
+        : new Update.Changed(content.version(), difference, true, current);
   }
 
   /** Encodes the view of a topic. Of one that is too large, it returns only enough to show that. */

@@ -29,7 +29,6 @@ public final class TopicCache {
   public static final String INVALID = "its content is invalid: ";
 
   private static final long NANOS_PER_MILLI = 1_000_000;
-  private static final byte[] NOT_KEPT = {};
 
   /**
    * What an answer or a failure has done.
@@ -120,9 +119,19 @@ public final class TopicCache {
   }
 
   private void replace(CachedTopic cached, Update.Changed changed, long sentAt, Outcome outcome) {
+    CachedTopic.Content before = cached.content;
+    EncodedTopic base = before == null ? EncodedTopic.NONE : before.encoded();
+    EncodedTopic encoded =
+        changed.difference()
+            ? base.patched(changed.content(), scope.maxAnswerBytes)
+            : EncodedTopic.of(changed.content());
+    cached.needsWhole = encoded == null;
+    if (encoded == null) {
+      return;
+    }
     Snapshot view;
     try {
-      view = decode(changed.content());
+      view = decode(encoded.bytes());
     } catch (IllegalArgumentException e) {
       remove(cached, INVALID + e.getMessage(), outcome);
       return;
@@ -132,9 +141,12 @@ public final class TopicCache {
     cached.content =
         scope == Scope.LOCAL
             ? new CachedTopic.Content(
-                indexes.changed(view, version.epoch()), NOT_KEPT, version, currentAt)
-            : new CachedTopic.Content(view, changed.content(), version, currentAt);
-    cached.bytes = changed.content().length;
+                indexes.changed(view, version.epoch()),
+                encoded.withoutDifferences(),
+                version,
+                currentAt)
+            : new CachedTopic.Content(view, encoded, version, currentAt);
+    cached.bytes = encoded.bytes().length;
     outcome.changed().add(cached.topic);
   }
 

@@ -18,11 +18,19 @@ public sealed interface Update {
    * A new content.
    *
    * @param content the topic's view as a {@link io.discovery.catalog.StateStream}
+   * @param difference whether it is only the difference from the subscriber's content; see {@link
+   *     EncodedTopic}
    */
-  record Changed(Version version, byte[] content, long currentMillis) implements Update {
+  record Changed(Version version, byte[] content, boolean difference, long currentMillis)
+      implements Update {
+    /** A whole content. */
+    public Changed(Version version, byte[] content, long currentMillis) {
+      this(version, content, false, currentMillis);
+    }
+
     /** Returns the same update with a part of its content, or with the whole in place of a part. */
     public Changed with(byte[] other) {
-      return new Changed(version, other, currentMillis);
+      return new Changed(version, other, difference, currentMillis);
     }
   }
 

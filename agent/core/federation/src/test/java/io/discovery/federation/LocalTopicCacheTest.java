@@ -152,7 +152,6 @@ class LocalTopicCacheTest {
     take(web, whole, CLUSTER);
     assertNotSame(before, content(web).view());
     assertEquals(before.index(), content(web).view().index());
-    assertEquals(0, content(web).encoded().length, "a client agent passes nothing on");
   }
 
   @Test

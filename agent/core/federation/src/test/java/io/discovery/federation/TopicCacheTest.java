@@ -52,7 +52,7 @@ class TopicCacheTest {
                 new Version(epoch, TopicView.mark(from, topic)),
                 0,
                 100 * SECOND + current,
-                () -> Publisher.encode(TopicView.of(from, topic), Scope.REMOTE)),
+                () -> EncodedTopic.of(Publisher.encode(TopicView.of(from, topic), Scope.REMOTE))),
         100 * SECOND,
         mayWait);
   }

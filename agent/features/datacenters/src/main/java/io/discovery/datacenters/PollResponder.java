@@ -12,6 +12,7 @@ import io.discovery.backend.topics.TopicFollower;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.federation.CachedTopic;
+import io.discovery.federation.EncodedTopic;
 import io.discovery.federation.Poll;
 import io.discovery.federation.Publisher;
 import io.discovery.federation.Reachability;
@@ -205,7 +206,8 @@ final class PollResponder {
           () ->
               visible.readsRegistry()
                   ? content.encoded()
-                  : CatalogTopics.encode(content.view(), topic, visible, Scope.REMOTE));
+                  : EncodedTopic.of(
+                      CatalogTopics.encode(content.view(), topic, visible, Scope.REMOTE)));
     }
     if (!copy.canHold(topic)) {
       return new Publisher.Missing(new Update.TooLarge());

@@ -1,16 +1,16 @@
 package io.discovery.simulator;
 
+import io.discovery.acl.Permissions;
+import io.discovery.backend.topics.CatalogTopics;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
-import io.discovery.catalog.TopicView;
 import io.discovery.federation.CachedTopic;
 import io.discovery.federation.ConnectionOrder;
 import io.discovery.federation.Poll;
 import io.discovery.federation.Publisher;
 import io.discovery.federation.Scope;
 import io.discovery.federation.Update;
-import io.discovery.federation.Version;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.simulator.world.World;
 import java.util.Iterator;
@@ -45,6 +45,7 @@ final class SiteServer {
   private final World world;
   private final ConnectionOrder<Link> links = new ConnectionOrder<>();
   private @Nullable Long currentAt;
+  private final CatalogTopics topics;
 
   SiteServer(Site site, Site other, Server server, ServerProcess process) {
     this.site = site;
@@ -52,6 +53,7 @@ final class SiteServer {
     this.server = server;
     this.process = process;
     world = server.world();
+    topics = new CatalogTopics(process.catalog(), Scope.REMOTE);
     reader =
         new TopicReader(world, (poll, callback) -> poll(poll, links.all().iterator(), callback));
     dial();
@@ -149,12 +151,7 @@ final class SiteServer {
       return null;
     }
     Snapshot state = process.published();
-    return topic ->
-        new Publisher.Content(
-            new Version(1, TopicView.mark(state, topic)),
-            0,
-            since,
-            () -> Publisher.encode(TopicView.of(state, topic), Scope.REMOTE));
+    return topic -> topics.find(state, topic, 1, since, () -> Permissions.BuiltIn.ALL);
   }
 
   /** Answers a client agent from this server's copy. */
