@@ -3,7 +3,7 @@
 # Puppet writes the new text to a temporary file and runs the command, which reports errors in it.
 # The node looks for the command at that moment, so this works in the run that installs the package
 # and with `--noop`. Only exit status 1 refuses the file: any other failure, such as that of a
-# version that cannot check single files, accepts it.
+# version that cannot check single files, accepts it. `discovery_validation` finds the files by this command.
 #
 # @api private
 #

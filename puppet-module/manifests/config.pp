@@ -34,6 +34,9 @@ class discovery::config {
 
   discovery_template_successors { "${dir}/puppet.d": }
   discovery_secret_files { $dir: }
+  if $discovery::validate {
+    discovery_validation { $discovery::command: }
+  }
 
   # The package copies Puppet's key for the agent only if this directory exists and belongs to root.
   if $discovery::uses_puppet_certificate {

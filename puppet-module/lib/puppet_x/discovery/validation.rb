@@ -1,0 +1,75 @@
+# frozen_string_literal: true
+
+require 'open3'
+require 'tmpdir'
+
+module PuppetX
+  module Discovery
+    # Validates many files with one process, and spares the accepted ones their own `validate_cmd`. All others keep it,
+    # so Puppet refuses a file in its usual way. This starts at the first write, because the run may install the command.
+    #
+    # @api private
+    class Validation
+      def initialize(command, catalog)
+        @command = command
+        pattern = /'#{Regexp.escape(command)}' validate ([a-z -]+) '%'/
+        files = catalog.resources.select { |resource| resource.type == :file }
+        @groups = files.group_by { |file| file[:validate_cmd].to_s[pattern, 1] }.select { |options, _| options }
+      end
+
+      def install
+        validation = self
+        @groups.each do |options, files|
+          files.each do |file|
+            file.define_singleton_method(:write) do |*arguments|
+              delete(:validate_cmd) if self[:validate_cmd] && validation.accepts?(options, self)
+              super(*arguments)
+            end
+          end
+        end
+      end
+
+      def accepts?(options, file)
+        @batches ||= @groups.to_h { |words, files| [words, Thread.new(changed(files)) { |contents| accepted(words, contents) }] }
+        @batches[options].value.include?(content(file))
+      end
+
+      private
+
+      # Nil for a deferred content that is not evaluated yet.
+      def content(file)
+        text = file.parameter(:content)&.actual_content
+        text.b if text.is_a?(String)
+      end
+
+      def changed(files)
+        files.reject { |file| File.file?(file[:path]) && File.binread(file[:path]) == content(file) }.filter_map { |file| content(file) }
+      rescue SystemCallError
+        []
+      end
+
+      def accepted(options, contents)
+        return [] if contents.size < 2
+
+        # Only its owner can enter the directory.
+        Dir.mktmpdir('discovery-validation') do |directory|
+          copies = contents.each_with_index.to_h { |text, number| ["#{directory}/#{number}.json", text] }
+          copies.each { |path, text| File.binwrite(path, text) }
+          copies.values_at(*valid(options, copies.keys))
+        end
+      rescue StandardError
+        # Such as a missing command or a full disk.
+        []
+      end
+
+      # Only a success proves anything, so a failure is repeated without the files that it names.
+      def valid(options, paths)
+        output, status = Open3.capture2e(@command, 'validate', '--quiet', *options.split, *paths, binmode: true)
+        return paths if status.success?
+
+        others = paths.reject { |path| output.include?(path.b) }
+        others.size.between?(2, paths.size - 1) ? valid(options, others) : []
+      end
+    end
+  end
+end
