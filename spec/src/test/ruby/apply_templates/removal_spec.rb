@@ -63,6 +63,21 @@ RSpec.describe 'apply-templates, when a declaration is gone' do
     expect(log).to eq "#{target('pool')} is removed. reload has failed with status 1\n"
   end
 
+  it 'holds up no other file while its reload hangs' do
+    declare('pool', reload: shell('test ! -e stop || cat stop; exit 3'))
+    round
+    helper.kill
+    helper.reload_wait = 0
+    File.mkfifo(path('stop'))
+    withdraw('pool')
+    declare('other')
+    round
+    expect(files).to eq ['other']
+    write('stop', '')
+    helper.own_round
+    expect(log).to end_with "#{target('pool')} is removed. reload has failed with status 3\n"
+  end
+
   it 'does not reload for a file that is gone already' do
     File.delete(target('pool'))
     withdraw('pool')

@@ -13,12 +13,20 @@ module Discovery
       @running = {}
     end
 
-    # Yields why the command has failed, or nil: at once, or from a later call of #collect.
+    # Yields why the command has failed, or nil: at once, or from a later call of #collect. If it still runs, it runs again after that.
     def run(words, &ended)
-      thread = Thread.new { Command.failure('reload', words, chdir: '/') }
-      return ended.call(thread.value) if thread.join(WAIT_SECONDS)
+      earlier, earlier_ended = @running.delete(words)
+      thread = Thread.new do
+        earlier&.join
+        Command.failure('reload', words, chdir: '/')
+      end
+      report = lambda do |problem|
+        earlier_ended&.call(earlier.value)
+        ended.call(problem)
+      end
+      return report.call(thread.value) if thread.join(WAIT_SECONDS)
 
-      @running[words] = [thread, ended]
+      @running[words] = [thread, report]
       Thread.new { @wake.call if thread.join }
     end
 
@@ -28,6 +36,10 @@ module Discovery
         thread, ended = @running.delete(words)
         thread.value.tap(&ended)
       end
+    end
+
+    def idle?
+      @running.empty?
     end
 
     def running?(words)
