@@ -11,6 +11,15 @@ operations:
   GET /v1/agent/templates/pools:
     description: Used by the agent of a drained instance. Files that also list unhealthy instances do not count.
     query:
+      in: string; The datacenter of the instances, by default this one.
       of!: string; The node of the instances.
       id!: string; The id of an instance. It may be repeated.
     200: list<string>; The paths of the files.
+  GET /v1/template/in-use:
+    description: Used by the agent of a drained instance in another datacenter. Needs the permission to read all nodes and services.
+    query:
+      node: string; The node with the templates, by default the server that answers.
+      in: string; The datacenter of the instances, by default this one.
+      of!: string; The node of the instances.
+      id!: string; The id of an instance. It may be repeated.
+    200: boolean; Whether the consumer of a file may still use one of the instances.

@@ -1,6 +1,7 @@
 package io.discovery.acceptance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.freeports.Ports;
@@ -14,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -122,6 +125,96 @@ class DatacenterTrustTest {
     rome.start();
     awaitService(rome, "vault", "oslo");
     awaitDatacenters(rome, Set.of("rome", "paris", "oslo"));
+  }
+
+  /** The test confirms the file in place of the root helper. */
+  @Test
+  void aTurnWaitsForTheTemplatesOfAnotherDatacenter() throws IOException {
+    Path files = Distribution.directory("trust-templates");
+    try (Servers home = new Servers("trust-balancer", 1, 1)) {
+      Agent paris = server("paris", "");
+      Agent server = home.start().ready();
+      ports.put(
+          "home",
+          Integer.valueOf(
+              server.http().get("/v1/status/leader").json().text().replaceFirst(".*:", "")));
+      declare(paris, "home", "");
+      declare(server, "paris", "");
+      Agent balancer =
+          home.client(
+                  "lb",
+                  "\"template_helper\": {\"rendered_dir\": \"%s/rendered\", \"state_dir\": \"%1$s\", \"socket\": \"%1$s/helper\"}"
+                      .formatted(files))
+              .ready();
+      paris
+          .ready()
+          .http()
+          .put(
+              "/v1/catalog/register",
+              "{\"Node\": \"b\", \"Address\": \"192.0.2.1\", \"Service\": {\"Service\": \"web\"}}")
+          .requireSuccess();
+      balancer.drop(
+          "pool.yaml",
+          "templates: [{path: /x, service: web, datacenter: paris, interval: 0s, content:"
+              + " '{{#instances}}{{node}}{{/instances}}'}]");
+      confirm(files, "ab");
+      Eventually.awaitTrue(
+          "paris knows the balancer",
+          () ->
+              paris
+                  .http()
+                  .get("/v1/health/service/discovery-templates?dc=home")
+                  .body()
+                  .contains("follows_remote"));
+      Path restarted = files.resolve("restarted");
+      CompletableFuture<Command.Finished> turn =
+          CompletableFuture.supplyAsync(
+              () ->
+                  paris
+                      .command(
+                          "rolling",
+                          "-service=web",
+                          "-grace=0s",
+                          "-min-healthy=0s",
+                          "--",
+                          "cp",
+                          files + "/confirmed",
+                          restarted.toString())
+                      .run());
+      var _ = awaitRendered(files, "b");
+      String question = "/v1/template/in-use?dc=home&node=lb&of=a&id=web&in=";
+      assertEquals("true", paris.http().get(question + "paris").body().strip());
+      assertEquals("false", paris.http().get(question + "home").body().strip());
+      assertTrue(paris.command("rolling", "status").run().out().contains("web: 0 of"));
+      confirm(files, "b");
+      turn.join().requireSuccess();
+      assertEquals("b", Files.readString(restarted));
+      assertFalse(paris.logged().contains("no longer waits"));
+    }
+  }
+
+  private static Path awaitRendered(Path files, String content) {
+    return Eventually.await(
+            "the content " + content,
+            () -> {
+              try (Stream<Path> all = Files.list(files.resolve("rendered"))) {
+                Path file =
+                    all.filter(it -> it.toString().matches(".*/[0-9a-f]{16}"))
+                        .findFirst()
+                        .orElseThrow();
+                return Map.entry(file, Files.readString(file));
+              }
+            },
+            it -> it.getValue().equals(content))
+        .getKey();
+  }
+
+  private static void confirm(Path files, String content) throws IOException {
+    Path file = awaitRendered(files, content);
+    Files.writeString(files.resolve("confirmed"), content);
+    String digest =
+        Command.of("sha256sum", file.toString()).run().requireSuccess().out().substring(0, 64);
+    Files.writeString(files.resolve(file.getFileName() + ".status"), digest + "\n\n");
   }
 
   @Test

@@ -89,6 +89,7 @@ record FeatureRequests(CheckedClient api, Path home) {
             "pool.yaml",
             "templates: [{path: '%s/pool', format: nginx_upstream, service: web}]".formatted(home));
     api.await("agent/templates", "pool");
+    api.get("template/in-use?of=nodea&id=web");
     api.get("agent/templates/pools?of=nodea&id=web", "reservations?service=web&pp-role=web");
     String sources =
         """

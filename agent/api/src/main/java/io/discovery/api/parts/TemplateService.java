@@ -1,5 +1,9 @@
 package io.discovery.api.parts;
 
+import io.discovery.api.http.PercentEncoding;
+import java.util.List;
+import java.util.stream.Collectors;
+
 /** The service by which a turn finds the machines whose templates may list its instance. */
 public final class TemplateService {
   public static final String NAME = "discovery-templates";
@@ -7,11 +11,26 @@ public final class TemplateService {
   /** The route that lists the files whose consumers may still use an instance. */
   public static final String POOLS = "/v1/agent/templates/pools";
 
+  /** The route by which another datacenter asks whether a node has such a file. */
+  public static final String IN_USE = "/v1/template/in-use";
+
   /** The key of its metadata with the folded names of the followed services, between commas. */
   public static final String FOLLOWS = "follows";
+
+  /** The same for the services that are followed in other datacenters. */
+  public static final String FOLLOWS_REMOTE = "follows_remote";
 
   /** In place of these names: any service. */
   public static final String ANY = "*";
 
   private TemplateService() {}
+
+  /** The query of both routes, for some instances of a node. */
+  public static String query(String datacenter, String node, List<String> ids) {
+    return "?in="
+        + PercentEncoding.encode(datacenter)
+        + "&of="
+        + PercentEncoding.encode(node)
+        + ids.stream().map(id -> "&id=" + PercentEncoding.encode(id)).collect(Collectors.joining());
+  }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Stream;
 
@@ -34,7 +35,9 @@ public final class Resolver {
     InetAddress[] of(String host) throws UnknownHostException;
   }
 
-  private record Waiter(Context context, Promise<List<InetAddress>> promise) {}
+  private interface Waiter {
+    void receive(Future<List<InetAddress>> result);
+  }
 
   private final String name;
   private final Lookup lookup;
@@ -69,11 +72,24 @@ public final class Resolver {
       if (literal != null) {
         return Future.succeededFuture(List.of(InetAddress.getByAddress(literal)));
       }
-      add(host, new Waiter(context, promise));
+      add(host, result -> context.runOnContext(_ -> promise.handle(result)));
     } catch (UnknownHostException | RejectedExecutionException e) {
       promise.fail(e);
     }
     return promise.future();
+  }
+
+  /** The same for a caller without an event loop. Dependent stages must not block. */
+  public CompletableFuture<List<InetAddress>> resolve(String host) {
+    CompletableFuture<List<InetAddress>> found = new CompletableFuture<>();
+    try {
+      add(
+          host,
+          result -> result.onSuccess(found::complete).onFailure(found::completeExceptionally));
+    } catch (RejectedExecutionException e) {
+      found.completeExceptionally(e);
+    }
+    return found;
   }
 
   private synchronized void add(String host, Waiter waiter) {
@@ -99,7 +115,7 @@ public final class Resolver {
   private synchronized void complete(String host, Future<List<InetAddress>> result) {
     List<Waiter> waiters = waiting.remove(host);
     if (waiters != null) {
-      waiters.forEach(each -> each.context().runOnContext(_ -> each.promise().handle(result)));
+      waiters.forEach(each -> each.receive(result));
     }
   }
 

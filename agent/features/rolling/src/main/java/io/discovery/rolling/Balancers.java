@@ -1,5 +1,6 @@
 package io.discovery.rolling;
 
+import io.discovery.api.http.HttpProblem;
 import io.discovery.api.http.PercentEncoding;
 import io.discovery.api.json.Json;
 import io.discovery.api.model.CatalogJson.HealthJson;
@@ -9,13 +10,16 @@ import io.discovery.backend.access.AccessControl;
 import io.discovery.backend.forwarding.ForwardedRequest;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.catalog.FoldedNames;
+import io.discovery.catalog.KnownDatacenter;
+import io.discovery.rolling.TemplateWait.Balancer;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -25,32 +29,58 @@ record Balancers(AgentParts agent, RequestForwarder api) implements TemplateWait
   private static final int MAX_BYTES = 32 << 20;
 
   @Override
-  public CompletableFuture<List<String>> nodes(List<String> ids) {
+  public CompletableFuture<List<Balancer>> nodes(List<String> ids) {
     Set<String> services = new HashSet<>(Set.of(TemplateService.ANY));
     agent.local().view().services().values().stream()
         .filter(each -> ids.contains(each.id()))
         .forEach(each -> services.add(FoldedNames.fold(each.name())));
-    return get("/v1/health/service/" + TemplateService.NAME)
-        .thenApply(
-            body ->
-                Json.readList(body, HealthJson.class).stream()
-                    .filter(each -> isAlive(each) && follows(each, services))
-                    .map(each -> each.node().node())
-                    .toList());
+    CompletableFuture<List<Balancer>> all =
+        nodesIn(agent.datacenter(), TemplateService.FOLLOWS, services);
+    for (KnownDatacenter each : agent.datacenters().nearestFirst()) {
+      // The templates behind a broken link cannot learn of the drain.
+      if (each.reachable()) {
+        all =
+            all.thenCombine(
+                nodesIn(each.name(), TemplateService.FOLLOWS_REMOTE, services),
+                (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
+      }
+    }
+    return all;
+  }
+
+  private CompletableFuture<List<Balancer>> nodesIn(
+      String datacenter, String key, Set<String> services) {
+    return get(
+        "/v1/health/service/" + TemplateService.NAME + "?dc=" + PercentEncoding.encode(datacenter),
+        body ->
+            Json.readList(body, HealthJson.class).stream()
+                .filter(each -> isAlive(each) && follows(each, key, services))
+                .map(each -> new Balancer(datacenter, each.node().node()))
+                .toList());
   }
 
   @Override
-  public CompletableFuture<List<String>> files(String node, List<String> ids) {
-    String target =
-        TemplateService.POOLS
-            + "?of="
-            + PercentEncoding.encode(agent.node())
-            + ids.stream()
-                .map(id -> "&id=" + PercentEncoding.encode(id))
-                .collect(Collectors.joining());
-    return (node.equalsIgnoreCase(agent.node())
-            ? get(target)
-            : agent.remoteAgents().ask(node, target))
+  public CompletableFuture<List<String>> files(Balancer of, List<String> ids) {
+    String query = TemplateService.query(agent.datacenter(), agent.node(), ids);
+    if (!of.datacenter().equals(agent.datacenter())) {
+      String where =
+          "&dc="
+              + PercentEncoding.encode(of.datacenter())
+              + "&node="
+              + PercentEncoding.encode(of.node());
+      return get(
+          TemplateService.IN_USE + query + where,
+          body ->
+              new String(body, StandardCharsets.UTF_8).startsWith("true")
+                  ? List.of("a file")
+                  : List.of());
+    }
+    if (of.node().equalsIgnoreCase(agent.node())) {
+      return get(TemplateService.POOLS + query, body -> Json.readList(body, String.class));
+    }
+    return agent
+        .remoteAgents()
+        .ask(of.node(), TemplateService.POOLS + query)
         .thenApply(body -> Json.readList(body, String.class))
         // Waiting does not give an agent the permission to ask.
         .exceptionallyCompose(
@@ -60,9 +90,26 @@ record Balancers(AgentParts agent, RequestForwarder api) implements TemplateWait
                     : CompletableFuture.failedFuture(failure));
   }
 
-  private CompletableFuture<byte[]> get(String target) {
+  /**
+   * Completes with an empty list if the request is refused or unknown, which waiting would not
+   * change.
+   */
+  private <T> CompletableFuture<List<T>> get(String target, Function<byte[], List<T>> parser) {
     return api.ask(new ForwardedRequest("GET", target, List.of(), new byte[0], agent.node()))
-        .thenCompose(answer -> answer.body().whole(MAX_BYTES));
+        .thenCompose(
+            answer ->
+                answer
+                    .body()
+                    .whole(MAX_BYTES)
+                    .thenApply(
+                        body ->
+                            switch (answer.status()) {
+                              case 200 -> parser.apply(body);
+                              case 403, 404 -> List.of();
+                              default ->
+                                  throw new HttpProblem(
+                                      answer.status(), new String(body, StandardCharsets.UTF_8));
+                            }));
   }
 
   private static boolean isAlive(HealthJson of) {
@@ -70,9 +117,8 @@ record Balancers(AgentParts agent, RequestForwarder api) implements TemplateWait
         .noneMatch(each -> each.checkId().equals("serfHealth") && each.status().equals("critical"));
   }
 
-  private static boolean follows(HealthJson of, Set<String> services) {
+  private static boolean follows(HealthJson of, String key, Set<String> services) {
     Map<String, String> meta = Objects.requireNonNullElse(of.service().meta(), Map.of());
-    return Stream.of(meta.getOrDefault(TemplateService.FOLLOWS, "").split(","))
-        .anyMatch(services::contains);
+    return Stream.of(meta.getOrDefault(key, "").split(",")).anyMatch(services::contains);
   }
 }

@@ -2,6 +2,7 @@ package io.discovery.rolling;
 
 import io.discovery.document.LogText;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -23,13 +24,21 @@ final class TemplateWait {
 
   private static final System.Logger LOG = System.getLogger("io.discovery.rolling");
 
+  /** A node with templates. */
+  record Balancer(String datacenter, String node) {
+    @Override
+    public String toString() {
+      return node + " in " + datacenter;
+    }
+  }
+
   /** Requests about some instances of this machine. */
   interface Questions {
     /** The living nodes whose templates follow their services. */
-    CompletableFuture<List<String>> nodes(List<String> ids);
+    CompletableFuture<List<Balancer>> nodes(List<String> ids);
 
     /** The files of a node whose consumers may still use one of them. */
-    CompletableFuture<List<String>> files(String node, List<String> ids);
+    CompletableFuture<List<String>> files(Balancer node, List<String> ids);
   }
 
   private final Questions questions;
@@ -38,7 +47,8 @@ final class TemplateWait {
   private final long end;
 
   /** What each node has answered last, until that is no file. Written by any thread. */
-  private final Map<String, String> open = new ConcurrentSkipListMap<>();
+  private final Map<Balancer, String> open =
+      new ConcurrentSkipListMap<>(Comparator.comparing(Balancer::toString));
 
   private volatile boolean listed;
   private CompletableFuture<?> round = CompletableFuture.completedFuture(null);
@@ -67,7 +77,7 @@ final class TemplateWait {
                   .limit(3)
                   .map(each -> each.getKey() + " " + each.getValue())
                   .collect(Collectors.joining("; "))
-              : "the servers have not listed the machines with templates";
+              : "the servers of a datacenter have not listed the machines with templates";
       LOG.log(
           System.Logger.Level.WARNING,
           "turn no longer waits for templates why=" + LogText.value(why));
@@ -97,7 +107,7 @@ final class TemplateWait {
             });
   }
 
-  private CompletableFuture<?> ask(String node) {
+  private CompletableFuture<?> ask(Balancer node) {
     return questions
         .files(node, ids)
         .thenAccept(

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.rolling.TemplateWait.Balancer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,14 +25,15 @@ class TemplateWaitTest implements TemplateWait.Questions {
   private long now;
 
   @Override
-  public CompletableFuture<List<String>> nodes(List<String> ids) {
-    return CompletableFuture.completedFuture(List.of("lb1", "lb2"));
+  public CompletableFuture<List<Balancer>> nodes(List<String> ids) {
+    return CompletableFuture.completedFuture(
+        List.of(new Balancer("paris", "lb1"), new Balancer("rome", "lb2")));
   }
 
   @Override
-  public CompletableFuture<List<String>> files(String node, List<String> ids) {
-    asked.add(node);
-    List<String> files = answers.get(node);
+  public CompletableFuture<List<String>> files(Balancer of, List<String> ids) {
+    asked.add(of.node());
+    List<String> files = answers.get(of.node());
     return files == null
         ? CompletableFuture.failedFuture(new IOException())
         : CompletableFuture.completedFuture(files);

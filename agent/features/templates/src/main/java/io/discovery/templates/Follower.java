@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,7 @@ final class Follower {
   private String problem = "";
   private List<String> omitted = List.of();
   private String silence = "";
+  private Set<String> hostNames = Set.of();
 
   /** The services that its sources have without naming them. */
   private List<String> selected = List.of();
@@ -89,16 +91,20 @@ final class Follower {
             .flatMap(it -> it.services().stream())
             .map(Source.Member::service)
             .toList();
+    Format format = template.format();
+    hostNames =
+        found.values().stream()
+            .flatMap(it -> it.members().stream())
+            .filter(it -> format != null && format.resolves(it))
+            .map(Source.Member::address)
+            .collect(Collectors.toSet());
     try {
       rendering = Rendering.of(template, found, machine);
       members.rendered(
           template.sources().entrySet().stream()
               .filter(each -> each.getValue().isPool())
-              .flatMap(each -> Objects.requireNonNull(found.get(each.getKey())).members().stream())
-              .filter(
-                  each ->
-                      each.datacenter().isEmpty()
-                          || each.datacenter().equals(machine.datacenter())));
+              .flatMap(
+                  each -> Objects.requireNonNull(found.get(each.getKey())).members().stream()));
       omitted = Stream.concat(reading.warnings.stream(), rendering.omitted().stream()).toList();
     } catch (Rendering.Stuck e) {
       problem = String.valueOf(e.getMessage());
@@ -126,6 +132,15 @@ final class Follower {
     public boolean isStale(String target) {
       return Objects.requireNonNull(feeds.get(target)).answer() == null;
     }
+  }
+
+  /** The names that the consumer resolves when it reads the newest content. */
+  Set<String> hostNames() {
+    return hostNames;
+  }
+
+  boolean hasOffered() {
+    return offered != null;
   }
 
   /** Whether the helper lacks the newest content. */

@@ -89,13 +89,13 @@ enum Format {
   }
 
   /** The file for instances without an {@link #objection}, by the names of their pools. */
-  String render(Template of, Map<String, List<Member>> pools) {
+  String render(Template of, Map<String, List<Member>> pools, Machine machine) {
     String options = of.options().isEmpty() ? "" : " " + of.options().reveal();
     List<Member> all = pools.values().stream().flatMap(List::stream).toList();
     Stream<Map.Entry<String, List<Member>>> each = pools.entrySet().stream();
     return switch (this) {
       case HAPROXY_BACKEND ->
-          lines(each.flatMap(it -> haproxy(of, it.getKey(), it.getValue(), options)));
+          lines(each.flatMap(it -> haproxy(of, it.getKey(), it.getValue(), options, machine)));
       case NGINX_UPSTREAM ->
           lines(each.flatMap(it -> nginx(of, it.getKey(), it.getValue(), options)));
       case PGBOUNCER ->
@@ -143,8 +143,21 @@ enum Format {
         + "\n";
   }
 
-  private static Stream<String> haproxy(
-      Template of, String pool, List<Member> members, String options) {
+  /** Whether the consumer looks up the instance's address whenever it reads the file. */
+  boolean resolves(Member of) {
+    return this == HAPROXY_BACKEND
+        && Addresses.literal(of.address()) == null
+        && endpointObjection(of, true).isEmpty();
+  }
+
+  /** A name that does not resolve leaves the server down, instead of stopping HAProxy. */
+  private static String initAddr(String host, Machine machine) {
+    String methods = machine.slowNames().getOrDefault(host, "libc,none");
+    return methods.isEmpty() ? "none" : methods;
+  }
+
+  private Stream<String> haproxy(
+      Template of, String pool, List<Member> members, String options, Machine machine) {
     int highest = members.stream().mapToInt(Member::weight).max().orElse(0);
     int divisor = Math.max(1, Math.ceilDiv(highest, HAPROXY_MAX_WEIGHT));
     List<String> lines = new ArrayList<>(List.of("backend " + pool));
@@ -155,8 +168,7 @@ enum Format {
       while (!names.add(name)) {
         name += "_";
       }
-      // A name that does not resolve leaves the server down, instead of stopping HAProxy.
-      String start = Addresses.literal(each.address()) == null ? " init-addr libc,none" : "";
+      String start = resolves(each) ? " init-addr " + initAddr(each.address(), machine) : "";
       lines.add(
           "  server %s %s weight %s%s%s"
               .formatted(

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param node empty if the agent does not show it to this client
  * @param onlyPassing whether its DNS leaves out instances with a warning
  * @param datacenters all known ones, sorted
+ * @param slowNames the host names that resolve slowly, with their last address or an empty one
  */
 record Machine(
     String node,
@@ -24,8 +25,9 @@ record Machine(
     String datacenter,
     Map<String, String> meta,
     boolean onlyPassing,
-    List<String> datacenters) {
-  static Machine of(AgentParts agent) {
+    List<String> datacenters,
+    Map<String, String> slowNames) {
+  static Machine of(AgentParts agent, Map<String, String> slowNames) {
     List<String> all =
         Stream.concat(Stream.of(agent.datacenter()), otherDatacenters(agent).stream())
             .sorted()
@@ -36,7 +38,8 @@ record Machine(
         agent.datacenter(),
         agent.info().meta(),
         agent.settings().page().onlyPassing(),
-        all);
+        all,
+        slowNames);
   }
 
   static Machine of(ApiClient client) {
@@ -45,7 +48,7 @@ record Machine(
     // Most templates need nothing of it, so a token without agent:read may still render them.
     Response answer = client.send("GET", "/v1/agent/self").okOr(403);
     if (answer.status() == 403) {
-      return new Machine("", "", known.getFirst(), Map.of(), false, all);
+      return new Machine("", "", known.getFirst(), Map.of(), false, all, Map.of());
     }
     SelfJson self = answer.as(SelfJson.class);
     return new Machine(
@@ -54,7 +57,8 @@ record Machine(
         known.getFirst(),
         self.meta(),
         Objects.equals(self.debugConfig().get("DNSOnlyPassing"), new Json.Raw("true")),
-        all);
+        all,
+        Map.of());
   }
 
   /** Nearest first. */

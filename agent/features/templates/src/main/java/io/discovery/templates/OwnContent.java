@@ -21,7 +21,8 @@ final class OwnContent {
   static final int MAX_CHARACTERS = 4 << 20;
 
   /** The machine of a trial. */
-  static final Machine SAMPLE = new Machine("x", "192.0.2.1", "x", Map.of(), false, List.of("x"));
+  static final Machine SAMPLE =
+      new Machine("x", "192.0.2.1", "x", Map.of(), false, List.of("x"), Map.of());
 
   /** Enough for the positions that a content may name, as in {@code instances.2}. */
   static final int LONG_SAMPLE = 10;

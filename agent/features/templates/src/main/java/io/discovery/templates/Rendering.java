@@ -40,7 +40,11 @@ record Rendering(String text, List<String> omitted) {
           format == null
               ? OwnContent.render(template, found, machine, omitted)
               : formatted(
-                  template, format, Objects.requireNonNull(found.get(Template.INSTANCES)), omitted);
+                  template,
+                  format,
+                  Objects.requireNonNull(found.get(Template.INSTANCES)),
+                  machine,
+                  omitted);
       return new Rendering(text, omitted.stream().limit(MAX_OMITTED).toList());
     } catch (Stuck e) {
       throw e;
@@ -51,7 +55,7 @@ record Rendering(String text, List<String> omitted) {
   }
 
   private static String formatted(
-      Template of, Format format, Source.Found found, Set<String> omitted) {
+      Template of, Format format, Source.Found found, Machine machine, Set<String> omitted) {
     Source source = Objects.requireNonNull(of.sources().get(Template.INSTANCES));
     if (!found.problem().isEmpty()) {
       throw new Stuck(found.problem());
@@ -65,7 +69,13 @@ record Rendering(String text, List<String> omitted) {
       pools.put(of.name(), kept(format, found.members(), omitted));
     }
     requireInstances(source, pools.values().stream().mapToInt(List::size).sum(), omitted);
-    return format.render(of, pools);
+    found.members().stream()
+        .filter(it -> "".equals(machine.slowNames().get(it.address())) && format.resolves(it))
+        .forEach(
+            it ->
+                omitted.add(
+                    it.label() + " is down: the resolver does not answer for " + it.address()));
+    return format.render(of, pools, machine);
   }
 
   private static List<Member> kept(Format format, List<Member> members, Set<String> omitted) {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -42,11 +43,14 @@ final class TemplateCheck {
       }
       return;
     }
-    String follows = follows(templates);
+    String follows = follows(templates, _ -> true);
+    String remote = follows(templates, it -> it.failover() || !it.datacenter().isEmpty());
     boolean registered =
-        present != null && follows.equals(present.meta().get(TemplateService.FOLLOWS));
+        present != null
+            && follows.equals(present.meta().get(TemplateService.FOLLOWS))
+            && remote.equals(present.meta().get(TemplateService.FOLLOWS_REMOTE));
     if (!registered) {
-      byte[] json = definition(follows).getBytes(StandardCharsets.UTF_8);
+      byte[] json = definition(follows, remote).getBytes(StandardCharsets.UTF_8);
       if (DefinitionParser.service(SERVICE, json, false)
           instanceof ParseResult.Accepted<ServiceDefinition> parsed) {
         var _ = local.register(parsed.value(), true);
@@ -68,11 +72,12 @@ final class TemplateCheck {
   }
 
   /** The services of which the files list only healthy instances. */
-  private static String follows(Collection<Template> templates) {
+  private static String follows(Collection<Template> templates, Predicate<Source> wanted) {
     String names =
         templates.stream()
             .flatMap(each -> each.sources().values().stream())
             .filter(Source::isPool)
+            .filter(wanted)
             .map(
                 each ->
                     each.kind() == Source.Kind.SERVICE
@@ -86,11 +91,11 @@ final class TemplateCheck {
   }
 
   /** A stuck template must not hold up the reboots of other machines. */
-  private static String definition(String follows) {
+  private static String definition(String follows, String remote) {
     return """
-    {"Name": "discovery-templates", "Meta": {"max_unavailable": "100%%", "%s": "%s"},
+    {"Name": "discovery-templates", "Meta": {"max_unavailable": "100%%", "%s": "%s", "%s": "%s"},
      "Check": {"Name": "Templates", "TTL": "5m", "Status": "passing"}}
     """
-        .formatted(TemplateService.FOLLOWS, follows);
+        .formatted(TemplateService.FOLLOWS, follows, TemplateService.FOLLOWS_REMOTE, remote);
   }
 }

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,7 @@ final class TemplateLoop {
   private final Scheduler scheduler;
   private final Loop loop;
   private final TemplateCheck check;
+  private final HostNames names;
   private final Map<Template, Follower> followers = new LinkedHashMap<>();
 
   /** When each reload command may run again. */
@@ -49,13 +51,19 @@ final class TemplateLoop {
   private long triggeredAt;
   private Duration retry = FIRST_RETRY;
 
-  TemplateLoop(AgentParts agent, RequestForwarder api, Helper helper, Scheduler scheduler) {
+  TemplateLoop(
+      AgentParts agent,
+      RequestForwarder api,
+      Helper helper,
+      HostNames.Lookup lookup,
+      Scheduler scheduler) {
     this.agent = agent;
     this.api = api;
     this.helper = helper;
     this.scheduler = scheduler;
     loop = scheduler.loop("templates", this::step);
     check = new TemplateCheck(agent.local());
+    names = new HostNames(lookup, loop);
   }
 
   /** Any thread. */
@@ -70,9 +78,9 @@ final class TemplateLoop {
   }
 
   /** The files whose consumers may still use one of these instances. Any thread. */
-  List<String> poolsWith(List<InstanceKey> instances) {
+  List<String> poolsWith(String datacenter, List<InstanceKey> instances) {
     return published.stream()
-        .filter(each -> instances.stream().anyMatch(each.members::has))
+        .filter(each -> instances.stream().anyMatch(it -> each.members.has(datacenter, it)))
         .map(each -> each.template.path())
         .toList();
   }
@@ -80,8 +88,13 @@ final class TemplateLoop {
   private Duration step() {
     long now = scheduler.nanos();
     boolean changed = follow(declared);
-    Machine machine = Machine.of(agent);
+    Machine machine = Machine.of(agent, names.receive(now));
     followers.values().forEach(each -> each.receive(now, machine));
+    names.follow(
+        followers.values().stream()
+            .flatMap(each -> each.hostNames().stream())
+            .collect(Collectors.toSet()),
+        now);
     changed |= offer(now);
     if (changed) {
       retry = FIRST_RETRY;
@@ -135,7 +148,9 @@ final class TemplateLoop {
       Long waits = reloadAt.get(command);
       if (each.hasNews() && waits != null) {
         loop.wakeWithin(scheduler.until(waits));
-      } else if (each.hasNews() && each.offer(helper)) {
+      } else if (each.hasNews()
+          && names.areSettled(each.hostNames(), !each.hasOffered(), now)
+          && each.offer(helper)) {
         next.merge(command, now + template.interval().toNanos(), Math::max);
       }
     }

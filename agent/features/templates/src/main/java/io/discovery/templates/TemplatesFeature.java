@@ -5,12 +5,11 @@ import io.discovery.api.http.Permission;
 import io.discovery.api.http.Route;
 import io.discovery.api.http.Routes;
 import io.discovery.api.parts.Feature;
-import io.discovery.api.parts.TemplateService;
 import io.discovery.backend.forwarding.RequestForwarder;
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.registry.InstanceKey;
 import io.discovery.config.schema.ConfigSection;
 import io.discovery.config.schema.FollowedValues;
+import io.discovery.os.Resolver;
 import io.discovery.runtime.Scheduler;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
@@ -57,22 +56,12 @@ public final class TemplatesFeature implements Feature {
               Permission.DIAGNOSTICS,
               it -> it.json(states()),
               "This agent's templates and their problems.");
-      routes
-          .at("", Route.Scope.ANY_AGENT)
-          .get(
-              TemplateService.POOLS,
-              Permission.DIAGNOSTICS,
-              this::pools,
-              "The files of this agent that still list an instance.");
+      new PoolEndpoints(host.parts(), this::poolsWith).addTo(routes);
     }
 
-    private void pools(HttpExchange exchange) {
-      exchange.requireWholeRegistry();
-      String node = FoldedNames.fold(exchange.query().text("of"));
-      List<InstanceKey> instances =
-          exchange.query().all("id").stream().map(id -> new InstanceKey(node, id)).toList();
+    private List<String> poolsWith(String datacenter, List<InstanceKey> instances) {
       TemplateLoop running = loop;
-      exchange.json(running == null ? List.<String>of() : running.poolsWith(instances));
+      return running == null ? List.of() : running.poolsWith(datacenter, instances);
     }
 
     @Override
@@ -103,7 +92,13 @@ public final class TemplatesFeature implements Feature {
             && !host.parts().local().view().services().containsKey(TemplateCheck.SERVICE)) {
           return;
         }
-        running = new TemplateLoop(host.parts(), api, helper, Scheduler.SYSTEM);
+        running =
+            new TemplateLoop(
+                host.parts(),
+                api,
+                helper,
+                new Resolver("template-names")::resolve,
+                Scheduler.SYSTEM);
         loop = running;
       }
       running.use(declared);

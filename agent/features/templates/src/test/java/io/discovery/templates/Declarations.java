@@ -25,7 +25,9 @@ final class Declarations {
 
   static Rendering render(Template template, Map<String, Source.Found> found) {
     return Rendering.of(
-        template, found, new Machine("a", "192.0.2.1", "dc1", Map.of(), false, List.of("dc1")));
+        template,
+        found,
+        new Machine("a", "192.0.2.1", "dc1", Map.of(), false, List.of("dc1"), Map.of()));
   }
 
   static List<Problem> problems(String keys) {

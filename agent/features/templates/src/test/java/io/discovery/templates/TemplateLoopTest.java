@@ -61,7 +61,7 @@ class TemplateLoopTest {
             data.resolve("socket"));
     socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     socket.bind(UnixDomainSocketAddress.of(helper.socket())).configureBlocking(false);
-    loop = new TemplateLoop(agent.parts(), this::ask, helper, time);
+    loop = new TemplateLoop(agent.parts(), this::ask, helper, _ -> new CompletableFuture<>(), time);
   }
 
   private CompletableFuture<ForwardedResponse> ask(ForwardedRequest request) {
@@ -401,9 +401,9 @@ class TemplateLoopTest {
     aGoodFile();
     instances("web", "b");
     helperReports("reload has failed");
-    assertEquals(List.of("/etc/web"), loop.poolsWith(first));
+    assertEquals(List.of("/etc/web"), loop.poolsWith("dc1", first));
     helperReports("");
-    assertEquals(List.of(), loop.poolsWith(first));
+    assertEquals(List.of(), loop.poolsWith("dc1", first));
   }
 
   @Test
