@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -27,6 +28,8 @@ import java.util.stream.Stream;
  */
 record Balancers(AgentParts agent, RequestForwarder api) implements TemplateWait.Questions {
   private static final int MAX_BYTES = 32 << 20;
+  private static final long REMOTE_SECONDS = 3;
+  private static final System.Logger LOG = System.getLogger("io.discovery.rolling");
 
   @Override
   public CompletableFuture<List<Balancer>> nodes(List<String> ids) {
@@ -35,23 +38,48 @@ record Balancers(AgentParts agent, RequestForwarder api) implements TemplateWait
         .filter(each -> ids.contains(each.id()))
         .forEach(each -> services.add(FoldedNames.fold(each.name())));
     CompletableFuture<List<Balancer>> all =
-        nodesIn(agent.datacenter(), TemplateService.FOLLOWS, services);
+        nodesIn(agent.datacenter(), "", TemplateService.FOLLOWS, services);
     for (KnownDatacenter each : agent.datacenters().nearestFirst()) {
       // The templates behind a broken link cannot learn of the drain.
       if (each.reachable()) {
         all =
             all.thenCombine(
-                nodesIn(each.name(), TemplateService.FOLLOWS_REMOTE, services),
+                remoteNodes(each.name(), services),
                 (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
       }
     }
     return all;
   }
 
+  /**
+   * Templates follow this datacenter even while theirs has no leader. A stale read is only the
+   * second choice, because it subscribes this agent to the other datacenter for a day.
+   */
+  private CompletableFuture<List<Balancer>> remoteNodes(String datacenter, Set<String> services) {
+    Function<String, CompletableFuture<List<Balancer>>> read =
+        mode ->
+            nodesIn(datacenter, mode, TemplateService.FOLLOWS_REMOTE, services)
+                .orTimeout(REMOTE_SECONDS, TimeUnit.SECONDS);
+    return read.apply("")
+        .exceptionallyCompose(_ -> read.apply("&stale"))
+        .exceptionally(
+            _ -> {
+              LOG.log(
+                  System.Logger.Level.WARNING,
+                  "turn does not wait for the templates of a datacenter that does not answer name="
+                      + datacenter);
+              return List.of();
+            });
+  }
+
   private CompletableFuture<List<Balancer>> nodesIn(
-      String datacenter, String key, Set<String> services) {
+      String datacenter, String mode, String key, Set<String> services) {
     return get(
-        "/v1/health/service/" + TemplateService.NAME + "?dc=" + PercentEncoding.encode(datacenter),
+        "/v1/health/service/"
+            + TemplateService.NAME
+            + "?dc="
+            + PercentEncoding.encode(datacenter)
+            + mode,
         body ->
             Json.readList(body, HealthJson.class).stream()
                 .filter(each -> isAlive(each) && follows(each, key, services))

@@ -1,5 +1,6 @@
 package io.discovery.templates;
 
+import io.discovery.api.json.Json;
 import io.discovery.os.FileFailure;
 import java.io.IOException;
 import java.time.Duration;
@@ -55,8 +56,14 @@ final class Follower {
    *
    * @param services the services that it names
    * @param problem why the file does not follow the catalog; empty if it does
+   * @param slowNames see {@link Machine}
    */
-  record State(String path, List<String> services, String problem, List<String> omitted) {}
+  record State(
+      String path,
+      List<String> services,
+      String problem,
+      List<String> omitted,
+      @Json.OmitEmpty Map<String, String> slowNames) {}
 
   Follower(Template template) {
     this.template = template;
@@ -210,7 +217,8 @@ final class Follower {
                 selected.stream())
             .toList(),
         why,
-        omitted);
+        omitted,
+        renderedOn == null || hostNames.isEmpty() ? Map.of() : renderedOn.slowNames());
   }
 
   /** Whether a time limit runs. */

@@ -1,5 +1,6 @@
 package io.discovery.templates;
 
+import io.discovery.catalog.Addresses;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -9,8 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +22,8 @@ import java.util.stream.Stream;
  * helper answers with a status for each.
  */
 record Helper(Path rendered, Path state, Path socket) {
+  private static final String ADDRESSES = "addresses";
+
   /** A problem of the helper, up to the output of a command. */
   private static final Pattern FAILED_COMMAND = Pattern.compile("(?s)^.*? with status \\d+(?=:)");
 
@@ -36,6 +42,33 @@ record Helper(Path rendered, Path state, Path socket) {
 
   void offer(Template of, String text) throws IOException {
     replace(of.id(), text);
+  }
+
+  /**
+   * The last addresses of host names, which are kept beside the contents for the next agent
+   * process.
+   */
+  Map<String, String> addresses() {
+    Map<String, String> found = new LinkedHashMap<>();
+    try {
+      for (String line : Files.readAllLines(rendered.resolve(ADDRESSES))) {
+        String[] words = line.split(" ", 2);
+        if (words.length == 2 && Addresses.literal(words[1]) != null) {
+          found.put(words[0], words[1]);
+        }
+      }
+    } catch (IOException e) {
+      // The names are looked up anyway.
+    }
+    return found;
+  }
+
+  void store(Map<String, String> addresses) throws IOException {
+    replace(
+        ADDRESSES,
+        addresses.entrySet().stream()
+            .map(it -> it.getKey() + " " + it.getValue() + "\n")
+            .collect(Collectors.joining()));
   }
 
   /** Removes the contents of all other templates. */

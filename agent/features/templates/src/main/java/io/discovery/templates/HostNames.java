@@ -1,9 +1,11 @@
 package io.discovery.templates;
 
 import io.discovery.runtime.Loop;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +33,9 @@ final class HostNames {
   /** Three silent name servers take this long with the defaults of glibc. */
   private static final Duration LONGEST = Duration.ofSeconds(30);
 
+  /** Most addresses that are remembered; the one that was found longest ago is dropped. */
+  private static final int MAX_ADDRESSES = 4_096;
+
   /** The system's resolver. */
   interface Lookup {
     CompletableFuture<List<InetAddress>> of(String host);
@@ -42,14 +47,21 @@ final class HostNames {
     long nextAt;
     long slowUntil;
     boolean tried;
-    String address = "";
   }
 
   private final Lookup lookup;
   private final Loop loop;
   private final Map<String, Name> names = new HashMap<>();
 
-  HostNames(Lookup lookup, Loop loop) {
+  /** Also of names that no file has now: a drained member returns with its address. */
+  private final LinkedHashMap<String, String> addresses;
+
+  private final Helper helper;
+  private boolean stored = true;
+
+  HostNames(Lookup lookup, Helper helper, Loop loop) {
+    this.helper = helper;
+    addresses = new LinkedHashMap<>(helper.addresses());
     this.lookup = lookup;
     this.loop = loop;
   }
@@ -62,15 +74,15 @@ final class HostNames {
     Map<String, String> slow = new HashMap<>();
     names.forEach(
         (host, name) -> {
-          receive(name, now);
+          receive(host, name, now);
           if (now < name.slowUntil) {
-            slow.put(host, name.address);
+            slow.put(host, addresses.getOrDefault(host, ""));
           }
         });
     return slow;
   }
 
-  private static void receive(Name name, long now) {
+  private void receive(String host, Name name, long now) {
     CompletableFuture<List<InetAddress>> pending = name.pending;
     if (pending == null) {
       return;
@@ -88,11 +100,24 @@ final class HostNames {
     if (!pending.isCompletedExceptionally()) {
       List<String> found = pending.join().stream().map(InetAddress::getHostAddress).toList();
       // Name servers rotate their answers.
-      name.address = found.contains(name.address) ? name.address : found.getFirst();
+      String last = addresses.getOrDefault(host, "");
+      addresses.putLast(host, found.contains(last) ? last : found.getFirst());
+      stored &= found.contains(last);
+      if (addresses.size() > MAX_ADDRESSES) {
+        addresses.pollFirstEntry();
+      }
     }
   }
 
-  /** Starts the look-ups that are due, and forgets all other names. */
+  /** Writes the addresses if one has changed. */
+  void store() throws IOException {
+    if (!stored) {
+      stored = true;
+      helper.store(addresses);
+    }
+  }
+
+  /** Starts the look-ups that are due. */
   void follow(Set<String> hosts, long now) {
     names.keySet().retainAll(hosts);
     for (String host : hosts) {

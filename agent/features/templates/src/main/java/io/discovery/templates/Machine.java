@@ -6,6 +6,7 @@ import io.discovery.api.parts.AgentParts;
 import io.discovery.catalog.KnownDatacenter;
 import io.discovery.command.ApiClient;
 import io.discovery.command.Response;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,11 +59,20 @@ record Machine(
         self.meta(),
         Objects.equals(self.debugConfig().get("DNSOnlyPassing"), new Json.Raw("true")),
         all,
-        Map.of());
+        slowNames(client));
   }
 
   /** Nearest first. */
   static List<String> otherDatacenters(AgentParts agent) {
     return agent.datacenters().nearestFirst().stream().map(KnownDatacenter::name).toList();
+  }
+
+  private static Map<String, String> slowNames(ApiClient client) {
+    Response answer = client.send("GET", "/v1/agent/templates");
+    Map<String, String> names = new HashMap<>();
+    if (answer.status() == 200) {
+      answer.list(Follower.State.class).forEach(each -> names.putAll(each.slowNames()));
+    }
+    return names;
   }
 }

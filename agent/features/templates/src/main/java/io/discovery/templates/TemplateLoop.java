@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +64,7 @@ final class TemplateLoop {
     this.scheduler = scheduler;
     loop = scheduler.loop("templates", this::step);
     check = new TemplateCheck(agent.local());
-    names = new HostNames(lookup, loop);
+    names = new HostNames(lookup, helper, loop);
   }
 
   /** Any thread. */
@@ -90,11 +91,7 @@ final class TemplateLoop {
     boolean changed = follow(declared);
     Machine machine = Machine.of(agent, names.receive(now));
     followers.values().forEach(each -> each.receive(now, machine));
-    names.follow(
-        followers.values().stream()
-            .flatMap(each -> each.hostNames().stream())
-            .collect(Collectors.toSet()),
-        now);
+    followNames(now);
     changed |= offer(now);
     if (changed) {
       retry = FIRST_RETRY;
@@ -137,18 +134,42 @@ final class TemplateLoop {
     return true;
   }
 
+  private void followNames(long now) {
+    names.follow(
+        followers.values().stream()
+            .flatMap(each -> each.hostNames().stream())
+            .collect(Collectors.toSet()),
+        now);
+    try {
+      names.store();
+    } catch (IOException e) {
+      warn(e, helper.rendered());
+    }
+  }
+
+  /** Equal for the files that are reloaded together. */
+  private static Object commandOf(Template template) {
+    CommandLine command = template.installation().reload();
+    return command.isEmpty() ? template.path() : command;
+  }
+
   /** Returns whether the helper has got a new content. */
   private boolean offer(long now) {
     reloadAt.values().removeIf(at -> at <= now);
     Map<Object, Long> next = new HashMap<>();
+    Set<Object> resolving =
+        followers.values().stream()
+            .filter(each -> each.hasNews() && !names.areSettled(each.hostNames(), false, now))
+            .map(each -> commandOf(each.template))
+            .collect(Collectors.toSet());
     for (Follower each : followers.values()) {
       Template template = each.template;
-      CommandLine reload = template.installation().reload();
-      Object command = reload.isEmpty() ? template.path() : reload;
+      Object command = commandOf(template);
       Long waits = reloadAt.get(command);
       if (each.hasNews() && waits != null) {
         loop.wakeWithin(scheduler.until(waits));
       } else if (each.hasNews()
+          && !resolving.contains(command)
           && names.areSettled(each.hostNames(), !each.hasOffered(), now)
           && each.offer(helper)) {
         next.merge(command, now + template.interval().toNanos(), Math::max);

@@ -32,15 +32,20 @@ class HostNamesTest {
   private final Template pool =
       Declarations.template(
           "'path': '/etc/pool', 'service': 'web', 'format': 'haproxy_backend', 'interval': '0s'");
-  private final TemplateLoop loop;
+  private final Helper helper;
+  private TemplateLoop loop;
   private final Path file;
   private CompletableFuture<ForwardedResponse> query = new CompletableFuture<>();
   private CompletableFuture<List<InetAddress>> lookup = new CompletableFuture<>();
 
   HostNamesTest(@TempDir Path data) throws IOException {
     agent = new FeatureAgent(new TemplatesFeature(), data);
-    Helper helper = new Helper(data.resolve("rendered"), data, data.resolve("socket"));
+    helper = new Helper(data.resolve("rendered"), data, data.resolve("socket"));
     file = helper.rendered().resolve(pool.id());
+    start();
+  }
+
+  private void start() {
     loop = new TemplateLoop(agent.parts(), this::ask, helper, this::resolve, time);
     loop.use(List.of(pool));
     pass(0);
@@ -120,6 +125,22 @@ class HostNamesTest {
     pass(5);
     assertFalse(Files.exists(file));
     resolverAnswers("192.0.2.7");
+    assertFileHas("init-addr 192.0.2.7");
+  }
+
+  @Test
+  void anAddressOutlastsADrainAndARestart() throws IOException {
+    members("db.lan");
+    resolverAnswers("192.0.2.7");
+    members("192.0.2.1");
+    members("db.lan");
+    pass(1);
+    assertFileHas("init-addr 192.0.2.7");
+    loop.close();
+    Files.delete(file);
+    start();
+    members("db.lan");
+    pass(31);
     assertFileHas("init-addr 192.0.2.7");
   }
 }
