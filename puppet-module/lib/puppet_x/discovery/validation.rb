@@ -22,8 +22,12 @@ module PuppetX
         @groups.each do |options, files|
           files.each do |file|
             file.define_singleton_method(:write) do |*arguments|
-              delete(:validate_cmd) if self[:validate_cmd] && validation.accepts?(options, self)
+              command = self[:validate_cmd]
+              delete(:validate_cmd) if validation.accepts?(options, self)
               super(*arguments)
+            ensure
+              # It is part of the digest of a guarded change.
+              self[:validate_cmd] = command
             end
           end
         end
