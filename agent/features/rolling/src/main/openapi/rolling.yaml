@@ -13,7 +13,7 @@ operations:
     query:
       service!: list<string>; Ids of the instances, before and after the run.
       run-age!: duration; How long ago the run began.
-      catalog-age!: duration; How long ago its catalog was requested.
+      catalog-age!: duration; How long ago the run's catalog was requested.
     200: RollingJson.LocalTurnJson
     409: text/plain; Why the machine cannot take this turn.
   PUT /v1/agent/rolling/withdraw:

@@ -287,13 +287,15 @@ final class ClientListeners {
 
   private static String describeClientAuth(@Nullable TlsSettings tls) {
     if (tls == null) {
-      return "certificates are not configured: the addresses in retry_join and members may connect";
+      return "certificates are not configured: cluster members and the hosts in retry_join may"
+          + " connect";
     }
     String certificate =
-        tls.names().isEmpty() ? "a certificate of the authority" : "a server certificate";
+        tls.names().isEmpty() ? "a certificate from the trusted CA" : "a server certificate";
     return tls.required()
         ? "hosts with " + certificate + " may connect"
-        : "verify_incoming is off: the addresses in retry_join and members may connect unencrypted";
+        : "verify_incoming is off: cluster members and the hosts in retry_join may connect"
+            + " unencrypted";
   }
 
   private static ServiceTtls ttls(Map<String, Duration> given) {

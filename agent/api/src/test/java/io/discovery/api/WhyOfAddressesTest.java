@@ -87,7 +87,7 @@ class WhyOfAddressesTest {
     ExplanationJson alone = why("n", "db", "1db.example.test", "");
     assertTrue(alone.answered());
     assertTrue(findings(alone).contains("DNS returns only an alias (CNAME)"), findings(alone));
-    assertTrue(findings(why("m", "db", "", "")).contains("A answers leave it out"));
+    assertTrue(findings(why("m", "db", "", "")).contains("omitted from answers to A queries"));
   }
 
   @Test

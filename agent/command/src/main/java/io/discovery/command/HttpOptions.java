@@ -61,15 +61,15 @@ public final class HttpOptions {
       names = "-ca-file",
       paramLabel = "<file>",
       description =
-          "TLS: file with the authority of the agent's certificate. Environment: DISCOVERY_CACERT"
-              + " or CONSUL_CACERT.")
+          "TLS: file with the CA certificate that signed the agent's certificate. Environment:"
+              + " DISCOVERY_CACERT or CONSUL_CACERT.")
   private @Nullable String caFile;
 
   @Option(
       names = "-ca-path",
       paramLabel = "<directory>",
       description =
-          "TLS: directory with such files. Environment: DISCOVERY_CAPATH or CONSUL_CAPATH.")
+          "TLS: directory with CA certificates. Environment: DISCOVERY_CAPATH or CONSUL_CAPATH.")
   private @Nullable String caPath;
 
   @Option(

@@ -130,7 +130,7 @@ class TlsConfigurationTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "\"verify_incoming\": true | verify_incoming is true, but no authority is trusted; write",
+        "\"verify_incoming\": true | verify_incoming is true, but no authority is trusted; set",
         "\"verify_outgoing\": true, \"ca_file\": \"/ca\" | write cert_file and key_file",
         "\"cert_file\": \"/cert\" | key_file is not set; write both",
         "\"key_file\": \"/key\" | cert_file is not set; write both",

@@ -144,7 +144,7 @@ final class AcceptedConnection {
         reverseCalls.size() < MAX_REVERSE_CALLS
             && writer.write(call.frame(id, self.get().datacenter()));
     if (!sent) {
-      answer.completeExceptionally(new CallFailure(true, "too many calls to it are in progress"));
+      answer.completeExceptionally(new CallFailure(true, "too many calls to that agent are in progress"));
       return;
     }
     reverseCalls.put(id, answer);
@@ -219,7 +219,7 @@ final class AcceptedConnection {
     if (needsTls(frame.getHello().getTlsOffer(), peer)) {
       end(
           Refusal.newBuilder()
-              .setWhy("this server requires a valid certificate of its authority")
+              .setWhy("this server requires a valid certificate from its CA")
               .setUseTls(true));
       return;
     }
@@ -286,8 +286,8 @@ final class AcceptedConnection {
     if (!(peer.caller() instanceof Caller.Certificate certificate)) {
       return known
           ? handler.rejectionReason(peer)
-          : "the peer sent no certificate, and its address is neither in retry_join nor"
-              + " that of a member";
+          : "the peer sent no certificate, and its address is neither in retry_join nor the"
+              + " address of a member";
     }
     return tls != null && tls.namesServer(NettyChannels.of(socket))
         ? null

@@ -134,8 +134,8 @@ final class DatacenterHandshake {
       socket.write(FrameReader.buffer(name(tls != null))).onSuccess(_ -> secure(tls));
     } else if ((hello.getTlsOffer() == TlsOffer.TLS_OFFER_AVAILABLE) != (tls != null)) {
       refuse(
-          ("only the servers of %s expect TLS; give certificates to the servers of %s, or set"
-                  + " \"tls\" to false in its \"datacenters\" entry")
+          ("only the servers of %s expect TLS; give certificates to the servers of %s, or"
+              + " set \"tls\" to false in that datacenter's \"datacenters\" entry")
               .formatted(
                   tls == null ? datacenter : self.datacenter(),
                   tls == null ? self.datacenter() : datacenter));

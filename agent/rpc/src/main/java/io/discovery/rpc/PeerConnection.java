@@ -343,7 +343,7 @@ final class PeerConnection {
    */
   void leaderReplaced(long silenceMillis) {
     if (isSilentFor(silenceMillis) && calls.values().stream().anyMatch(call -> call.sent)) {
-      lost("it sends nothing, and another server leads");
+      lost("the server is silent, and another server has become the leader");
     }
   }
 

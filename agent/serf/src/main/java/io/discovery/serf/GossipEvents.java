@@ -180,7 +180,8 @@ final class GossipEvents implements GossipThread.Events {
               System.Logger.Level.ERROR,
               "most members know the agent at "
                   + outvoted.other()
-                  + " by this agent's name; set another node_name on one of the two");
+                  + " under the same node name as this agent; set another node_name on one"
+                      + " of the two");
       case Output.Event.Noticed noticed ->
           LOG.log(
               noticed.warning() ? System.Logger.Level.WARNING : System.Logger.Level.INFO,

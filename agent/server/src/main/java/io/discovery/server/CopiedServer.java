@@ -27,7 +27,7 @@ final class CopiedServer {
   /** The leader's reply to a server at {@code copy} whose id still answers at {@code original}. */
   static Reply refusal(UUID id, String original, String copy) {
     return Reply.refused(
-        "%s %s: the server at %s is running, and the data directory of the server at %s is a copy"
+        "%s %s: the server at %s is running, and the server at %s uses a copy of that server's data directory"
             .formatted(REFUSAL, id, original, copy));
   }
 
@@ -47,7 +47,7 @@ final class CopiedServer {
           StandardOpenOption.SYNC);
       return why;
     } catch (IOException e) {
-      return why + "; do not start it before, because " + MARKER + " could not be written";
+      return why + "; do not start the server until that directory is empty, because the marker file " + MARKER + " could not be written";
     }
   }
 
@@ -60,7 +60,7 @@ final class CopiedServer {
   }
 
   private static String withRemedy(String refusal, DataDirectory directory) {
-    return "%s; to have this server join as a new one, empty %s and start it"
+    return "%s; to add this server as a new member, empty %s and start it"
         .formatted(refusal, directory.path());
   }
 }

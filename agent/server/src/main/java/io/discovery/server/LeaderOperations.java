@@ -61,7 +61,7 @@ final class LeaderOperations {
       return switch (call.method()) {
         case JOIN -> join(Wire.parse("join request", Join::parseFrom, call.body()));
         case OPERATE -> operate(Wire.parse("operation", Operation::parseFrom, call.body()));
-        default -> throw new IllegalArgumentException("this method is not for the leader only");
+        default -> throw new IllegalArgumentException("this method is not a leader-only operation");
       };
     } catch (IllegalArgumentException e) {
       return Reply.refused(e.getMessage()).now();
@@ -75,7 +75,7 @@ final class LeaderOperations {
       case TRANSFER -> transfer(m.getTransfer().isEmpty() ? null : RpcBodies.id(m.getTransfer()));
       case HEALTH -> reportHealth();
       case WHAT_NOT_SET ->
-          throw new IllegalArgumentException("unknown operation of a newer version");
+          throw new IllegalArgumentException("unknown operation from a newer version");
     };
   }
 

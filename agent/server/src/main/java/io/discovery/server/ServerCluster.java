@@ -347,9 +347,9 @@ public final class ServerCluster
 
   @Override
   public String replacedBy(UUID successor) {
-    return ("cluster %s was rebuilt as %s from a surviving log (discovery operator recover),"
-            + " and %s contains the state before that; to have this server join, stop its agent,"
-            + " move the directory raft out of its data directory and start it")
+    return ("cluster %s was rebuilt as %s from a surviving log (discovery operator recover), and"
+        + " %s contains the state from before the rebuild; to have this server join, stop its"
+        + " agent, move the directory raft out of its data directory and start it")
         .formatted(cluster, successor, directory.path());
   }
 

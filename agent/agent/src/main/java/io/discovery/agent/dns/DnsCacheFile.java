@@ -67,7 +67,7 @@ record DnsCacheFile(
       DataInputStream in =
           new DataInputStream(new ByteArrayInputStream(whole.readNBytes(MAX_BYTES)));
       if (in.readInt() != FORMAT) {
-        throw new IOException("a newer version has written it");
+        throw new IOException("the file was written by a newer version");
       }
       long confirmed = in.readLong();
       Permissions permissions = AccessCodec.decodeIdentity(in.readNBytes(in.readInt())).withAcls();

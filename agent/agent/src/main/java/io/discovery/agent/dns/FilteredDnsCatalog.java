@@ -84,7 +84,7 @@ public final class FilteredDnsCatalog implements DnsCatalog {
     // Resolvers would cache "no such name", but repeat a query that has failed.
     return identities.settings().acls() && identities.dns() == null
         ? CompletableFuture.failedFuture(
-            new IllegalStateException("the permissions of DNS are not known yet"))
+            new IllegalStateException("the agent does not know yet what DNS may read"))
         : whole.fetch(topic);
   }
 }

@@ -29,7 +29,7 @@ public final class ServerRisks {
   public static String lag(Duration delay, Path data) {
     return delay.compareTo(MAX_DELAY) < 0
         ? ""
-        : "This server has been behind with its log for more than %d s. Check the disk of %s, and the load of the machine."
+        : "This server's Raft log has been lagging for more than %d s. Check the disk of %s, and the load of the machine."
             .formatted(MAX_DELAY.toSeconds(), data);
   }
 
@@ -42,9 +42,9 @@ public final class ServerRisks {
     long kept = registry.nodes().values().stream().filter(GossipOutage::isKept).count();
     return kept == 0
         ? ""
-        : ("Gossip does not reach %d of the machines. They still call the servers, so they stay in"
-               + " DNS. Open port %d for UDP and TCP between all machines; \"discovery members\" on"
-               + " the leader shows them as failed.")
+        : ("Gossip does not reach %d of the machines. They still call the servers, so they"
+            + " stay in DNS. Open port %d for UDP and TCP between all machines; \"discovery"
+            + " members\" on the leader shows the affected machines as failed.")
             .formatted(kept, port);
   }
 

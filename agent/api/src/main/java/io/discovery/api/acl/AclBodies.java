@@ -123,7 +123,7 @@ final class AclBodies {
     return checked(
         new AclPolicy(
             id("ID", id),
-            name(POLICY_NAME, MAX_POLICY_NAME, ", and at most one /, not after builtin"),
+            name(POLICY_NAME, MAX_POLICY_NAME, ", and at most one \"/\"; the prefix \"builtin/\" is reserved"),
             description(),
             text,
             rules,

@@ -42,7 +42,7 @@ public record PuppetRunEndpoint(AgentParts agent) implements Endpoints {
                       HttpProblem.notFound(
                           "no Puppet run is known: "
                               + stateDirectory
-                              + " has no readable summary of one"));
+                              + " has no readable run summary"));
           exchange.json(
               new PuppetRunJson(
                   run.ended(),

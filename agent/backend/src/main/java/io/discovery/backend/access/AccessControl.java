@@ -159,7 +159,7 @@ public final class AccessControl implements Enforcement, MetricValues.Source {
     if (caller instanceof Caller.Remote remote) {
       return "run the command as root on a server of "
           + remote.datacenter()
-          + ", which must not be read_only here";
+          + "; that datacenter must not be configured as read_only here";
     }
     if (client != null && !client.withoutAcls().allows(requirement)) {
       return caller instanceof Caller.LocalUser

@@ -38,8 +38,8 @@ public final class ClientAuthorization {
   private static final int MAX_TOKENS = 4;
 
   private static final String REMEDY =
-      "give the agent a certificate (the key in encrypt, if the servers have none), or add the"
-          + " address to access.trusted_addresses on the servers";
+      "give the agent a certificate (or the gossip key in \"encrypt\", if the servers use no"
+          + " certificates), or add the address to access.trusted_addresses on the servers";
 
   private final AccessControl access;
   private final ServerIdentities identities;

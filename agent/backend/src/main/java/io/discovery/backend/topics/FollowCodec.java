@@ -60,7 +60,7 @@ public final class FollowCodec {
           case NODES -> new Topic.Nodes();
           case SERVICES -> new Topic.Services();
           case TOPIC_NOT_SET ->
-              throw new IllegalArgumentException("unknown topic of a newer version");
+              throw new IllegalArgumentException("unknown topic from a newer version");
         };
     Version seen =
         m.getCluster().isEmpty()

@@ -136,7 +136,7 @@ public final class PollCodec {
             case POSTPONED -> new Update.Postponed();
             case UNAVAILABLE -> new Update.Unavailable(m.getUnavailable());
             case TOO_LARGE -> new Update.TooLarge();
-            case WHAT_NOT_SET -> new Update.Unavailable("unknown answer of a newer version");
+            case WHAT_NOT_SET -> new Update.Unavailable("unknown answer from a newer version");
           });
     }
     return new Answer(updates, response.getRest());

@@ -55,7 +55,7 @@ record RevocationLists(List<X509CRL> lists) {
       X509CRL before = newest.put(each.getIssuerX500Principal(), each);
       if (before != null && OLDEST_FIRST.compare(each, before) < 0) {
         throw new IOException(
-            "list number %d of %s is older than number %d, which is in effect, as from a stale copy or after enable-infra-crl was turned on"
+            "list number %d of %s is older than number %d, which is in effect; the list may be a stale copy, or enable-infra-crl was turned on"
                 .formatted(number(each), each.getIssuerX500Principal(), number(before)));
       }
     }

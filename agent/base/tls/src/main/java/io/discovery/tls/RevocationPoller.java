@@ -37,7 +37,7 @@ public final class RevocationPoller implements AutoCloseable {
   /** Puppet has no address for the full list then, and nothing in a list says which one it is. */
   private static final String INFRA_CRL =
       "with enable-infra-crl, Puppet's CA publishes only the revocations of infrastructure nodes;"
-          + " then set crl_url to a copy of its ca_crl.pem";
+          + " in that case, set crl_url to a copy of the CA's ca_crl.pem";
 
   private final List<RevocationSource> sources;
   private final List<Tls> ports;
@@ -163,7 +163,7 @@ public final class RevocationPoller implements AutoCloseable {
           if (lists.isOlderThan(inFiles)) {
             warn(
                 source,
-                "revocations may be missed crl_url=%s: its list is older than that in crl_file; %s"
+                "revocations may be missed crl_url=%s: the downloaded list is older than the list in crl_file; %s"
                     .formatted(source, INFRA_CRL));
           } else {
             problems.remove(source);

@@ -9,10 +9,10 @@ import picocli.CommandLine.Option;
 
 /** Options that select a policy or a role. */
 final class AclSelection {
-  @Option(names = "-id", description = "Its ID, or a unique prefix of it.")
+  @Option(names = "-id", description = "The ID, or a unique prefix of the ID.")
   private String id = "";
 
-  @Option(names = "-name", description = "Its name. In an update with -id: the new name.")
+  @Option(names = "-name", description = "The name. In an update with -id, this is the new name.")
   private @Nullable String name;
 
   String id(AclKind kind, ApiClient client) {

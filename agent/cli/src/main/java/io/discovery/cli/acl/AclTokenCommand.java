@@ -30,7 +30,7 @@ final class AclTokenCommand {
   static final class Accessor {
     @Option(
         names = {"-id", "-accessor-id"},
-        description = "Its AccessorID, a unique prefix of it, or anonymous.")
+        description = "The token's AccessorID, a unique prefix of it, or \"anonymous\".")
     private String id = "";
 
     String id(ApiClient client) {
@@ -101,22 +101,22 @@ final class AclTokenCommand {
     @Option(
         names = "-accessor",
         paramLabel = "<uuid>",
-        description = "Its AccessorID, default a random one.")
+        description = "The token's AccessorID; random by default.")
     private @Nullable String accessor;
 
     @Option(
         names = "-secret",
         paramLabel = "<uuid>",
-        description = "Its SecretID, default a random one.")
+        description = "The token's SecretID; random by default.")
     private @Nullable String secret;
 
     @Option(
         names = "-expires-ttl",
         paramLabel = "<duration>",
-        description = "How long it is valid, default without limit.")
+        description = "How long the token is valid; unlimited by default.")
     private @Nullable String ttl;
 
-    @Option(names = "-local", description = "Marks it as local to this datacenter.")
+    @Option(names = "-local", description = "Marks the token as local to this datacenter.")
     private boolean local;
 
     @Override

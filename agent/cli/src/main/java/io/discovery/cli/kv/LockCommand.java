@@ -57,8 +57,8 @@ public final class LockCommand extends ApiVerb {
       names = "-monitor-retry",
       paramLabel = "<n>",
       description =
-          "Failed queries in a row that are repeated before the lock counts as lost. Default: as"
-              + " many as fit into 11 seconds.")
+          "How many times in a row a failed query is retried before the lock counts as lost."
+              + " Default: as many as fit into 11 seconds.")
   private int monitorRetries = Integer.MAX_VALUE;
 
   @Option(names = "-name", description = "Name of the lock's session.")

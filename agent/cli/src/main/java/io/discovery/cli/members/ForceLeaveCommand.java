@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class ForceLeaveCommand extends ApiVerb {
 
-  @Option(names = "-prune", description = "Also removes it from the member list.")
+  @Option(names = "-prune", description = "Also removes the member from the member list.")
   private boolean prune;
 
   @Parameters(

@@ -22,8 +22,8 @@ public final class JoinCommand extends ApiVerb {
   @Option(
       names = "-wan",
       description =
-          "Connects this datacenter to another one. ADDRESS is one of its servers; run the command"
-              + " on a server of each.")
+          "Connects this datacenter to another one. ADDRESS is a server of the other datacenter;"
+              + " run the command on one server in each datacenter.")
   private boolean wan;
 
   @Parameters(

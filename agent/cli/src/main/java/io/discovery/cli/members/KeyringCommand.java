@@ -87,7 +87,7 @@ public final class KeyringCommand extends ApiVerb {
 
   @Option(
       names = "-local-only",
-      description = "With -list: only the keys of this datacenter, which is always the case.")
+      description = "Has no effect: -list always shows only the keys of this datacenter.")
   private boolean localOnly;
 
   @Override

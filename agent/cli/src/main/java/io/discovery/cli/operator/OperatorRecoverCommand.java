@@ -30,8 +30,8 @@ import picocli.CommandLine.Parameters;
       "Stop the agent on this machine, then name its data directory, followed by copies of the data"
           + " directories of other servers, if there are any. The command shows the state of each,"
           + " selects the most complete one, and asks before it changes anything.",
-      "The first directory becomes that of the new cluster. Its old log is kept beside it; the"
-          + " other directories are only read.",
+      "The first directory becomes the data directory of the new cluster. Its old log is kept"
+          + " beside it; the other directories are only read.",
       "The other servers join again by themselves if their data directories are empty."
     })
 final class OperatorRecoverCommand extends Verb {

@@ -32,8 +32,8 @@ public final class DrainCommand extends ApiVerb {
       names = "-weight",
       paramLabel = "<number>",
       description =
-          "SRV weight while it is drained; the default, 0, removes it."
-              + " HAProxy needs multiples of 256.")
+          "SRV weight while the instance is drained; the default, 0, removes it from DNS. HAProxy"
+              + " needs multiples of 256.")
   private int weight;
 
   @Option(names = "-disable", description = "Restores the weight of the definition.")
@@ -42,7 +42,7 @@ public final class DrainCommand extends ApiVerb {
   @Option(
       names = "-node",
       paramLabel = "<name>",
-      description = "Another node, also one of external services; default this one.")
+      description = "Node of the instance, which may be an external node; default this node.")
   private String node = "";
 
   @Override

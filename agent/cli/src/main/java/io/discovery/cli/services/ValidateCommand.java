@@ -28,8 +28,10 @@ import picocli.CommandLine.Parameters;
     name = "validate",
     description = {
       "Checks definition and configuration files with the rules of the agent.",
-      "Prints what a start would refuse or warn of. Exits with 1 if a file is invalid.",
-      "What an option, a further file or another host could avoid is only a warning."
+      "Prints the errors and warnings that the agent would report at startup. Exits with 1 if a"
+          + " file is invalid.",
+      "A problem is only a warning if an option, another file or a different host could resolve"
+          + " it."
     })
 public final class ValidateCommand extends Verb {
 

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "why",
     description = {
-      "Explains why DNS returns a service or prepared query or not, and how to fix it.",
+      "Explains why DNS does or does not return a service or prepared query, and how to fix it.",
       "Exits with 0 if DNS returns the service, else with 1."
     })
 public final class WhyCommand extends ApiVerb {

@@ -23,7 +23,7 @@ public final class AccessKeys {
           .describe("access", "Who may do what: docs/operate/security.md.")
           .describe(
               "access.trusted_users",
-              "Local users who have the permissions of this machine, as root has.")
+              "Local users who have the same permissions as root: those of this machine.")
           .describe(
               "access.allowed_hosts",
               "Further host names under which clients may reach the API over plain HTTP, such as"
@@ -37,9 +37,9 @@ public final class AccessKeys {
       SECTION
           .key("access.mode", Optional.empty(), AccessKeys::enforcing)
           .doc(
-              "enforcing denies what a client may not do; permissive allows and reports it,"
-                  + " unless a token forbids it. Default: enforcing; permissive in a cluster that a"
-                  + " version without access control has set up.");
+              "`enforcing` denies unauthorized requests; `permissive` allows and reports them,"
+                  + " unless a token forbids them. Default: enforcing; permissive in a cluster"
+                  + " that was created by a version without access control.");
   private static final ConfigKey<List<AddressRange>> ADDRESSES =
       SECTION
           .list("access.trusted_addresses", AccessKeys::ranges)

@@ -48,8 +48,8 @@ final class AclKeys {
           .key("acl.down_policy", false, AclKeys::denies)
           .olderForm("acl_down_policy")
           .doc(
-              "What happens to tokens while there is no leader: with extend-cache they stay valid"
-                  + " for access.max_stale, with deny for acl.token_ttl. Default: extend-cache.");
+              "How long tokens stay valid while there is no leader: `extend-cache` uses"
+                  + " access.max_stale, and `deny` uses acl.token_ttl. Default: extend-cache.");
 
   private static final ConfigKey<Duration> TOKEN_TTL =
       SECTION
@@ -70,7 +70,7 @@ final class AclKeys {
           .bool("acl.enable_key_list_policy", false)
           .olderForm("acl_enable_key_list_policy")
           .doc(
-              "Whether reading all keys below a prefix needs the level list on that prefix."
+              "Whether reading all keys below a prefix needs `list` access on that prefix."
                   + " Default: false.");
 
   private static final ConfigKey<Boolean> PERSIST =

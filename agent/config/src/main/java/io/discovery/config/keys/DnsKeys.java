@@ -64,8 +64,8 @@ public final class DnsKeys {
       SECTION
           .texts("dns_config.keep_services")
           .doc(
-              "Services that a client agent always follows and stores, so that it answers them"
-                  + " without servers even if nobody has asked before. Default: none.");
+              "Services that a client agent always caches, even before the first query, so that"
+                  + " they resolve while no server is reachable. Default: none.");
 
   /** By service name, by prefix with a star, and the default under a star alone. */
   public static final ConfigKey<Map<String, Duration>> SERVICE_TTLS =

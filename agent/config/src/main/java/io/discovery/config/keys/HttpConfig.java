@@ -69,7 +69,7 @@ public record HttpConfig(
                 fields.notice(
                     HEADERS,
                     "contains " + DisplayText.quoted(name) + ", which is not sent",
-                    "write a header in ASCII that does not describe the transfer of the body");
+                    "write the header in ASCII, and omit transfer headers such as Content-Length");
               }
             });
     return headers;

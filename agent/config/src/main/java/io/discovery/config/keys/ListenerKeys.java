@@ -13,7 +13,7 @@ public final class ListenerKeys {
       new ConfigSection()
           .describe("limits", "Limits for the connections of one client.")
           .describe("ui_config", "Settings of the web page: docs/operate/web.md.")
-          .describe("ui_config.enabled", "Another name of the key ui. Default: true.")
+          .describe("ui_config.enabled", "Alias of the key `ui`. Default: true.")
           .describe(
               "unix_sockets.user",
               "Owner of the sockets, by name or number. Default: the agent's user.")

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public final class MemberKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
-          .describe("gossip_lan", "How fast members spread news and detect failures.")
+          .describe("gossip_lan", "How fast members spread gossip messages and detect failures.")
           .describe(
               "gossip_lan.probe_interval",
               "Time between two probes of other members. A shorter time finds failures sooner,"
@@ -30,19 +30,19 @@ public final class MemberKeys {
                   + " try. It must be shorter than probe_interval. Default: 500ms.")
           .describe(
               "gossip_lan.gossip_interval",
-              "Time between two rounds in which the agent sends news to other members. Default:"
-                  + " 200ms.")
+              "Time between two rounds in which the agent sends gossip messages to other members."
+                  + " Default: 200ms.")
           .describe(
               "gossip_lan.gossip_nodes",
-              "Number of members that get the news in each round. Default: 3.")
+              "Number of members that receive gossip messages in each round. Default: 3.")
           .describe(
               "gossip_lan.suspicion_mult",
               "Factor for how long a suspected member has to prove that it is alive. A higher one"
                   + " tolerates longer pauses, and finds failures later. Default: 4.")
           .describe(
               "gossip_lan.retransmit_mult",
-              "Factor for how often each member repeats a piece of news. A higher one reaches all"
-                  + " members more reliably, and costs more packets. Default: 4.");
+              "Factor for how often each member repeats a gossip message. A higher one reaches"
+                  + " all members more reliably, and costs more packets. Default: 4.");
 
   /** Upper bound of multipliers; a larger one would fill the network with gossip. */
   private static final int MAX_MULTIPLIER = 100;
@@ -67,7 +67,8 @@ public final class MemberKeys {
       SECTION
           .texts("retry_join")
           .check(MemberKeys::hosts)
-          .doc("Members to join, host or host:port of their gossip; retried until joined.");
+          .doc("Members to join, as host or host:port with the gossip port; the agent retries"
+              + " until it has joined.");
 
   public static final ConfigKey<List<String>> START_JOIN =
       SECTION
@@ -152,8 +153,8 @@ public final class MemberKeys {
       SECTION
           .key("serf_lan_allowed_cidrs", AllowedNetworks.ALL, AllowedNetworks::read)
           .doc(
-              "Networks in which the addresses of other members must be; not a limit of the server"
-                  + " port. Default: all.");
+              "Networks from which other members may join gossip; this does not restrict the"
+                  + " server port. Default: all.");
 
   private MemberKeys() {}
 

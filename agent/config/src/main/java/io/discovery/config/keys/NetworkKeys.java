@@ -12,7 +12,7 @@ import java.util.Map;
 public final class NetworkKeys {
   static final ConfigSection SECTION =
       new ConfigSection()
-          .describe("addresses", "Addresses on which single listeners accept clients.")
+          .describe("addresses", "Addresses on which individual listeners accept clients.")
           .describe(
               "advertise_addr_wan",
               "Address of this node for other datacenters. Default: advertise_addr.")
@@ -33,8 +33,8 @@ public final class NetworkKeys {
       SECTION
           .port("ports.serf_wan", DEFAULT_WAN_PORT)
           .doc(
-              "Nothing listens on this port. An address with it in retry_join_wan stands for the"
-                  + " server port of that host. Default: 8302.");
+              "Nothing listens on this port. If an address in retry_join_wan uses this port, the"
+                  + " agent connects to that host's server port instead. Default: 8302.");
 
   public static final ConfigKey<String> BIND =
       SECTION
@@ -84,8 +84,8 @@ public final class NetworkKeys {
       SECTION
           .bool("translate_wan_addrs", false)
           .doc(
-              "DNS answers for other datacenters have their WAN addresses: docs/integrate/dns.md."
-                  + " Default: false.");
+              "Whether DNS answers for other datacenters contain WAN addresses:"
+                  + " docs/integrate/dns.md. Default: false.");
 
   private NetworkKeys() {}
 

@@ -62,7 +62,7 @@ public final class ServerKeys {
   public static final ConfigKey<String> SERVICE =
       SECTION
           .text("server_service", "consul")
-          .doc("Name of the service that consists of the servers. Default: consul.");
+          .doc("Name of the service under which the servers are registered. Default: consul.");
 
   public static final ConfigKey<Duration> SESSION_TTL_MIN =
       SECTION

@@ -37,7 +37,7 @@ public final class TlsKeys {
                   + " docs/operate/tls.md.")
           .describe(
               "tls.defaults",
-              "TLS settings of all ports, like the keys with the same names at the top level.")
+              "TLS settings for all ports; equivalent to the top-level keys of the same names.")
           .describe("tls.https", "TLS settings of HTTPS; they override tls.defaults.")
           .describe(
               "tls.internal_rpc", "TLS settings of the server port; they override tls.defaults.");
@@ -78,7 +78,7 @@ public final class TlsKeys {
   private static final ByPort<String> CERT_FILE =
       path("cert_file", "This agent's certificate, in PEM.");
   private static final ByPort<String> KEY_FILE =
-      path("key_file", "The key of cert_file, in PEM, without a passphrase.");
+      path("key_file", "The private key for cert_file, in PEM, without a passphrase.");
   private static final ByPort<String> CRL_FILE =
       path("crl_file", "Lists of revoked certificates, in PEM.");
   private static final ByPort<String> CIPHER_SUITES =
@@ -125,7 +125,8 @@ public final class TlsKeys {
           .bool("verify_server_hostname", false)
           .also("tls.defaults.verify_server_hostname")
           .also("tls.internal_rpc.verify_server_hostname")
-          .doc("Whether a server's certificate must name server.DC.DOMAIN. Default: false.");
+          .doc("Whether a server's certificate must contain the name server.DC.DOMAIN."
+              + " Default: false.");
 
   static final ConfigKey<List<String>> SERVER_CERTNAMES =
       SECTION
@@ -136,15 +137,15 @@ public final class TlsKeys {
       SECTION
           .bool("tls.internal_rpc.negotiate", false)
           .doc(
-              "Whether two agents use mutual TLS if both have a certificate, without requiring"
-                  + " one. Default: false.");
+              "Whether two agents use mutual TLS if both have a certificate; agents without a"
+                  + " certificate can still connect. Default: false.");
 
   private static final ConfigKey<List<String>> CRL_URLS =
       SECTION
           .<List<String>>key("crl_url", List.of(), (fields, name, _) -> crlUrls(fields, name))
           .doc(
-              "HTTPS address that servers ask for lists of revoked certificates every 15 seconds,"
-                  + " or several addresses to try in order.");
+              "HTTPS URL from which servers download certificate revocation lists every 15"
+                  + " seconds. Several URLs are tried in order.");
 
   /** Settings of HTTPS; empty if it has no port or no certificate. */
   public static final ConfigKey<Optional<TlsSettings>> HTTPS = SECTION.derive(TlsKeys::https);
@@ -160,7 +161,7 @@ public final class TlsKeys {
         (fields, key, _) -> {
           String path = SecretFields.text(fields, key).reveal();
           if (path.contains("BEGIN ") || path.chars().anyMatch(Character::isISOControl)) {
-            fields.refuse(key, "is not a path", "put the text into a file, and write its path");
+            fields.refuse(key, "is not a path", "put the PEM text into a file, and set this key to the file's path");
           }
           return path;
         };
@@ -170,7 +171,7 @@ public final class TlsKeys {
   private static String minVersion(Fields fields, String key, String before) {
     String name = fields.text(key, before);
     if (Set.of("tls10", "tls11", "tlsv1_0", "tlsv1_1").contains(name.toLowerCase(Locale.ROOT))) {
-      fields.notice(key, "allows versions before TLS 1.2, which stay refused", "write TLSv1_2");
+      fields.notice(key, "allows versions before TLS 1.2, but the agent always refuses those versions", "write TLSv1_2");
     } else if (!name.isEmpty() && version(name) == null) {
       fields.refuse(key, "is not a supported version", "write TLSv1_2 or TLSv1_3");
     }
@@ -315,8 +316,8 @@ public final class TlsKeys {
       throw new ConfigException(
           Kind.INCOMPLETE,
           key
-              + " is true, but no authority is trusted; write ca_file, the authority's"
-              + " certificate");
+              + " is true, but no authority is trusted; set ca_file to the path of the CA"
+                  + " certificate");
     }
     if (files.certificate().isEmpty()) {
       throw new ConfigException(

@@ -65,7 +65,7 @@ final class ZoneTransferSection {
             seconds(fields, "expire", EXPIRE));
     if (timers.expire() < timers.refresh() + timers.retry()) {
       fields.refuse(
-          "expire", "is shorter than refresh and retry together", "write a longer duration");
+          "expire", "is shorter than refresh and retry combined", "write a longer duration");
     }
     int records = Math.toIntExact(fields.integer("max_records", RECORDS, 1, MAX_RECORDS));
     return secondaries.isEmpty() ? null : new TransferSettings(secondaries, timers, records);

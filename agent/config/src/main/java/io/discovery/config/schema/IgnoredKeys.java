@@ -38,7 +38,7 @@ public final class IgnoredKeys {
                   + " performance.grpc_keepalive_interval performance.grpc_keepalive_timeout"
                   + " performance.enable_xds_load_balancing",
               "there is no service mesh, no peering and no gRPC port",
-              "it matters only if services depend on proxies or peers"),
+              "no change is needed unless services depend on mesh proxies or cluster peering"),
           // Enterprise
           new Row(
               "license_path license_poll_base_time license_poll_max_time license_update_base_time"
@@ -68,12 +68,12 @@ public final class IgnoredKeys {
           new Row(
               "snapshot_agent",
               "servers make snapshots by themselves",
-              "configure them with the key snapshots"),
+              "configure them with the key \"snapshots\""),
           new Row("audit.sink audit.rpc_enabled", "the audit log is one file", "write audit.path"),
           // Access
           new Row(
               "acl_enforce_version_8",
-              "rules always apply to nodes, sessions and agents, too",
+              "ACL rules always apply to nodes, sessions and agents, too",
               HARMLESS),
           new Row(
               "acl_disabled_ttl acl.disabled_ttl acl.policy_ttl acl.role_ttl",
@@ -83,7 +83,7 @@ public final class IgnoredKeys {
               "acl_replication_token acl.enable_token_replication acl.tokens.replication"
                   + " primary_datacenter",
               "tokens and policies are not replicated between datacenters",
-              "with several datacenters, create them in each"),
+              "create them separately in each datacenter"),
           new Row(
               "acl.tokens.config_file_service_registration",
               "definition files need no token",
@@ -91,11 +91,11 @@ public final class IgnoredKeys {
           new Row(
               "auto_config",
               "agents do not get their configuration from servers",
-              "write the gossip key, certificates and tokens on each agent"),
+              "configure the gossip key, certificates and tokens on each agent"),
           new Row(
               "serf_wan_allowed_cidrs",
               "servers of other datacenters are admitted by name or certificate, not by network",
-              "name only those that may connect: docs/operate/datacenters.md"),
+              "list only the servers that may connect: docs/operate/datacenters.md"),
           new Row(
               "disable_http_unprintable_char_filter",
               "paths with unprintable characters are always refused",
@@ -115,7 +115,7 @@ public final class IgnoredKeys {
               "the TLS library chooses the cipher suite",
               HARMLESS),
           // Addresses and members
-          new Row("serf_lan_bind", "it is the name that Consul used before 1.0", "write serf_lan"),
+          new Row("serf_lan_bind", "Consul used this name only before 1.0", "write serf_lan"),
           new Row(
               "serf_wan serf_wan_bind gossip_wan reconnect_timeout_wan",
               "there is no gossip between datacenters",
@@ -130,10 +130,10 @@ public final class IgnoredKeys {
               HARMLESS),
           new Row(
               "disable_host_node_id", "the id of a node is never derived from the host", HARMLESS),
-          new Row("server_rejoin_age_max", "a server may return after any time", HARMLESS),
+          new Row("server_rejoin_age_max", "a server may rejoin no matter how long it was down", HARMLESS),
           new Row(
               "retry_interval_wan retry_max_wan",
-              "other datacenters are dialed every few seconds, without an end",
+              "connections to other datacenters are retried every few seconds, indefinitely",
               HARMLESS),
           // Servers
           new Row(
@@ -150,42 +150,43 @@ public final class IgnoredKeys {
               "performance.leave_drain_time performance.rpc_hold_timeout"
                   + " limits.rpc_client_timeout limits.https_handshake_timeout ae_interval"
                   + " check_reap_interval check_deregister_interval_min",
-              "this time is fixed",
+              "this duration is not configurable",
               HARMLESS),
           new Row(
               "limits.request_limits limits.rpc_rate limits.rpc_max_burst",
-              "connections and queues are limited, the rate of requests is not",
-              "limit the rate in a proxy if you rely on it"),
+              "the agent limits connections and queues, but not the request rate",
+              "use a proxy if you need rate limiting"),
           new Row(
               "limits.kv_max_value_size limits.txn_max_req_len",
-              "a value or a transaction has at most 512 KiB",
+              "a value or a transaction is always limited to 512 KiB",
               "split larger values"),
           new Row(
               "revision version version_prerelease version_metadata build_date",
-              "it describes a build of Consul",
+              "this key describes a build of Consul",
               HARMLESS),
           // Reads
           new Row(
               "cache discovery_max_stale dns_config.use_cache dns_config.cache_max_age"
                   + " dns_config.allow_stale",
-              "agents answer DNS, ?stale and ?cached from memory, which servers keep current",
+              "agents answer DNS queries and ?stale or ?cached reads from a cache that the"
+                  + " servers keep up to date",
               HARMLESS),
           new Row(
               "default_query_time max_query_time",
-              "a blocking query waits 5 minutes by default, and at most 10",
-              "clients can ask for less with ?wait="),
+              "a blocking query waits 5 minutes by default, and at most 10 minutes",
+              "clients can ask for a shorter wait with ?wait="),
           new Row(
               "dns_config.a_record_limit dns_config.udp_answer_limit dns_config.enable_truncate"
                   + " dns_config.disable_compression",
-              "an answer is compressed and has all records that fit",
+              "DNS answers are always compressed and contain all records that fit",
               HARMLESS),
           new Row(
               "dns_config.enable_additional_node_meta_txt",
-              "metadata of a node is answered to TXT queries",
+              "node metadata is returned for TXT queries",
               HARMLESS),
           new Row(
               "dns_config.recursor_strategy dns_config.recursor_timeout",
-              "recursors are asked in their order, each for 2 seconds",
+              "recursors are tried in the listed order, each with a timeout of 2 seconds",
               HARMLESS),
           new Row(
               "dns_config.soa.expire dns_config.soa.refresh dns_config.soa.retry",
@@ -194,7 +195,7 @@ public final class IgnoredKeys {
           // Checks
           new Row(
               "check_update_interval",
-              "a changed output is written at most every 30 seconds",
+              "changed check output is written to the catalog at most every 30 seconds",
               HARMLESS),
           new Row(
               "auto_reload_config", "definitions and certificates are always watched", HARMLESS),
@@ -212,7 +213,7 @@ public final class IgnoredKeys {
           new Row(
               "ui_content_path ui_config.content_path",
               "the web page is always at /ui/",
-              "change links to another path"),
+              "update links that use another path"),
           new Row(
               "ui_config.dashboard_url_templates ui_config.metrics_provider"
                   + " ui_config.metrics_provider_files ui_config.metrics_provider_options_json"
@@ -225,12 +226,13 @@ public final class IgnoredKeys {
       List.of(
           refused(
               "auto_encrypt",
-              "servers issue no certificates, so write cert_file and key_file, or use Puppet's:"
-                  + " docs/operate/tls.md"),
+              "servers issue no certificates, so write cert_file and key_file, or use Puppet's"
+                  + " certificates: docs/operate/tls.md"),
           refused("enable_acl_replication", "create tokens and policies in each datacenter"),
           refused(
               "enable_agent_tls_for_checks",
-              "checks present no certificate, so run curl --cert in a check with args"));
+              "checks present no client certificate, so use a script check that runs \"curl"
+                  + " --cert\""));
 
   private IgnoredKeys() {}
 

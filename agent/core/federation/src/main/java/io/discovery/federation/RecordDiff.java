@@ -87,7 +87,7 @@ final class RecordDiff {
     try {
       for (int length = diff.getInt(); length != 0; length = diff.getInt()) {
         if (Math.abs((long) length) > maxBytes - next.size()) {
-          throw new IllegalArgumentException("the result of a difference is too large");
+          throw new IllegalArgumentException("the result of applying a diff is too large");
         }
         if (length < 0) {
           next.write(old, diff.getInt(), -length);
@@ -98,7 +98,7 @@ final class RecordDiff {
         }
       }
     } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
-      throw new IllegalArgumentException("a difference does not fit its content", e);
+      throw new IllegalArgumentException("a diff does not match the cached content", e);
     }
     return next.toByteArray();
   }

@@ -57,7 +57,7 @@ record DatacenterCalls(
             InboundRequests.limit(call, from.datacenter(), directory.own(), readOnly));
       }
       case NEXT_PART -> clients.called(from.identity(), call);
-      default -> throw new IllegalArgumentException("this method is not for other datacenters");
+      default -> throw new IllegalArgumentException("other datacenters may not call this method");
     };
   }
 

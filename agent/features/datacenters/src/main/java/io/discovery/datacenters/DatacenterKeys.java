@@ -77,7 +77,7 @@ public final class DatacenterKeys {
       fields.refuse(
           "name",
           name.isEmpty() ? "is missing" : "is not the name of a datacenter",
-          "write the value of datacenter on its servers");
+          "write the name that its servers set in \"datacenter\"");
     }
     boolean tls = fields.bool("tls", true);
     String caFile = path(fields, "ca_file");

@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
     name = "debug",
     description = {
       "Writes an archive for a bug report: versions, doctor, members, Raft, metrics, log, threads.",
-      "It has names and addresses, but no secrets and no values of keys."
+      "The archive contains names and addresses, but no secrets and no values of keys."
     })
 public final class DebugCommand extends ApiVerb implements AgentProgram.Receiver {
   /** Consul's names; {@code pprof} stands for the stacks of the threads. */

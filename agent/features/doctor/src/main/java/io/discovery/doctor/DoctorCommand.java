@@ -33,8 +33,8 @@ public final class DoctorCommand extends ApiVerb implements AgentProgram.Receive
       names = {"-config-file", "-config-dir"},
       paramLabel = "<path>",
       description =
-          "Configuration as for the agent; may be repeated. Default: that of the running agent, or"
-              + " else that of the unit.")
+          "Configuration as for the agent; may be repeated. Default: the configuration of the"
+              + " running agent, or else of the systemd unit.")
   private List<String> paths = new ArrayList<>();
 
   @Option(

@@ -46,7 +46,7 @@ record ProbeEndpoint(AgentParts agent) implements Feature.Running {
             "",
             Permission.NODE_READ,
             this::probe,
-            "How each server reaches a node; also needs the diagnostics of that node.");
+            "How each server reaches a node; also needs access to that node's diagnostics.");
   }
 
   /** With {@code local}, only this server probes. */

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
     name = "external",
     description = {
       "Lists the services on machines without an agent, and who checks them.",
-      "Exits with 1 if one is not checked."
+      "Exits with 1 if a service is not checked."
     })
 public final class ExternalCommand extends ApiVerb {
   @Mixin private FormatOption format;

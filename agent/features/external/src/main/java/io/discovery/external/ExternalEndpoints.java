@@ -120,17 +120,19 @@ record ExternalEndpoints(
   private static String problem(Snapshot state, ExternalState.Entry entry) {
     ExternalService of = entry.service();
     if (ExternalState.hasAgent(state.registry(), of.node())) {
-      return "the node has an agent, so the declaration has no effect; declare the service there";
+      return "the node has an agent, so the declaration has no effect; declare the service on"
+          + " that agent";
     }
     if (!entry.runner().isEmpty() || of.checks().isEmpty()) {
       return "";
     }
     String machines = of.runOn().isEmpty() ? "the servers" : String.join(", ", of.runOn());
-    return "none of %s answers the leader%s"
+    return "no machine can run the checks: none of %s answers the leader%s"
         .formatted(
             machines,
             of.isLocal()
-                ? " and has the declaration in its own files, which script checks require"
+                ? " and has the declaration in its own files (a script check runs only on a"
+                    + " machine that declares it)"
                 : "");
   }
 }

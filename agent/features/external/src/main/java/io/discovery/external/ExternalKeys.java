@@ -28,7 +28,7 @@ final class ExternalKeys {
       new ConfigSection()
           .describe(
               "external_check_targets",
-              "Networks and host names towards which servers run the checks that clients register"
+              "Networks and host names that servers may contact when they run checks registered"
                   + " for consul-esm: docs/integrate/external.md.");
 
   static final ConfigKey<List<String>> TARGETS =
@@ -52,7 +52,7 @@ final class ExternalKeys {
       return "has the same node and id as";
     }
     return one.checks().stream().anyMatch(each -> other.hasCheck(each.id()))
-        ? "has the same node and the id of a check as"
+        ? "has the same node and check id as"
         : "";
   }
 

@@ -49,7 +49,7 @@ class ExternalDeclarationsTest {
     String db = entry.formatted("db1", "db");
     assertEquals("[]", problems(db, entry.formatted("db2", "db")));
     assertRefused("has the same node and id as", db, entry.formatted("DB1", "db"));
-    assertRefused("the id of a check", db, entry.formatted("DB1", "other"));
+    assertRefused("same node and check id", db, entry.formatted("DB1", "other"));
   }
 
   @Test

@@ -159,13 +159,13 @@ public final class GitCommand extends VerbGroup {
           "Applies a commit that waits because it deletes many keys, overwrites keys of others, or"
               + " follows a force push.")
   static final class Accept extends Subcommand {
-    @Parameters(index = "0", paramLabel = "COMMIT", description = "At least 7 digits of its id.")
+    @Parameters(index = "0", paramLabel = "COMMIT", description = "At least 7 digits of the commit id.")
     private String commit = "";
 
     @Parameters(
         index = "1..*",
         paramLabel = "NAME",
-        description = "The sources. Default: all in which that commit waits.")
+        description = "The sources. Default: all sources in which the commit awaits approval.")
     private List<String> names = new ArrayList<>();
 
     @Override
@@ -223,7 +223,7 @@ public final class GitCommand extends VerbGroup {
 
   @Command(
       name = "reset",
-      description = "Gives the keys that were edited by hand their values from Git again.")
+      description = "Resets manually edited keys to their values in Git.")
   static final class Reset extends Subcommand {
     @Parameters(paramLabel = "NAME", description = "The source.")
     private String name = "";

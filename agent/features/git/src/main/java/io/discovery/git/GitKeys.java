@@ -183,10 +183,10 @@ public final class GitKeys {
     String one = entry.mapping().prefix();
     String two = other.mapping().prefix();
     if (entry.name().equalsIgnoreCase(other.name())) {
-      return "the name " + entry.name() + " is also that of";
+      return "the name " + entry.name() + " is already used by";
     }
     return one.startsWith(two) || two.startsWith(one)
-        ? "the prefix \"" + one + "\" overlaps that of"
+        ? "the prefix \"" + one + "\" overlaps the prefix of"
         : "";
   }
 }

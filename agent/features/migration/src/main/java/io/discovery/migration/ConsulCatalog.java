@@ -169,7 +169,7 @@ final class ConsulCatalog {
   private void requireAtMost(int count, int most, String what) throws ConsulFailure {
     if (count > most) {
       throw new ConsulFailure(
-          "Consul at %s has more than %d %s; give a token that may read only a part"
+          "Consul at %s has more than %d %s; give a token that may read only a part of the catalog"
               .formatted(address(), most, what));
     }
   }

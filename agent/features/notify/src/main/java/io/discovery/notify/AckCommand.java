@@ -18,7 +18,7 @@ public final class AckCommand extends ApiVerb {
       names = "-reason",
       required = true,
       paramLabel = "<text>",
-      description = "What is being done; discovery why shows it.")
+      description = "What is being done about the failure; \"discovery why\" shows this text.")
   private String reason = "";
 
   @Option(

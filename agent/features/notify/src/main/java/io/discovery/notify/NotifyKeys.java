@@ -33,7 +33,8 @@ public final class NotifyKeys {
   public static final FollowedKey<Entries<NotifySettings>> SETTINGS =
       SECTION.entries(
           "notify",
-          "Who is told when a service fails, read by servers: docs/operate/notifications.md.",
+          "Who is notified when a service fails. Only servers read this key:"
+              + " docs/operate/notifications.md.",
           1,
           NotifyKeys::read,
           (_, _) -> "only one file may have this key; there is also");

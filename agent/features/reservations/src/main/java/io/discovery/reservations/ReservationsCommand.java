@@ -32,19 +32,19 @@ public final class ReservationsCommand extends ApiVerb {
   @Option(
       names = "-certname",
       paramLabel = "NAME",
-      description = "A certname that may register it; * matches any text. May be repeated.")
+      description = "A certname that may register the service; * matches any text. May be repeated.")
   private List<String> certnames = new ArrayList<>();
 
   @Option(
       names = "-pp-role",
       paramLabel = "ROLE",
-      description = "A pp_role that may register it. May be repeated.")
+      description = "A pp_role that may register the service. May be repeated.")
   private List<String> roles = new ArrayList<>();
 
   @Option(
       names = "-pp-auth-role",
       paramLabel = "ROLE",
-      description = "A pp_auth_role that may register it. May be repeated.")
+      description = "A pp_auth_role that may register the service. May be repeated.")
   private List<String> authRoles = new ArrayList<>();
 
   @Option(names = "-own-address", description = "An instance must have its machine's own address.")

@@ -125,7 +125,7 @@ final class CatalogSync {
       retryAt = view.supported() ? 0 : scheduler.nanos() + RETRY.toNanos();
       latest = latest == null || view.index() >= latest.index() ? view : latest;
     } else if (answer.status() == NOT_FOUND) {
-      failed("a server has a version without rolling restarts", turns);
+      failed("a server runs a version that does not support rolling restarts", turns);
       turns.observe(new CatalogTurns(0, false, false, 0, List.of()));
     } else {
       failed(new String(answer.body().content(), StandardCharsets.UTF_8).strip(), turns);

@@ -50,7 +50,7 @@ final class ChangeCommand extends TurnVerb {
       names = "-catalog-age",
       paramLabel = "<duration>",
       defaultValue = "0s",
-      description = "How long ago its catalog was requested.")
+      description = "How long ago the run's catalog was requested.")
   private Duration catalogAge;
 
   @Override

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Restarts a service, or reboots, when the other machines can spare this one.",
       "Waits for a slot, drains the instance, runs the command after the grace period, and waits"
-          + " until the checks pass on new results and stay so with traffic. An instance that does"
+          + " until the checks pass again and keep passing under traffic. An instance that does"
           + " not come back keeps its slot.",
       "Exits with 0 after a completed turn or once the reboot has begun, with 75 if the restart was"
           + " postponed, and with 1 if it has failed."

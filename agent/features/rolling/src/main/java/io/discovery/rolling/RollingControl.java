@@ -33,7 +33,7 @@ final class RollingControl {
     @Option(
         names = "-reason",
         paramLabel = "<text>",
-        description = "For the audit log and the page.")
+        description = "Shown in the audit log and on the web page.")
     private String reason = "";
 
     @Option(
@@ -152,7 +152,7 @@ final class RollingControl {
   @Command(
       name = "allow",
       description =
-          "Lets an intended outage through: every turn is granted, and none must prove healthy.")
+          "Allows a planned outage: every turn is granted, and no instance has to prove healthy.")
   static final class Allow extends Decision {
     @Option(
         names = "-for",

@@ -98,7 +98,7 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
     if (!decision.service().isEmpty()
         && agent.state().registry().service(decision.service()).isEmpty()) {
       throw HttpProblem.bad(
-          "There is no service \"%s\"; name one, or none to %s all"
+          "There is no service \"%s\"; specify an existing service, or omit the name to %s all services"
               .formatted(decision.service(), verb));
     }
     return decision;

@@ -50,7 +50,7 @@ final class TurnClient {
     private static final long serialVersionUID = 1L;
 
     TooOld() {
-      super("The running agent has a version without turns for changes; restart it.");
+      super("The running agent is too old to support turns for changes; restart it.");
     }
   }
 
@@ -65,7 +65,7 @@ final class TurnClient {
       throw new TooOld();
     }
     if (answer.status() == NOT_FOUND) {
-      throw new Undecided("the running agent has a version without rolling restarts; restart it");
+      throw new Undecided("the running agent is too old to support rolling restarts; restart it");
     }
     if (answer.status() == CONFLICT) {
       throw new Postponed(answer.text().strip());

@@ -171,7 +171,7 @@ final class ContentFields extends BasicCollector {
   private static Member detailed(Member of) {
     if (of.datacenter().isEmpty()) {
       throw new Rendering.Stuck(
-          "a server has a version without a field of this template; upgrade it");
+          "a server is too old for a field that this template uses; upgrade that server");
     }
     return of;
   }
@@ -182,7 +182,7 @@ final class ContentFields extends BasicCollector {
 
   private String ownNode() {
     if (machine.node().isEmpty()) {
-      throw new Rendering.Stuck("the name of this machine needs a token with agent:read");
+      throw new Rendering.Stuck("reading the name of this machine needs a token with agent:read");
     }
     return machine.node();
   }

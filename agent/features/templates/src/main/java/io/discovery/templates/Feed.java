@@ -92,13 +92,13 @@ final class Feed {
 
   private static Source.Answer parse(int status, byte[] body) {
     if (status == 404) {
-      throw new Rendering.Stuck("a server has a version without templates; upgrade it");
+      throw new Rendering.Stuck("a server runs a version without templates; upgrade it");
     }
     if (status != 200) {
       String why = new String(body, StandardCharsets.UTF_8).strip();
       throw new Rendering.Stuck(
           why.startsWith("Invalid request")
-              ? "a server has a version without this kind of source; upgrade it"
+              ? "a server runs a version without this kind of source; upgrade it"
               : why);
     }
     return Json.read(body, Source.Answer.class);

@@ -61,7 +61,7 @@ enum Format {
     boolean literal = Addresses.literal(of.address()) != null;
     // nginx and nft refuse their whole configuration for a name that does not resolve.
     if (!literal && (this == NGINX_UPSTREAM || this == NFTABLES_SET || this == HOSTS)) {
-      return "its address is no IP address";
+      return "its address is not an IP address";
     }
     String why = this == JSON ? "" : endpointObjection(of, this != NFTABLES_SET && this != HOSTS);
     if (!why.isEmpty()) {
@@ -72,11 +72,11 @@ enum Format {
       case HOSTS ->
           of.node().matches(HOST_NAME) && !of.node().equalsIgnoreCase("localhost")
               ? ""
-              : "its node has no host name";
+              : "its node name is not a usable host name";
       case PGBOUNCER ->
           before.isEmpty() || before.getFirst().port() == of.port()
               ? ""
-              : "a database of pgbouncer has only one port";
+              : "PgBouncer allows only one port per database";
     };
   }
 

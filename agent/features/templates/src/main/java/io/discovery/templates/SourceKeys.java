@@ -38,7 +38,7 @@ final class SourceKeys {
       sources.put(
           format == null && own.kind() == Kind.SERVICES ? "services" : Template.INSTANCES, own);
       if (format != null && Source.hasVariables(own.name() + own.tags())) {
-        fields.refuse("format", "has no data for a name or tag with {{…}}", "write a content");
+        fields.refuse("format", "cannot be used if the name or a tag contains {{…}}", "use \"content\" instead");
       }
     }
     if (sources.size() > TemplateKeys.MAX_SOURCES) {

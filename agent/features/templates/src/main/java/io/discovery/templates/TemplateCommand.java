@@ -78,7 +78,7 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
 
     @Mixin private ConfigFormatOption format;
 
-    @Parameters(paramLabel = "FILE", description = "A file with the key templates.")
+    @Parameters(paramLabel = "FILE", description = "A file with the key \"templates\".")
     private Path file;
 
     @Override

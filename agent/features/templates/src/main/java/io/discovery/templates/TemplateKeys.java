@@ -34,8 +34,8 @@ final class TemplateKeys {
       new ConfigSection()
           .describe(
               "template_helper",
-              "Where the agent meets the helper that writes the files of templates as root. The"
-                  + " defaults match the units of the packages.");
+              "Paths that the agent shares with the helper, which writes rendered templates as"
+                  + " root. The defaults match the units of the packages.");
 
   static final ConfigKey<String> RENDERED_DIR =
       SECTION
@@ -61,7 +61,8 @@ final class TemplateKeys {
   static final FollowedKey<Entries<Template>> TEMPLATES =
       SECTION.localEntries(
           "templates",
-          "Files that follow the catalog: docs/integrate/templates.md.",
+          "Files that are rendered from the catalog and kept up to date:"
+              + " docs/integrate/templates.md.",
           MAX_TEMPLATES,
           TemplateKeys::template,
           (one, other) -> one.path().equals(other.path()) ? "has the same path as" : "");
@@ -91,7 +92,7 @@ final class TemplateKeys {
       fields.refuse(
           "path",
           "is not the absolute path of a file",
-          "write one without . and .., such as /etc/nginx/conf.d/web.conf");
+          "write a path without \".\" and \"..\", such as /etc/nginx/conf.d/web.conf");
     }
     Format format = fields.has("format") ? word(fields, "format", Format.JSON) : null;
     String content = SecretFields.text(fields, "content").reveal();
@@ -141,7 +142,7 @@ final class TemplateKeys {
     String name = fields.text("name", many ? POOL_PREFIX : own.name().replaceAll("\\W", "_"));
     if (format.hasName() && !name.matches("[A-Za-z][A-Za-z0-9_.-]*")) {
       fields.refuse(
-          "name", "is no name for a pool or set", "write a letter, then letters, digits and _");
+          "name", "is not a valid name for a pool or set", "write a letter, then letters, digits and _");
     }
     return name;
   }

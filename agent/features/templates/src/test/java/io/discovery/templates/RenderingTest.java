@@ -175,7 +175,7 @@ class RenderingTest {
     String keys = "'service': 'web', 'format': 'nginx_upstream'";
     assertEquals(
         "web has 0 healthy instances, fewer than min_instances (1); a/w is left out: its address is"
-            + " no IP address",
+            + " not an IP address",
         assertThrows(Rendering.Stuck.class, () -> render(keys, member("a", "a.example", 1, "w")))
             .getMessage());
   }

@@ -70,7 +70,7 @@ class TemplatesFeatureTest {
     register("a", "192.0.2.1");
     register("b", "b.example.lan");
     agent.writeFile("web.json", "{'templates': [" + UPSTREAM + "]}");
-    String omitted = "/etc/web.conf: b/web is left out: its address is no IP address";
+    String omitted = "/etc/web.conf: b/web is left out: its address is not an IP address";
     awaitCheck("warning " + omitted);
     assertEquals(Map.of("/etc/web.conf", 0.0), agent.metric(Metric.TEMPLATE_STUCK));
     assertTrue(agent.get("/v1/agent/why/web").contains(omitted));

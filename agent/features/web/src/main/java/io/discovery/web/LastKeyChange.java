@@ -102,9 +102,9 @@ record LastKeyChange(AgentParts agent) implements Endpoints {
                 () ->
                     ResponseContent.text(
                         404,
-                        "no server that answers has this write in its audit log: the write"
-                            + " came from Git"
-                            + " or a snapshot, the log was rotated, or audit.enabled is false")));
+                        "no reachable server has this write in its audit log: the write came from"
+                            + " Git or a snapshot, the log was rotated, or audit.enabled is"
+                            + " false")));
   }
 
   private Write json(AuditEvent event) {

@@ -27,8 +27,8 @@ public enum Metric implements MetricFamily {
   RAFT_READ_CONFIRMATIONS(
       "discovery_raft_read_confirmations_total",
       Kind.COUNTER,
-      "Confirmations that this server has requested for reads; reads that wait together share"
-          + " one."),
+      "Leadership confirmations that this server has requested for reads; concurrent reads share"
+          + " a confirmation."),
   RAFT_CONTACT(
       "discovery_raft_leader_contact_seconds",
       Kind.GAUGE,
@@ -44,7 +44,7 @@ public enum Metric implements MetricFamily {
   LOG_WRITE(
       "discovery_log_write_seconds",
       Kind.HISTOGRAM,
-      "Time until a write to the log is on disk; one write at a time is measured."),
+      "Time to write to the Raft log on disk; only one write at a time is sampled."),
   LOG_WRITABLE(
       "discovery_log_writable",
       Kind.GAUGE,
@@ -68,7 +68,8 @@ public enum Metric implements MetricFamily {
   DATACENTER_AGE(
       "discovery_datacenter_age_seconds",
       Kind.GAUGE,
-      "Age of the oldest data cached from another datacenter; below 5 while that datacenter works.",
+      "Age of the oldest data cached from another datacenter; below 5 seconds while that"
+          + " datacenter is healthy.",
       "name"),
   CATALOG_NODES("discovery_catalog_nodes", Kind.GAUGE, "Nodes in the catalog."),
   CATALOG_SERVICES(
@@ -94,7 +95,8 @@ public enum Metric implements MetricFamily {
   TLS_EXPIRY(
       "discovery_tls_expiry_seconds",
       Kind.GAUGE,
-      "Time until the own certificate, an authority above it or a revocation list expires.",
+      "Time until this agent's certificate, a CA certificate in its chain or a revocation list"
+          + " expires.",
       "kind"),
   ACCESS_ENFORCING(
       "discovery_access_enforcing",
@@ -141,12 +143,12 @@ public enum Metric implements MetricFamily {
   GIT_BLOCKED(
       "discovery_git_blocked",
       Kind.GAUGE,
-      "1 while a Git source cannot follow its branch.",
+      "1 while a Git source cannot be updated from its branch.",
       "source"),
   GIT_PROBLEM(
       "discovery_git_problem",
       Kind.GAUGE,
-      "1 with the cause, while a Git source is blocked.",
+      "1 while a Git source is blocked; the labels give the cause.",
       "source",
       "kind",
       "file",
@@ -154,7 +156,7 @@ public enum Metric implements MetricFamily {
   GIT_SYNC_AGE(
       "discovery_git_sync_age_seconds",
       Kind.GAUGE,
-      "Time since the leader last found the newest commit in effect.",
+      "Time since the leader last confirmed that the newest commit is applied.",
       "source"),
 
   MIRROR_AGE(
@@ -164,7 +166,7 @@ public enum Metric implements MetricFamily {
   MIRROR_INSTANCES(
       "discovery_mirror_instances",
       Kind.GAUGE,
-      "Instances that are mirrored from Consul; on the leader."),
+      "Instances that are mirrored from Consul; reported by the leader."),
 
   NOTIFY_INCIDENTS("discovery_notify_incidents", Kind.GAUGE, "Open incidents."),
   NOTIFY_WAITING(
@@ -182,7 +184,7 @@ public enum Metric implements MetricFamily {
   NOTIFY_LOST(
       "discovery_notify_lost_total",
       Kind.COUNTER,
-      "Notifications that this server has given up, once for each contact."),
+      "Notifications that this server has given up delivering, counted once for each contact."),
 
   GOSSIP_MEMBERS(
       "discovery_gossip_members", Kind.GAUGE, "Members of the datacenter, by status.", "status"),
@@ -198,7 +200,7 @@ public enum Metric implements MetricFamily {
   RPC_FAILURES(
       "discovery_rpc_call_failures_total",
       Kind.COUNTER,
-      "Calls from this agent to other servers without an answer.",
+      "Unanswered calls from this agent to other servers.",
       "method"),
   RPC_SERVED(
       "discovery_rpc_served_total",
@@ -213,7 +215,7 @@ public enum Metric implements MetricFamily {
   DNS_STORED_AGE(
       "discovery_dns_stored_age_seconds",
       Kind.GAUGE,
-      "Age of the stored data from which DNS answers without a leader; else 0."),
+      "Age of the cached data that DNS serves while no leader is known; 0 at all other times."),
   DNS_DROPPED(
       "discovery_dns_dropped_total",
       Kind.COUNTER,
@@ -262,7 +264,7 @@ public enum Metric implements MetricFamily {
       "discovery_sync_commands_pending", Kind.GAUGE, "Catalog updates without a result yet."),
 
   TEMPLATE_STUCK(
-      "discovery_template_stuck", Kind.GAUGE, "1 while a file cannot follow the catalog.", "path"),
+      "discovery_template_stuck", Kind.GAUGE, "1 while a template's file cannot be updated from the catalog.", "path"),
 
   WATCH_RUNS(
       "discovery_watch_runs_total",

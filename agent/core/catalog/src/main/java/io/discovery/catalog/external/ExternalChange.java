@@ -32,7 +32,7 @@ public final class ExternalChange {
   private static final int MAX_OUTPUT = 8192;
 
   private static final String UNCHECKED =
-      "No machine can run this check; discovery external says why";
+      "No machine can run this check; \"discovery external\" shows why";
 
   private final long index;
   private final ExternalEntries catalog;
@@ -228,7 +228,7 @@ public final class ExternalChange {
         && !(replaced.value().serviceId().equals(id)
             && next.interventions().containsKey(c.key()))) {
       return new Command.Result.Refused(
-          "the check " + c.check().id() + " is in the way; deregister it");
+          "the check " + c.check().id() + " already uses the required id; deregister it");
     }
     next = next.withInterventions(next.interventions().plus(c.key(), c));
     return registerAgain(c.node());

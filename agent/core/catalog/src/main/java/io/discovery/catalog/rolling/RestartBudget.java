@@ -39,7 +39,8 @@ public final class RestartBudget {
 
   /** The obstacle of a turn for which {@link #isOutdated} holds. */
   public static final String OUTDATED =
-      "the catalog was compiled before a failed turn has ended, so it may have the same fault";
+      "the catalog was compiled before a failed turn has ended, so it may contain the fault that"
+          + " made that turn fail";
 
   private static final Pattern LIMIT_PATTERN = Pattern.compile(LIMIT);
   private static final int PERCENT = 100;

@@ -157,7 +157,7 @@ public final class RollingCodec {
   @SuppressWarnings("EnumOrdinal") // the order is part of the format
   private static Turn.Request decode(RollingWire.Request m) {
     if (m.getState() == RollingWire.State.UNRECOGNIZED) {
-      throw new IllegalArgumentException("a turn has a state of a newer version");
+      throw new IllegalArgumentException("a turn has a state that only a newer version supports");
     }
     return new Turn.Request(
         m.getId(),

@@ -129,7 +129,7 @@ public final class TransferRequest {
    */
   public void transfer(Registry visible, int serial, Consumer<byte[]> out) {
     if (!needsZone(serial)) {
-      throw new IllegalStateException("this request does not get the zone");
+      throw new IllegalStateException("this request does not need a zone transfer");
     }
     Consumer<ResourceRecord> each =
         record -> {

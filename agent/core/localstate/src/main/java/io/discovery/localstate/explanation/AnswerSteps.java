@@ -199,7 +199,8 @@ final class AnswerSteps {
       return Optional.of(
           Link.ADDRESS.note(
               address
-                  + "is a name, and other instances have IPv4 addresses, so A answers leave it out",
+                  + "is a name, and other instances have IPv4 addresses, so it is omitted"
+                      + " from answers to A queries",
               "register its IP address, or ask for SRV records"));
     }
     return target.followed()

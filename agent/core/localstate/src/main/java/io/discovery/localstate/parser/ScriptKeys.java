@@ -19,7 +19,7 @@ final class ScriptKeys {
 
   static final DefinitionKey SCRIPT =
       DefinitionKey.text("script")
-          .doc("A command line for the shell, as Consul before 1.1 accepts it; instead of `args`.");
+          .doc("A shell command line, as in Consul before 1.1; an alternative to `args`.");
 
   /** The keys of which a check with a command has one. */
   static final List<DefinitionKey> COMMAND = List.of(ARGS, SCRIPT);

@@ -92,8 +92,8 @@ final class ServiceKeys {
       DefinitionKey.whole(InstanceSelection.THRESHOLD, 0, PERCENT)
           .byDefault("0")
           .doc(
-              "If fewer than this percentage of the instances are healthy, all are answered, and"
-                  + " the unhealthy ones are marked.");
+              "If fewer than this percentage of the instances are healthy, all instances are"
+                  + " returned, and the unhealthy ones are marked.");
 
   static final ValueForm.Shape RESTART_LIMIT =
       ValueForm.Shape.of(
@@ -111,15 +111,15 @@ final class ServiceKeys {
   static final DefinitionKey CONTACT =
       DefinitionKey.of("contact", new ValueForm.Texts(MAX_CONTACTS, MAX_ADDRESS))
           .doc(
-              "Mail addresses and channels that are notified of its failures, beside the global"
-                  + " ones.");
+              "Mail addresses and channels that are notified when the service fails, in addition"
+                  + " to the global contacts.");
 
   static final DefinitionKey ANNOUNCE =
       DefinitionKey.oneOf("announce", "at_once", "after_run")
           .byDefault("at_once")
           .doc(
-              "When a new service is first answered: `at_once`, or `after_run`, that is, after the"
-                  + " Puppet run.");
+              "When a new service is first returned to clients: `at_once`, or `after_run`, that"
+                  + " is, after the Puppet run.");
 
   static final DefinitionKey CHECK =
       DefinitionKey.of("check", new ValueForm.Checks(false)).doc("A check of the service.");

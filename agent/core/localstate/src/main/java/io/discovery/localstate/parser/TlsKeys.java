@@ -18,15 +18,14 @@ final class TlsKeys {
                   "[^\\s/:]+",
                   "is not the name of a server",
                   "write a host name such as www.example.com"))
-          .byDefault("the host that it connects to")
+          .byDefault("the host that the check connects to")
           .doc("The name that is sent to the server (SNI) and that the certificate must contain.");
 
   private static final DefinitionKey EXPIRY_WARNING =
       DefinitionKey.time("tls_expiry_warning")
           .byDefault("never")
           .doc(
-              "How long before the certificate expires the check starts to warn: `336h` is two"
-                  + " weeks.");
+              "The check warns if the certificate expires within this time; `336h` is two weeks.");
 
   static final List<DefinitionKey> ALL = List.of(SERVER_NAME, SKIP_VERIFY, EXPIRY_WARNING);
 

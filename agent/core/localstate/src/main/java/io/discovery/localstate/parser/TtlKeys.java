@@ -10,7 +10,7 @@ import java.util.List;
 final class TtlKeys {
   private static final DefinitionKey TTL =
       DefinitionKey.of("ttl", new ValueForm.Time(true))
-          .doc("How long a report is valid; without a newer one the check then becomes critical.");
+          .doc("The check becomes critical if it receives no status update for this long.");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema("ttl", List.of(TTL), List.of(), false, TtlKeys::read);

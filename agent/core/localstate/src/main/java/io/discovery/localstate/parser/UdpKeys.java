@@ -16,8 +16,8 @@ final class UdpKeys {
   private static final DefinitionKey SEND =
       DefinitionKey.text("udp_send", LONGEST)
           .doc(
-              "The text to send; the service must respond to it. Without it the check sends a line"
-                  + " feed and fails only if the port refuses it.");
+              "The text to send; the service must respond to it. By default, the check sends a"
+                  + " line feed and fails only if the port refuses the packet.");
 
   static final CheckKindSchema KIND =
       new CheckKindSchema("udp", List.of(UDP), List.of(SEND), true, UdpKeys::read);

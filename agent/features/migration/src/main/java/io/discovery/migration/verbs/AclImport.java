@@ -67,7 +67,8 @@ final class AclImport {
     }
     // The list of policies would not tell: it is also answered while ACLs are off.
     if (run.ours.send("GET", "/v1/acl/roles").status() == 401) {
-      String why = ": ACLs are off here; set acl.enabled (docs/operate/acl.md), and import again";
+      String why = ": ACLs are off in discovery; set acl.enabled (docs/operate/acl.md), and import"
+          + " again";
       state.policies.forEach(each -> run.omitted("policies" + why, each.name()));
       state.roles.forEach(each -> run.omitted("roles" + why, each.name()));
       state.tokens.forEach(each -> run.omitted("tokens" + why, name(each)));
@@ -128,7 +129,7 @@ final class AclImport {
     Map<String, Object> wanted = grants(theirs, link -> names.get(link.id()));
     Outcome outcome = Outcome.of(wanted, ours == null ? null : grants(ours, Link::name));
     if (!theirs.authMethod().isEmpty()) {
-      run.omitted("tokens from a login: there are no auth methods", name);
+      run.omitted("tokens from a login: auth methods are not supported", name);
     } else if (!theirs.rules().isEmpty()) {
       run.omitted(LEGACY, name);
     } else if (isExpired(theirs, now)) {
@@ -148,8 +149,8 @@ final class AclImport {
       String why =
           secret.equals("<hidden>")
               ? "Consul hides the secret; give a management token with -consul-token-file"
-              : "the secret is not a UUID; create another token, or for a management token set"
-                  + " acl.tokens.initial_management to that secret";
+              : "the secret is not a UUID; create another token. To keep a management"
+                  + " token, set acl.tokens.initial_management to that secret";
       run.count("tokens", name(theirs), Outcome.NEW, why);
       return;
     }
@@ -161,7 +162,7 @@ final class AclImport {
     }
     String refusal = run.put("/v1/acl/token", Json.write(body));
     if (!refusal.isEmpty() && isValidHere(secret)) {
-      run.omitted("tokens whose secret is already used by another token here", name(theirs));
+      run.omitted("tokens whose secret is already used by another token in discovery", name(theirs));
     } else {
       run.count("tokens", name(theirs), Outcome.NEW, refusal);
     }

@@ -27,13 +27,14 @@ final class ConsulAccess {
   @Option(
       names = "-consul-token-file",
       paramLabel = "<file>",
-      description = "File with that token. Environment: CONSUL_HTTP_TOKEN_FILE.")
+      description = "File with the token for Consul. Environment: CONSUL_HTTP_TOKEN_FILE.")
   private @Nullable String tokenFile;
 
   @Option(
       names = "-consul-ca-file",
       paramLabel = "<file>",
-      description = "TLS: the authority of Consul's certificate. Environment: CONSUL_CACERT.")
+      description = "TLS: the CA certificate that signed Consul's certificate. Environment:"
+          + " CONSUL_CACERT.")
   private @Nullable String caFile;
 
   @Option(
@@ -45,7 +46,7 @@ final class ConsulAccess {
   @Option(
       names = "-consul-client-key",
       paramLabel = "<file>",
-      description = "TLS: key of that certificate. Environment: CONSUL_CLIENT_KEY.")
+      description = "TLS: key of the client certificate. Environment: CONSUL_CLIENT_KEY.")
   private @Nullable String key;
 
   @Option(

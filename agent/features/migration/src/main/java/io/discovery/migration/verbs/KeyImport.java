@@ -47,8 +47,8 @@ final class KeyImport {
     Map<String, Session> sessions = ImportRun.by(Session::id, state.sessions);
     for (Session each : state.sessions) {
       run.omitted(
-          "sessions: their clients renew them in Consul; here they create new ones, and all keys"
-              + " are unlocked",
+          "sessions: clients must create new sessions in discovery, and all keys are imported"
+              + " unlocked",
           each.name());
     }
     Map<String, KeyEntry> existing =

@@ -54,7 +54,7 @@ final class NodeImport {
   private void omit(String name, ConsulState.Machine machine) {
     run.omitted(
         "nodes with a Consul agent: their own agents register them, and until then consul_mirror"
-            + " answers their services",
+            + " provides their services",
         name);
     for (CheckEntry check : machine.checks()) {
       String id = check.checkId();
