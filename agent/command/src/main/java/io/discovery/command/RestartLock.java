@@ -114,7 +114,8 @@ public final class RestartLock {
       }
     }
     return (voters > 0 && healthy > voters / 2)
-        || waiting("the cluster needs this server until the following servers are healthy: " + unhealthy);
+        || waiting(
+            "the cluster needs this server until the following servers are healthy: " + unhealthy);
   }
 
   /** The response lists the servers even if its status reports an unhealthy cluster. */

@@ -144,7 +144,8 @@ final class AcceptedConnection {
         reverseCalls.size() < MAX_REVERSE_CALLS
             && writer.write(call.frame(id, self.get().datacenter()));
     if (!sent) {
-      answer.completeExceptionally(new CallFailure(true, "too many calls to that agent are in progress"));
+      answer.completeExceptionally(
+          new CallFailure(true, "too many calls to that agent are in progress"));
       return;
     }
     reverseCalls.put(id, answer);

@@ -135,7 +135,7 @@ final class DatacenterHandshake {
     } else if ((hello.getTlsOffer() == TlsOffer.TLS_OFFER_AVAILABLE) != (tls != null)) {
       refuse(
           ("only the servers of %s expect TLS; give certificates to the servers of %s, or"
-              + " set \"tls\" to false in that datacenter's \"datacenters\" entry")
+                  + " set \"tls\" to false in that datacenter's \"datacenters\" entry")
               .formatted(
                   tls == null ? datacenter : self.datacenter(),
                   tls == null ? self.datacenter() : datacenter));

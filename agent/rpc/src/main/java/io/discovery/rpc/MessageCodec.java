@@ -136,7 +136,8 @@ public final class MessageCodec {
         yield new Message.ReadIndexReply(from, to, term, m.getTicket(), m.getIndex());
       }
       case TIMEOUT_NOW -> new Message.TimeoutNow(from, to, term);
-      case WHAT_NOT_SET -> throw new IllegalArgumentException("unknown message from a newer version");
+      case WHAT_NOT_SET ->
+          throw new IllegalArgumentException("unknown message from a newer version");
     };
   }
 

@@ -170,7 +170,9 @@ class BrokenConnectionTest {
     connections.leads(new UUID(3, 3), -1);
     ExecutionException e =
         assertThrows(ExecutionException.class, () -> waits.get(30, TimeUnit.SECONDS));
-    assertTrue(String.valueOf(e.getMessage()).contains("another server has become the leader"), e::toString);
+    assertTrue(
+        String.valueOf(e.getMessage()).contains("another server has become the leader"),
+        e::toString);
     connections.close();
   }
 

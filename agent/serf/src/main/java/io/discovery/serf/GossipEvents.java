@@ -181,7 +181,7 @@ final class GossipEvents implements GossipThread.Events {
               "most members know the agent at "
                   + outvoted.other()
                   + " under the same node name as this agent; set another node_name on one"
-                      + " of the two");
+                  + " of the two");
       case Output.Event.Noticed noticed ->
           LOG.log(
               noticed.warning() ? System.Logger.Level.WARNING : System.Logger.Level.INFO,

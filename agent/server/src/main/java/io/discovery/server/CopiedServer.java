@@ -47,7 +47,10 @@ final class CopiedServer {
           StandardOpenOption.SYNC);
       return why;
     } catch (IOException e) {
-      return why + "; do not start the server until that directory is empty, because the marker file " + MARKER + " could not be written";
+      return why
+          + "; do not start the server until that directory is empty, because the marker file "
+          + MARKER
+          + " could not be written";
     }
   }
 

@@ -348,8 +348,8 @@ public final class ServerCluster
   @Override
   public String replacedBy(UUID successor) {
     return ("cluster %s was rebuilt as %s from a surviving log (discovery operator recover), and"
-        + " %s contains the state from before the rebuild; to have this server join, stop its"
-        + " agent, move the directory raft out of its data directory and start it")
+            + " %s contains the state from before the rebuild; to have this server join, stop its"
+            + " agent, move the directory raft out of its data directory and start it")
         .formatted(cluster, successor, directory.path());
   }
 

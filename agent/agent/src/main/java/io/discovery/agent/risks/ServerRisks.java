@@ -43,8 +43,8 @@ public final class ServerRisks {
     return kept == 0
         ? ""
         : ("Gossip does not reach %d of the machines. They still call the servers, so they"
-            + " stay in DNS. Open port %d for UDP and TCP between all machines; \"discovery"
-            + " members\" on the leader shows the affected machines as failed.")
+                + " stay in DNS. Open port %d for UDP and TCP between all machines; \"discovery"
+                + " members\" on the leader shows the affected machines as failed.")
             .formatted(kept, port);
   }
 

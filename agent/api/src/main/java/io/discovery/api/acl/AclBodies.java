@@ -123,7 +123,10 @@ final class AclBodies {
     return checked(
         new AclPolicy(
             id("ID", id),
-            name(POLICY_NAME, MAX_POLICY_NAME, ", and at most one \"/\"; the prefix \"builtin/\" is reserved"),
+            name(
+                POLICY_NAME,
+                MAX_POLICY_NAME,
+                ", and at most one \"/\"; the prefix \"builtin/\" is reserved"),
             description(),
             text,
             rules,

@@ -129,8 +129,8 @@ final class InterventionEffect {
     }
     if (Math.ceilDiv(weight, HAPROXY_STEP) == Math.ceilDiv(highest, HAPROXY_STEP)) {
       return ("HAProxy divides SRV weights by %d and rounds up, so it cannot distinguish the"
-          + " weight %d from the weight %d of other instances. For HAProxy, use multiples of"
-          + " %1$d, such as 25600 in the \"weights\" of the definitions and 2560 here.")
+              + " weight %d from the weight %d of other instances. For HAProxy, use multiples of"
+              + " %1$d, such as 25600 in the \"weights\" of the definitions and 2560 here.")
           .formatted(HAPROXY_STEP, weight, highest);
     }
     return "";

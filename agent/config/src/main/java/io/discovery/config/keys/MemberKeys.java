@@ -67,8 +67,9 @@ public final class MemberKeys {
       SECTION
           .texts("retry_join")
           .check(MemberKeys::hosts)
-          .doc("Members to join, as host or host:port with the gossip port; the agent retries"
-              + " until it has joined.");
+          .doc(
+              "Members to join, as host or host:port with the gossip port; the agent retries"
+                  + " until it has joined.");
 
   public static final ConfigKey<List<String>> START_JOIN =
       SECTION

@@ -77,8 +77,9 @@ public final class NodeKeys {
   public static final ConfigKey<Integer> OUTPUT_MAX_SIZE =
       SECTION
           .integer("check_output_max_size", CheckOutput.MAX_BYTES, 0, Integer.MAX_VALUE)
-          .doc("How many bytes of a check's output the catalog gets. Default and maximum:"
-              + " 4096.");
+          .doc(
+              "How many bytes of a check's output the catalog gets. Default and maximum:"
+                  + " 4096.");
   public static final ConfigKey<Boolean> DISCARD_OUTPUT =
       SECTION
           .bool("discard_check_output", false)
@@ -88,14 +89,16 @@ public final class NodeKeys {
   public static final ConfigKey<Duration> SETTLE_NEW =
       SECTION
           .duration("settle_new", Duration.ZERO)
-          .doc("How long a new service without a check waits for a check to be defined."
-              + " Default: 0.");
+          .doc(
+              "How long a new service without a check waits for a check to be defined."
+                  + " Default: 0.");
 
   public static final ConfigKey<Duration> SETTLE_REMOVED =
       SECTION
           .duration("settle_removed", Duration.ZERO)
-          .doc("How long a removed definition stays registered, in case it moves to another"
-              + " file. Default: 0.");
+          .doc(
+              "How long a removed definition stays registered, in case it moves to another"
+                  + " file. Default: 0.");
 
   public static final ConfigKey<Duration> SETTLE_RUN =
       SECTION

@@ -125,8 +125,9 @@ public final class TlsKeys {
           .bool("verify_server_hostname", false)
           .also("tls.defaults.verify_server_hostname")
           .also("tls.internal_rpc.verify_server_hostname")
-          .doc("Whether a server's certificate must contain the name server.DC.DOMAIN."
-              + " Default: false.");
+          .doc(
+              "Whether a server's certificate must contain the name server.DC.DOMAIN."
+                  + " Default: false.");
 
   static final ConfigKey<List<String>> SERVER_CERTNAMES =
       SECTION
@@ -161,7 +162,10 @@ public final class TlsKeys {
         (fields, key, _) -> {
           String path = SecretFields.text(fields, key).reveal();
           if (path.contains("BEGIN ") || path.chars().anyMatch(Character::isISOControl)) {
-            fields.refuse(key, "is not a path", "put the PEM text into a file, and set this key to the file's path");
+            fields.refuse(
+                key,
+                "is not a path",
+                "put the PEM text into a file, and set this key to the file's path");
           }
           return path;
         };
@@ -171,7 +175,10 @@ public final class TlsKeys {
   private static String minVersion(Fields fields, String key, String before) {
     String name = fields.text(key, before);
     if (Set.of("tls10", "tls11", "tlsv1_0", "tlsv1_1").contains(name.toLowerCase(Locale.ROOT))) {
-      fields.notice(key, "allows versions before TLS 1.2, but the agent always refuses those versions", "write TLSv1_2");
+      fields.notice(
+          key,
+          "allows versions before TLS 1.2, but the agent always refuses those versions",
+          "write TLSv1_2");
     } else if (!name.isEmpty() && version(name) == null) {
       fields.refuse(key, "is not a supported version", "write TLSv1_2 or TLSv1_3");
     }
@@ -317,7 +324,7 @@ public final class TlsKeys {
           Kind.INCOMPLETE,
           key
               + " is true, but no authority is trusted; set ca_file to the path of the CA"
-                  + " certificate");
+              + " certificate");
     }
     if (files.certificate().isEmpty()) {
       throw new ConfigException(

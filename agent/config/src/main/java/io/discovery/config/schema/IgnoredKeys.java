@@ -130,7 +130,10 @@ public final class IgnoredKeys {
               HARMLESS),
           new Row(
               "disable_host_node_id", "the id of a node is never derived from the host", HARMLESS),
-          new Row("server_rejoin_age_max", "a server may rejoin no matter how long it was down", HARMLESS),
+          new Row(
+              "server_rejoin_age_max",
+              "a server may rejoin no matter how long it was down",
+              HARMLESS),
           new Row(
               "retry_interval_wan retry_max_wan",
               "connections to other datacenters are retried every few seconds, indefinitely",

@@ -191,7 +191,8 @@ public final class TransactionCodec {
       case CHECK ->
           new Found.OfCheck(
               m.getCheck().getNode(), versioned(m, RegistryCodec.decode(m.getCheck().getCheck())));
-      default -> throw new IllegalArgumentException("a transaction result comes from a newer version");
+      default ->
+          throw new IllegalArgumentException("a transaction result comes from a newer version");
     };
   }
 }

@@ -50,6 +50,8 @@ public enum Scope {
 
   /** Returns the reason for which a topic is not followed if it has outgrown an answer. */
   public String tooLarge() {
-    return "the answer has more than " + (maxAnswerBytes >> 20) + " MiB; use the HTTP API without ?stale";
+    return "the answer has more than "
+        + (maxAnswerBytes >> 20)
+        + " MiB; use the HTTP API without ?stale";
   }
 }

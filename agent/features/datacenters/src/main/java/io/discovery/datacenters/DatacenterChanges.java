@@ -67,7 +67,8 @@ public final class DatacenterChanges implements ConnectedDatacenters.Changes {
     return switch (change.getWhatCase()) {
       case JOIN -> local.join(HostPort.of(change.getJoin()).toString());
       case REMOVE -> local.remove(change.getRemove());
-      case WHAT_NOT_SET -> throw new IllegalArgumentException("unknown change from a newer version");
+      case WHAT_NOT_SET ->
+          throw new IllegalArgumentException("unknown change from a newer version");
     };
   }
 }

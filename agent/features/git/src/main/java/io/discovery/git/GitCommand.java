@@ -159,7 +159,10 @@ public final class GitCommand extends VerbGroup {
           "Applies a commit that waits because it deletes many keys, overwrites keys of others, or"
               + " follows a force push.")
   static final class Accept extends Subcommand {
-    @Parameters(index = "0", paramLabel = "COMMIT", description = "At least 7 digits of the commit id.")
+    @Parameters(
+        index = "0",
+        paramLabel = "COMMIT",
+        description = "At least 7 digits of the commit id.")
     private String commit = "";
 
     @Parameters(
@@ -221,9 +224,7 @@ public final class GitCommand extends VerbGroup {
     }
   }
 
-  @Command(
-      name = "reset",
-      description = "Resets manually edited keys to their values in Git.")
+  @Command(name = "reset", description = "Resets manually edited keys to their values in Git.")
   static final class Reset extends Subcommand {
     @Parameters(paramLabel = "NAME", description = "The source.")
     private String name = "";

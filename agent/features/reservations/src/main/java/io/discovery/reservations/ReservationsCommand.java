@@ -32,7 +32,8 @@ public final class ReservationsCommand extends ApiVerb {
   @Option(
       names = "-certname",
       paramLabel = "NAME",
-      description = "A certname that may register the service; * matches any text. May be repeated.")
+      description =
+          "A certname that may register the service; * matches any text. May be repeated.")
   private List<String> certnames = new ArrayList<>();
 
   @Option(

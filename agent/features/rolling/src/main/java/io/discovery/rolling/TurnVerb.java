@@ -57,8 +57,9 @@ abstract class TurnVerb extends ApiVerb {
   @Option(
       names = "-timeout",
       paramLabel = "<duration>",
-      description = "Timeout for the command, and separately for the checks; default 5m, 15m for"
-          + " -reboot.")
+      description =
+          "Timeout for the command, and separately for the checks; default 5m, 15m for"
+              + " -reboot.")
   private @Nullable Duration timeout;
 
   @Option(

@@ -38,7 +38,10 @@ final class SourceKeys {
       sources.put(
           format == null && own.kind() == Kind.SERVICES ? "services" : Template.INSTANCES, own);
       if (format != null && Source.hasVariables(own.name() + own.tags())) {
-        fields.refuse("format", "cannot be used if the name or a tag contains {{…}}", "use \"content\" instead");
+        fields.refuse(
+            "format",
+            "cannot be used if the name or a tag contains {{…}}",
+            "use \"content\" instead");
       }
     }
     if (sources.size() > TemplateKeys.MAX_SOURCES) {

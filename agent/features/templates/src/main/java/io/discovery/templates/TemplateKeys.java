@@ -142,7 +142,9 @@ final class TemplateKeys {
     String name = fields.text("name", many ? POOL_PREFIX : own.name().replaceAll("\\W", "_"));
     if (format.hasName() && !name.matches("[A-Za-z][A-Za-z0-9_.-]*")) {
       fields.refuse(
-          "name", "is not a valid name for a pool or set", "write a letter, then letters, digits and _");
+          "name",
+          "is not a valid name for a pool or set",
+          "write a letter, then letters, digits and _");
     }
     return name;
   }

@@ -264,7 +264,10 @@ public enum Metric implements MetricFamily {
       "discovery_sync_commands_pending", Kind.GAUGE, "Catalog updates without a result yet."),
 
   TEMPLATE_STUCK(
-      "discovery_template_stuck", Kind.GAUGE, "1 while a template's file cannot be updated from the catalog.", "path"),
+      "discovery_template_stuck",
+      Kind.GAUGE,
+      "1 while a template's file cannot be updated from the catalog.",
+      "path"),
 
   WATCH_RUNS(
       "discovery_watch_runs_total",

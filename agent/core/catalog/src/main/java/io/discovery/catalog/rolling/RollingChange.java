@@ -97,7 +97,8 @@ public final class RollingChange {
     }
     if (c.requests().size() > RollingState.MAX_TURNS
         || !c.requests().stream().allMatch(RollingChange::isBounded)) {
-      return new Command.Result.Refused("the turns of " + c.node() + " exceed the limit on their number or size");
+      return new Command.Result.Refused(
+          "the turns of " + c.node() + " exceed the limit on their number or size");
     }
     NodeTurns old = next.of(c.node());
     if (old.version() != c.version()) {

@@ -200,7 +200,7 @@ final class AnswerSteps {
           Link.ADDRESS.note(
               address
                   + "is a name, and other instances have IPv4 addresses, so it is omitted"
-                      + " from answers to A queries",
+                  + " from answers to A queries",
               "register its IP address, or ask for SRV records"));
     }
     return target.followed()

@@ -31,8 +31,9 @@ final class CheckKeys {
 
   static final DefinitionKey INTERVAL =
       DefinitionKey.of("interval", new ValueForm.Time(true))
-          .doc("The time between two runs, at least `1s`; required for every kind of check"
-              + " that runs periodically.");
+          .doc(
+              "The time between two runs, at least `1s`; required for every kind of check"
+                  + " that runs periodically.");
 
   static final DefinitionKey TIMEOUT =
       DefinitionKey.time("timeout")

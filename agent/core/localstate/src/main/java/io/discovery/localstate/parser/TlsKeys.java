@@ -24,8 +24,7 @@ final class TlsKeys {
   private static final DefinitionKey EXPIRY_WARNING =
       DefinitionKey.time("tls_expiry_warning")
           .byDefault("never")
-          .doc(
-              "The check warns if the certificate expires within this time; `336h` is two weeks.");
+          .doc("The check warns if the certificate expires within this time; `336h` is two weeks.");
 
   static final List<DefinitionKey> ALL = List.of(SERVER_NAME, SKIP_VERIFY, EXPIRY_WARNING);
 

@@ -67,8 +67,9 @@ final class AclImport {
     }
     // The list of policies would not tell: it is also answered while ACLs are off.
     if (run.ours.send("GET", "/v1/acl/roles").status() == 401) {
-      String why = ": ACLs are off in discovery; set acl.enabled (docs/operate/acl.md), and import"
-          + " again";
+      String why =
+          ": ACLs are off in discovery; set acl.enabled (docs/operate/acl.md), and import"
+              + " again";
       state.policies.forEach(each -> run.omitted("policies" + why, each.name()));
       state.roles.forEach(each -> run.omitted("roles" + why, each.name()));
       state.tokens.forEach(each -> run.omitted("tokens" + why, name(each)));
@@ -162,7 +163,8 @@ final class AclImport {
     }
     String refusal = run.put("/v1/acl/token", Json.write(body));
     if (!refusal.isEmpty() && isValidHere(secret)) {
-      run.omitted("tokens whose secret is already used by another token in discovery", name(theirs));
+      run.omitted(
+          "tokens whose secret is already used by another token in discovery", name(theirs));
     } else {
       run.count("tokens", name(theirs), Outcome.NEW, refusal);
     }

@@ -33,8 +33,9 @@ final class ConsulAccess {
   @Option(
       names = "-consul-ca-file",
       paramLabel = "<file>",
-      description = "TLS: the CA certificate that signed Consul's certificate. Environment:"
-          + " CONSUL_CACERT.")
+      description =
+          "TLS: the CA certificate that signed Consul's certificate. Environment:"
+              + " CONSUL_CACERT.")
   private @Nullable String caFile;
 
   @Option(

@@ -186,7 +186,12 @@ class ImportConsulCommandTest {
     consul.answer("/v1/acl/token/expired", 403, "ACL not found");
     consul.answer("/v1/acl/auth-methods", 200, "[{'Name': 'k8s'}]");
     VerbRun run = copy("-only=acls", "-detailed");
-    assertReports(run, 0, "1 policies: ACLs are off in discovery", "1 tokens: ACLs are off in discovery", "k8s");
+    assertReports(
+        run,
+        0,
+        "1 policies: ACLs are off in discovery",
+        "1 tokens: ACLs are off in discovery",
+        "k8s");
     assertFalse(run.toString().contains("s3cr3t"), run::toString);
   }
 

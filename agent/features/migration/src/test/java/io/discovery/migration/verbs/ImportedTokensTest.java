@@ -77,7 +77,8 @@ class ImportedTokensTest {
   @Test
   void aManagementTokenThatBothSidesHaveIsNoRefusal() {
     String report = copy(AclApi.ADMIN, "'Description': 'initial'");
-    assertTrue(report.contains("tokens 0 0 0 0") && report.contains("another token in discovery"), report);
+    assertTrue(
+        report.contains("tokens 0 0 0 0") && report.contains("another token in discovery"), report);
   }
 
   @Test

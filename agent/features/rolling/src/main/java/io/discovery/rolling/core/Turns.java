@@ -102,7 +102,8 @@ public final class Turns {
     removeCovered(order, Phase.PENDING::equals);
     if (entries.size() >= RollingState.MAX_TURNS
         || next.serviceIds().size() > RollingState.MAX_TURNS) {
-      return "this machine has %d open turns; end them with \"discovery rolling release\"".formatted(entries.size());
+      return "this machine has %d open turns; end them with \"discovery rolling release\""
+          .formatted(entries.size());
     }
     entries.put(order.id(), new TimedTurn(LocalTurn.waiting(next, repair), now));
     return "";
