@@ -10,6 +10,8 @@ import tempfile
 import time
 
 TYPES = {"A": 1, "SRV": 33}
+# The OPT record of RFC 6891, for replies of up to 4,096 bytes.
+EDNS_RECORD = struct.pack(">BHHIH", 0, 41, 4096, 0, 0)
 TIMEOUT_S = 30
 
 
@@ -25,20 +27,28 @@ def free_port():
                 continue
 
 
-def dns(server, name, kind="A", timeout=0.5):
-    """Returns the number of answers, or None without a reply. The server is its address and port."""
-    query = struct.pack(">HHHHHH", 7, 0x0100, 1, 0, 0, 0)
+def dns_reply(server: tuple[str, int], name: str, kind: str, timeout: float, edns: bool = False) -> bytes | None:
+    """Returns the reply to a query, or None. Without EDNS, Consul answers at most three records."""
+    query = struct.pack(">HHHHHH", 7, 0x0100, 1, 0, 0, edns)
     for label in name.rstrip(".").split("."):
         query += bytes([len(label)]) + label.encode()
     query += b"\0" + struct.pack(">HH", TYPES[kind], 1)
+    if edns:
+        query += EDNS_RECORD
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as udp:
         udp.settimeout(timeout)
         try:
             udp.connect(server)
             udp.send(query)
-            return struct.unpack_from(">H", udp.recv(65535), 6)[0]
+            return udp.recv(65535)
         except OSError:
             return None
+
+
+def dns(server, name, kind="A", timeout=0.5):
+    """Returns the number of answers, or None without a reply. The server is its address and port."""
+    reply = dns_reply(server, name, kind, timeout)
+    return None if reply is None else struct.unpack_from(">H", reply, 6)[0]
 
 
 def until(server, name, answers, pause=0.001):

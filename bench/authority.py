@@ -25,14 +25,14 @@ class Authority:
     server's work hardly depends on their keys.
     """
 
-    def __init__(self, directory: Path, bits: int) -> None:
-        self.directory = directory
+    def __init__(self, directory: Path, bits: int, until: datetime.datetime = UNTIL) -> None:
+        self.directory, self.until = directory, until
         directory.mkdir(parents=True, exist_ok=True)
         self.keys = {each: self.key(each, bits) for each in ("root", "signing", "server")}
         self.keys["agent"] = self.key("agent", 2048)
         authorities = [self.certificate(each, each, "root") for each in ("signing", "root")]
         (directory / "ca.pem").write_bytes(b"".join(authorities))
-        self.revoke([])
+        self.revoke([], until)
 
     def key(self, owner: str, bits: int) -> rsa.RSAPrivateKey:
         """Returns a stored key, which is made at its first use."""
@@ -53,18 +53,18 @@ class Authority:
             builder = (
                 x509.CertificateBuilder(name(issuer), name(subject), self.keys[key].public_key(),
                                         x509.random_serial_number())
-                .not_valid_before(SINCE).not_valid_after(UNTIL)
+                .not_valid_before(SINCE).not_valid_after(self.until)
                 .add_extension(x509.BasicConstraints(issuer == "root", None), critical=True))
             if key == "server":
                 builder = builder.add_extension(names, critical=False)
             file.write_bytes(builder.sign(self.keys[issuer], hashes.SHA256()).public_bytes(PEM))
         return file.read_bytes()
 
-    def revoke(self, subjects: Iterable[str]) -> None:
+    def revoke(self, subjects: Iterable[str], until: datetime.datetime = UNTIL) -> None:
         """Writes crl.pem, in which exactly these certificates are revoked."""
         lists = []
         for issuer in ("signing", "root"):
-            builder = x509.CertificateRevocationListBuilder(name(issuer)).last_update(SINCE).next_update(UNTIL)
+            builder = x509.CertificateRevocationListBuilder(name(issuer)).last_update(SINCE).next_update(until)
             for each in subjects if issuer == "signing" else []:
                 serial = x509.load_pem_x509_certificate(self.certificate(each)).serial_number
                 entry = x509.RevokedCertificateBuilder(serial).revocation_date(SINCE)
@@ -73,9 +73,9 @@ class Authority:
         (self.directory / "crl.new").write_bytes(b"".join(lists))
         os.rename(self.directory / "crl.new", self.directory / "crl.pem")
 
-    def configuration(self, node: str) -> dict[str, object]:
-        """Returns the keys of mutual TLS for a server, which discovery and Consul both read."""
-        self.certificate(node, "server")
-        files = {"ca_file": "ca.pem", "cert_file": f"{node}.pem", "key_file": "server.key"}
+    def configuration(self, node: str, owner: str = "server") -> dict[str, object]:
+        """Returns the keys of mutual TLS for a "server" or an "agent", which discovery and Consul both read."""
+        self.certificate(node, owner)
+        files = {"ca_file": "ca.pem", "cert_file": f"{node}.pem", "key_file": f"{owner}.key"}
         return {**{key: str(self.directory / file) for key, file in files.items()},
                 "verify_incoming": True, "verify_outgoing": True, "verify_server_hostname": True}

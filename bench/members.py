@@ -4,10 +4,25 @@ import json
 import os
 import signal
 import subprocess
+import time
+from collections.abc import Callable
+from typing import Any, TypeVar
 
 from agents import free_port
 
 TICKS = os.sysconf("SC_CLK_TCK")
+TIMEOUT_S = 240
+T = TypeVar("T")
+
+
+def wait(what: str, done: Callable[[], T], pause: float = 0.1, timeout: float = TIMEOUT_S) -> T:
+    """Polls until the result is true, and returns it."""
+    end = time.monotonic() + timeout
+    while not (result := done()):
+        if time.monotonic() > end:
+            raise TimeoutError(f"not within {timeout} s: {what}")
+        time.sleep(pause)
+    return result
 
 
 def free_ports():
@@ -18,7 +33,8 @@ def free_ports():
 class Member:
     """An agent with its own address; the first agents are servers."""
 
-    def __init__(self, command, home, number, ports, servers=1, network="127.0.0", keys=None):
+    def __init__(self, command: str, home: str | os.PathLike[str], number: int, ports: dict[str, int],
+                 servers: int = 1, network: str = "127.0.0", keys: dict[str, object] | None = None) -> None:
         self.address, self.ports = f"{network}.{number + 1}", ports
         server = number < servers
         directory = os.path.join(home, f"n{number}")
@@ -50,7 +66,7 @@ class Member:
         with open(self.log, "ab") as log:
             self.process = subprocess.Popen(self.line, stdout=log, stderr=log, start_new_session=True)
 
-    def put(self, path, body=None):
+    def put(self, path: str, body: str | bytes | None = None) -> None:
         """Sends a PUT request; fails unless it succeeds."""
         connection = http.client.HTTPConnection(self.address, self.ports["http"], timeout=10)
         connection.request("PUT", path, body)
@@ -60,7 +76,7 @@ class Member:
         if answer.status != 200:
             raise RuntimeError(f"{path}: {answer.status} {text}")
 
-    def get(self, path):
+    def get(self, path: str) -> Any:
         """Returns the answer, or None."""
         connection = http.client.HTTPConnection(self.address, self.ports["http"], timeout=2)
         try:
@@ -93,13 +109,13 @@ class Member:
         with open(f"/proc/{self.process.pid}/status", encoding="ascii") as file:
             return next(int(line.split()[1]) for line in file if line.startswith("VmRSS:")) / 1024
 
-    def kill(self):
+    def kill(self) -> None:
         """Kills the agent, as a power failure would."""
         if self.process.poll() is None:
             os.kill(self.process.pid, signal.SIGKILL)
             self.process.wait()
 
-    def alive(self):
+    def alive(self) -> int | None:
         """Returns the number of members that the agent lists as alive; None while it does not answer."""
         members = self.get("/v1/agent/members")
         return None if members is None else sum(each["Status"] == 1 for each in members)

@@ -15,21 +15,19 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 sys.dont_write_bytecode = True
 from authority import Authority  # noqa: E402
-from members import Member, free_ports  # noqa: E402
+from members import Member, free_ports, wait  # noqa: E402
 from soak import soak  # noqa: E402
 
 ROOT = Path(__file__).resolve().parent.parent
-T = TypeVar("T")
 SERVERS = 3
 RATE = 50
-TIMEOUT_S = 240
 # A collection stops all agents at once, and the compiler takes the servers' cores; real agents cause neither.
 GENERATOR_OPTIONS = ["-XX:+UseParallelGC", "-Xms10g", "-Xmx10g", "-Xmn5g", "-XX:+AlwaysPreTouch",
                      "-XX:+UseTransparentHugePages", "-XX:MaxInlineLevel=5", "-XX:FreqInlineSize=60",
@@ -40,16 +38,6 @@ need_build_tools >&2
 maven -q -Pbench -Dmaven.test.skip=true package -pl bench/generator -am >&2
 echo "$JAVA25_HOME/bin/java" bench/generator/target/classes:"$(cat bench/generator/target/class-path)"
 """
-
-
-def wait(what: str, done: Callable[[], T], pause: float = 0.1) -> T:
-    """Polls until the result is true, and returns it."""
-    end = time.monotonic() + TIMEOUT_S
-    while not (result := done()):
-        if time.monotonic() > end:
-            raise TimeoutError(f"not within {TIMEOUT_S} s: {what}")
-        time.sleep(pause)
-    return result
 
 
 class Fleet:
