@@ -417,4 +417,13 @@ public final class Credentials {
   public String toString() {
     return description;
   }
+
+  /**
+   * Whether no authority was withdrawn since those credentials, and nothing in the chain is
+   * revoked.
+   */
+  boolean stillTrusts(X509Certificate[] chain, Credentials before) {
+    return authorities.containsAll(before.authorities)
+        && revocations.stream().noneMatch(list -> Stream.of(chain).anyMatch(list::isRevoked));
+  }
 }

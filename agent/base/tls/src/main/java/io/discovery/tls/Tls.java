@@ -265,10 +265,11 @@ public final class Tls {
   }
 
   private void use(TlsFiles.Contents files, RevocationLists lists) throws IOException {
+    Credentials before = inEffect;
     inEffect = new Credentials(settings.withFurtherNames(furtherNames), files, lists);
     lastValid = files;
     downloaded = lists;
-    open.forEach(this::verifyAgain);
+    open.stream().filter(each -> !hasOnlyExpired(each, before)).forEach(this::verifyAgain);
     revokedDigest = inEffect.revokedDigest();
   }
 
@@ -293,6 +294,17 @@ public final class Tls {
   @Override
   public String toString() {
     return "port=" + port + " " + inEffect;
+  }
+
+  /**
+   * An open connection outlasts its certificate. Otherwise the next change of a list would stop the
+   * cluster.
+   */
+  private boolean hasOnlyExpired(Channel channel, Credentials before) {
+    X509Certificate[] chain = PeerCertificate.chain(channel);
+    return chain != null
+        && PeerCertificate.hasExpired(channel)
+        && inEffect.stillTrusts(chain, before);
   }
 
   /** Closes the connection if its certificate would be refused now. */

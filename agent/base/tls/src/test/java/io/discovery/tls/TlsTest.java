@@ -296,7 +296,25 @@ class TlsTest {
   void aSessionIsNotResumedWithAnExpiredCertificate() throws IOException {
     listen(server());
     authority.certifyFor(Duration.ofSeconds(2));
-    Tls tls = Tls.read("caller", client("a.test"));
+    awaitExpiry(Tls.read("caller", client("a.test")));
+  }
+
+  @Test
+  void anOpenConnectionOutlastsItsCertificateUnlessThatIsRevoked() throws IOException {
+    listen(server());
+    authority.certifyFor(Duration.ofSeconds(6));
+    Client stays = new Client(client("a.test"));
+    assertEquals("you are a.test", stays.send("hello"));
+    Tls tls = Tls.read("caller", client("b.test"));
+    Client revoked = new Client(tls);
+    assertEquals("you are b.test", revoked.send("hello"));
+    awaitExpiry(tls);
+    authority.revokeLast();
+    assertEquals("closed", next(revoked.received));
+    assertEquals("you are a.test", stays.send("still there?"));
+  }
+
+  private void awaitExpiry(Tls tls) {
     assertTimeoutPreemptively(
         Duration.ofSeconds(TIMEOUT_SECONDS),
         () -> {
