@@ -102,6 +102,20 @@ class RisksTest extends Scenario {
 
   @Test
   @Order(5)
+  void theLastGoodVersionOfABrokenFileOutlastsARestart() throws IOException {
+    Path stored = client.definitions().resolveSibling("data/last-good-definitions.jsonl");
+    client.drop("mail.json", "{\"service\": {\"name\": \"mail\", \"port\": 25}}");
+    awaitAnswer(first, "mail.service.consul");
+    client.drop("mail.json", "{\"service\": {\"na");
+    Eventually.awaitTrue("it is stored", () -> Files.exists(stored));
+    client.kill();
+    assertTrue(client.start().ready().http().get("/v1/agent/services").body().contains("mail"));
+    client.remove("mail.json");
+    Eventually.awaitTrue("it is forgotten", () -> !Files.exists(stored));
+  }
+
+  @Test
+  @Order(6)
   void aClientAgentAndALoneServerAnswerAfterTheirRestart() throws IOException {
     Path file = client.definitions().resolveSibling("data/dns-cache");
     Eventually.awaitTrue(

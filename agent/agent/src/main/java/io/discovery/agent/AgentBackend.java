@@ -6,6 +6,8 @@ import io.discovery.agent.risks.RiskMonitor;
 import io.discovery.api.HttpApi;
 import io.discovery.api.parts.AgentParts;
 import io.discovery.api.parts.Feature;
+import io.discovery.backend.CatalogAccess;
+import io.discovery.catalog.Command;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.registry.Node;
 import io.discovery.config.schema.FollowedValues;
@@ -33,6 +35,11 @@ interface AgentBackend extends AgentParts.Backend {
 
   /** What DNS can answer without a leader; null if nothing. Blocks. */
   @Nullable LastKnown lastKnown();
+
+  /** Submits a command by which this agent keeps its own node current. */
+  default CompletionStage<CatalogAccess.Applied> submitOwn(Command command) {
+    return catalog().submit(command);
+  }
 
   /** UUID of this agent, kept in its data directory. */
   String id();

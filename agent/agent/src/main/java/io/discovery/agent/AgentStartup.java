@@ -12,6 +12,7 @@ import io.discovery.catalog.registry.Node;
 import io.discovery.checks.CheckRunners;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.ConfigFile;
+import io.discovery.config.LastGoodDefinitions;
 import io.discovery.config.declarations.PolicySync;
 import io.discovery.config.files.ConfigDirectories;
 import io.discovery.config.keys.DnsKeys;
@@ -41,6 +42,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -60,7 +62,7 @@ import org.jspecify.annotations.Nullable;
 final class AgentStartup implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger("io.discovery.agent");
 
-  /** Time between two looks for risks. A client agent has only its certificates to watch. */
+  /** Time between two looks for risks. A client agent has few to watch. */
   private static final Duration RISKS_ON_SERVER = Duration.ofSeconds(5);
 
   private static final Duration RISKS_ON_CLIENT = Duration.ofMinutes(1);
@@ -121,7 +123,7 @@ final class AgentStartup implements AutoCloseable {
     report = status;
 
     FirstDefinitions first = new FirstDefinitions(local);
-    ConfigDirectories definitions = followDefinitions(backend, first, status, runs);
+    ConfigDirectories definitions = followDefinitions(backend, first, status, runs, data);
 
     // The datacenter's members, and the ports for clients and other agents.
     Gossip members = gossip(backend, tls, node, data, local);
@@ -170,6 +172,7 @@ final class AgentStartup implements AutoCloseable {
   private void monitorRisks(AgentBackend backend, ListenerTls tls, LocalLoop local)
       throws IOException {
     Map<Risk, Supplier<String>> sources = new TreeMap<>(backend.risks());
+    sources.put(Risk.DESCRIPTORS, RiskMonitor::descriptors);
     if (tls.watch() != null) {
       CertificateRisk certificates = new CertificateRisk(tls::expiries, InstantSource.system());
       sources.put(Risk.CERTIFICATES, certificates);
@@ -214,6 +217,7 @@ final class AgentStartup implements AutoCloseable {
   /** Completes when the services of the last run are restored. */
   private CompletableFuture<?> startLocal(LocalLoop local, AgentBackend backend)
       throws IOException {
+    local.submitBy(backend::submitOwn);
     CompletableFuture<?> restored = local.start().toCompletableFuture();
     var _ = backend.ready().thenRun(local::catalogReady);
     parts.started(() -> ShutdownStack.await(local.stop()));
@@ -222,11 +226,19 @@ final class AgentStartup implements AutoCloseable {
 
   /** Reads the definition files and watches them for changes. */
   private ConfigDirectories followDefinitions(
-      AgentBackend backend, FirstDefinitions local, StatusReport status, PuppetRuns puppetRuns)
+      AgentBackend backend,
+      FirstDefinitions local,
+      StatusReport status,
+      PuppetRuns puppetRuns,
+      Path data)
       throws IOException {
 
     // If the configuration is refused, its last good files also provide definitions and watches.
-    List<ConfigFile> lastGood = config.refused().isEmpty() ? List.of() : config.files();
+    List<ConfigFile> lastGood =
+        new ArrayList<>(config.refused().isEmpty() ? List.of() : config.files());
+    LastGoodDefinitions stored = new LastGoodDefinitions(data);
+    parts.started(stored::close);
+    lastGood.addAll(stored.read());
     PolicySync policies = new PolicySync(backend.catalog(), config.nodeName(), config.server());
     parts.started(policies::close);
     var _ = backend.ready().thenRunAsync(policies::caughtUp, Threads.SHARED);
@@ -241,6 +253,7 @@ final class AgentStartup implements AutoCloseable {
             puppetRuns::live,
             definitions -> {
               local.inEffect(definitions.inEffect());
+              stored.keep(definitions.lastGood());
               features.use(definitions.followed());
               policies.use(definitions.policies());
 

@@ -2,6 +2,7 @@ package io.discovery.agent;
 
 import io.discovery.agent.members.AgentStatuses;
 import io.discovery.agent.members.DuplicateIdLog;
+import io.discovery.catalog.FoldedNames;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.MemberKeys;
 import io.discovery.config.keys.NetworkKeys;
@@ -21,6 +22,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +124,19 @@ final class DatacenterMembership {
       }
     }
     return servers;
+  }
+
+  /**
+   * Returns the addresses of the members that are alive and not suspected, by their folded names.
+   */
+  static Map<String, InetAddress> living(List<Member> members) {
+    Map<String, InetAddress> living = new HashMap<>();
+    for (Member each : members) {
+      if (each.status() == Member.Status.ALIVE && !each.suspected()) {
+        living.put(FoldedNames.fold(each.name()), each.endpoint().address());
+      }
+    }
+    return living;
   }
 
   /** Returns the addresses of the members that run. */

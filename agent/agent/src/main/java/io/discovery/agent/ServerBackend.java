@@ -24,6 +24,7 @@ import io.discovery.backend.clientrpc.ClientRpcHandler;
 import io.discovery.backend.forwarding.RequestForwarder;
 import io.discovery.backend.sessions.Renewals;
 import io.discovery.backend.sessions.SessionKeeper;
+import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateSizeLimit;
 import io.discovery.catalog.TopicView;
@@ -299,21 +300,12 @@ final class ServerBackend implements AgentBackend {
 
   @Override
   public Map<Risk, Supplier<String>> risks() {
-    long limit = stateLimit(config).bytes();
-    return Map.of(
-        Risk.LAG,
-        () -> ServerRisks.lag(cluster.delay(), config.dataDirectory()),
-        Risk.GOSSIP,
-        () ->
-            ServerRisks.gossip(
-                catalog.published().snapshot().registry(), config.get(NetworkKeys.GOSSIP_PORT)),
-        Risk.QUOTA,
-        () ->
-            ServerRisks.quota(
-                catalog.published().snapshot().kv(),
-                catalog.size(),
-                limit,
-                !config.access().acl().enabled()));
+    return ServerRisks.of(config, cluster, catalog, leadership, stateLimit(config).bytes());
+  }
+
+  @Override
+  public CompletionStage<CatalogAccess.Applied> submitOwn(Command command) {
+    return cluster.relay().submit(catalog, command);
   }
 
   @Override
@@ -343,7 +335,7 @@ final class ServerBackend implements AgentBackend {
 
   @Override
   public Feature.Server server() {
-    return new Feature.Server(leadership, () -> firstReachable);
+    return new Feature.Server(leadership, () -> firstReachable, cluster::isStalled);
   }
 
   @Override
@@ -386,6 +378,7 @@ final class ServerBackend implements AgentBackend {
                   each ->
                       each.memberStatus() == MemberStatus.ALIVE
                           && each.address().compareTo(SelfInfo.serverAddress(config)) < 0);
+      cluster.names().found(DatacenterMembership.living(members));
       reconciler.found(members);
     };
   }

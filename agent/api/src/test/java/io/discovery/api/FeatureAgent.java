@@ -76,7 +76,9 @@ public final class FeatureAgent implements AutoCloseable {
     ConfigSchema schema = CoreKeys.with(feature.sections());
     AgentConfig config = config(schema, hcl);
     Feature.Server server =
-        role == Role.SERVER ? new Feature.Server(PublishedState::knownLeader, () -> true) : null;
+        role == Role.SERVER
+            ? new Feature.Server(PublishedState::knownLeader, () -> true, () -> false)
+            : null;
     CompletableFuture<Opened> opening = new CompletableFuture<>();
     api =
         new RunningApi(

@@ -24,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +53,7 @@ public final class LastGoodConfiguration {
     }
     Path file = config.dataDirectory().resolve(NAME).toAbsolutePath();
     try {
-      byte[] text = text(config.files());
+      byte[] text = text(config.files(), LastGoodConfiguration::isTrusted);
       if (!Files.exists(file) || !Arrays.equals(text, Files.readAllBytes(file))) {
         PrivateFile.replace(file, text);
       }
@@ -89,14 +90,14 @@ public final class LastGoodConfiguration {
     return all == null || all.isEmpty() ? null : Path.of(all.split(":", 2)[0]);
   }
 
-  private static byte[] text(List<ConfigFile> files) throws IOException {
+  static byte[] text(List<ConfigFile> files, Predicate<ConfigFile> trusted) throws IOException {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     for (ConfigFile file : files) {
       try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
         json.writeStartObject();
         json.writeStringField("file", file.path().toString());
         json.writeBooleanField("named", file.named());
-        json.writeBooleanField("trusted", isTrusted(file));
+        json.writeBooleanField("trusted", trusted.test(file));
         json.writeStringField("content", new String(file.content(), StandardCharsets.UTF_8));
         json.writeEndObject();
       }
@@ -162,7 +163,7 @@ public final class LastGoodConfiguration {
     return directories;
   }
 
-  private static List<ConfigFile> files(Path file) throws IOException, DocumentException {
+  static List<ConfigFile> files(Path file) throws IOException, DocumentException {
     List<ConfigFile> files = new ArrayList<>();
     for (String line : Files.readAllLines(file)) {
       String source = file + ":" + (files.size() + 1);

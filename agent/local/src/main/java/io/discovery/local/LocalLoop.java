@@ -1,6 +1,7 @@
 package io.discovery.local;
 
 import io.discovery.backend.CatalogAccess;
+import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.registry.CheckStatus;
@@ -17,6 +18,7 @@ import io.discovery.localstate.definition.CheckDefinition;
 import io.discovery.localstate.definition.Declaration;
 import io.discovery.localstate.definition.ServiceDefinition;
 import io.discovery.localstate.intervention.Intervention;
+import io.discovery.os.Descriptors;
 import io.discovery.telemetry.metrics.MetricValues;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -30,6 +32,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +67,8 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
 
   private final LocalViews views = new LocalViews();
 
+  private volatile Function<Command, CompletionStage<CatalogAccess.Applied>> writer;
+
   /** The last number of members; written by one thread. */
   private volatile int members;
 
@@ -87,6 +92,7 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
     this.vertx = vertx;
     this.context = vertx.getOrCreateContext();
     this.catalog = catalog;
+    this.writer = catalog::submit;
     this.runners = runners;
     this.puppetRuns = puppetRuns;
     this.store = new StoreWriter(store, history);
@@ -96,6 +102,11 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
     this.aliasedNodes =
         new AliasedNodes(
             catalog, this::onLoop, (name, held) -> step(new Input.AliasedNodeEntry(name, held)));
+  }
+
+  /** Sets how commands reach the catalog, if not by {@link CatalogAccess#submit}. */
+  public void submitBy(Function<Command, CompletionStage<CatalogAccess.Applied>> other) {
+    writer = other;
   }
 
   /** Reads the stored registrations; completes when they are in effect. */
@@ -330,14 +341,18 @@ public final class LocalLoop implements LocalAgent, MetricValues.Source {
 
   private void finished(long run, CheckResult result) {
     if (runs.remove(run) != null) {
-      step(new Input.Finished(run, result.status(), result.output()));
+      boolean ownFault = result.status() == CheckStatus.CRITICAL && Descriptors.areExhausted();
+      step(
+          ownFault
+              ? new Input.NotRun(run)
+              : new Input.Finished(run, result.status(), result.output()));
     }
   }
 
   private void submit(Output.Submission submission) {
     counters.submitted();
-    catalog
-        .submit(submission.command())
+    writer
+        .apply(submission.command())
         .whenComplete(
             (applied, e) ->
                 onLoop(

@@ -79,7 +79,9 @@ public record Call(Method method, String token, int timeoutMillis, byte[] body) 
     /** Requests the content of a topic of this datacenter as soon as it has changed. */
     POLL_LOCAL(16, "follow"),
     /** Asks another server which client agents have called it lately. */
-    HEARD_AGENTS(17, "heard_agents");
+    HEARD_AGENTS(17, "heard_agents"),
+    /** Submits a command of a server that has no leader, through one that has. */
+    RELAY(18, "relay");
 
     final int code;
 

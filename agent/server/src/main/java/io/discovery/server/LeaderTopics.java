@@ -11,11 +11,8 @@ import io.discovery.catalog.Topic;
 import io.discovery.federation.Poll;
 import io.discovery.federation.Scope;
 import io.discovery.federation.Update;
-import io.discovery.raft.Status;
-import io.discovery.raft.persistent.Member;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Reply;
-import io.discovery.runtime.Scheduler;
 import io.discovery.runtime.Threads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +56,9 @@ public final class LeaderTopics implements AutoCloseable {
 
   private CompletableFuture<List<Update>> send(Poll poll) {
     String leader =
-        catalog.published().knownLeader() ? catalog.published().leader() : anyOtherServer();
+        catalog.published().knownLeader()
+            ? catalog.published().leader()
+            : cluster.relay().address();
     if (leader.isEmpty() || !cluster.isLagging()) {
       return CompletableFuture.failedFuture(CommandFailure.noLeader());
     }
@@ -72,19 +71,6 @@ public final class LeaderTopics implements AutoCloseable {
             reply ->
                 PollCodec.decodeAnswer(reply.body())
                     .whole(ticket -> new RemoteResponse(server, CALL_MILLIS, ticket)));
-  }
-
-  /** A server whose disk is full knows no leader. */
-  private String anyOtherServer() {
-    Status status = cluster.status();
-    List<String> others =
-        status == null
-            ? List.of()
-            : status.configuration().members().stream()
-                .filter(each -> !each.id().equals(cluster.self()))
-                .map(Member::address)
-                .toList();
-    return others.isEmpty() ? "" : others.get(Scheduler.SYSTEM.random().nextInt(others.size()));
   }
 
   @Override

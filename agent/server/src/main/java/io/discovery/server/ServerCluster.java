@@ -20,6 +20,7 @@ import io.discovery.rpc.PeerIdentity;
 import io.discovery.rpc.RpcServer;
 import io.discovery.runtime.Scheduler;
 import io.discovery.server.consensus.Consensus;
+import io.discovery.server.consensus.IndexLag;
 import io.discovery.server.consensus.InitialState;
 import io.discovery.server.consensus.LogIndexes;
 import io.discovery.server.consensus.Transport;
@@ -75,6 +76,9 @@ public final class ServerCluster
   private final ConnectedAgents agents;
   private final ServerMembers serverMembers = new ServerMembers();
   private final HeardAgents heard = new HeardAgents(this);
+  private final IndexLag commitLag = new IndexLag();
+  private final RelayServer relay = new RelayServer(this);
+  private final NodeNames names = new NodeNames(Scheduler.SYSTEM::nanos);
   private volatile DatacenterService datacenters = DatacenterService.NONE;
   private volatile @Nullable Renewals renewals;
   private volatile @Nullable GossipAdmission admission;
@@ -219,6 +223,16 @@ public final class ServerCluster
     return heard;
   }
 
+  /** Returns the way around a leader that only this server lacks. */
+  public RelayServer relay() {
+    return relay;
+  }
+
+  /** Returns which machine has which node name. */
+  public NodeNames names() {
+    return names;
+  }
+
   /** Sets what serves the other datacenters, before this server listens. */
   public void federateWith(DatacenterService others) {
     datacenters = others;
@@ -282,6 +296,7 @@ public final class ServerCluster
     // With a full disk it does not even learn what the others commit.
     return opened != null
         && (opened.lagNanos() > LAG_NANOS
+            || !relay.address().isEmpty()
             || !(opened.status().writable() || opened.status().soleVoter()));
   }
 
@@ -291,6 +306,16 @@ public final class ServerCluster
     return opened == null
         ? Duration.ZERO
         : Duration.ofNanos(Math.max(opened.lagNanos(), opened.diskWaitNanos()));
+  }
+
+  /**
+   * Returns whether this server leads, but no majority stores its entries. One thread polls this.
+   */
+  public boolean isStalled() {
+    LogIndexes now = indexes();
+    commitLag.update(
+        Scheduler.SYSTEM.nanos(), now.committed(), self.equals(leader.id()) ? now.last() : 0);
+    return commitLag.nanos(Scheduler.SYSTEM::nanos) > LAG_NANOS;
   }
 
   /** Returns how far the log of this server reaches. */
@@ -355,6 +380,7 @@ public final class ServerCluster
 
   private void statusChanged(Status status) {
     peers.statusChanged(status);
+    relay.statusChanged(status);
     AutopilotLoop loop = autopilot;
     if (loop != null) {
       loop.wake();
@@ -383,6 +409,7 @@ public final class ServerCluster
   @Override
   public void close() {
     bootstrap.close();
+    relay.close();
     AutopilotLoop loop = autopilot;
     if (loop != null) {
       loop.close();

@@ -167,7 +167,8 @@ final class ServerRpcHandler implements RpcHandler {
     }
     return switch (call.method()) {
       case BOOTSTRAP_STATUS -> exchangeBootstrapStatus(call.body());
-      case SUBMIT -> from.client() ? forClient(from, call) : submitted(from, call.body());
+      case SUBMIT -> from.client() ? forClient(from, call) : submitted(from, call);
+      case RELAY -> submitted(from, call);
       case FORWARD_HTTP, NEXT_PART, POLL_LOCAL, FOLLOW, SERVER_STATE, AUTHORIZE ->
           clients.called(from, call);
       case INTRODUCE, GOSSIP_KEYS -> gossipKeys(from, call);
@@ -198,11 +199,19 @@ final class ServerRpcHandler implements RpcHandler {
                     : Reply.of(Reply.Status.BUSY, "the server is busy"));
   }
 
-  private CompletionStage<Reply> submitted(PeerIdentity from, byte[] command) {
+  private CompletionStage<Reply> submitted(PeerIdentity from, Call call) {
     ReplicatedCatalog catalog = cluster.catalog();
-    return catalog == null || from.cluster() == null
-        ? Reply.refused("only members of this cluster may write").now()
-        : catalog.proposeFor(command).handle(LeaderCalls::reply);
+    if (catalog == null || from.cluster() == null) {
+      return Reply.refused("only members of this cluster may write").now();
+    }
+    try {
+      return (call.method() == Call.Method.RELAY
+              ? catalog.submit(ReplicatedCatalog.submitted(call.body()))
+              : catalog.proposeFor(call.body()))
+          .handle(LeaderCalls::reply);
+    } catch (CommandFailure e) {
+      return LeaderCalls.reply(null, e).now();
+    }
   }
 
   /**
@@ -215,9 +224,9 @@ final class ServerRpcHandler implements RpcHandler {
       return Reply.NO_LEADER.now();
     }
     try {
-      return authorization
-          .submit(from, call, ReplicatedCatalog.submitted(call.body()))
-          .handle(LeaderCalls::reply);
+      Command command = ReplicatedCatalog.submitted(call.body());
+      cluster.names().check(from.principal(), command);
+      return authorization.submit(from, call, command).handle(LeaderCalls::reply);
     } catch (CommandFailure e) {
       return LeaderCalls.reply(null, e).now();
     }

@@ -7,6 +7,7 @@ import io.discovery.localstate.LocalView;
 import io.discovery.localstate.definition.ServiceDefinition;
 import io.discovery.localstate.parser.DefinitionParser;
 import io.discovery.localstate.parser.ParseResult;
+import io.discovery.os.Descriptors;
 import io.discovery.runtime.Loop;
 import io.discovery.telemetry.metrics.Metric;
 import io.discovery.telemetry.metrics.MetricValues;
@@ -69,7 +70,15 @@ public final class RiskMonitor implements Loop.Step, MetricValues.Source {
           });
     }
     found = now;
-    return sources.isEmpty() ? Loop.UNTIL_WOKEN : interval;
+    return interval;
+  }
+
+  /** See {@link Risk#DESCRIPTORS}. */
+  public static String descriptors() {
+    return Descriptors.areExhausted()
+        ? "The agent cannot open files or sockets, so its checks keep their last status. Raise"
+              + " LimitNOFILE of its unit, or fs.file-max."
+        : "";
   }
 
   /** Does not wait, because the disk may hang. Returns whether the checks were others. */

@@ -1,14 +1,23 @@
 package io.discovery.agent.risks;
 
+import io.discovery.backend.Leadership;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.StateSize;
 import io.discovery.catalog.alerts.Risk;
 import io.discovery.catalog.kv.KvStore;
 import io.discovery.catalog.leader.GossipOutage;
 import io.discovery.catalog.registry.Registry;
+import io.discovery.config.AgentConfig;
+import io.discovery.config.keys.NetworkKeys;
+import io.discovery.runtime.Scheduler;
+import io.discovery.server.ServerCluster;
+import io.discovery.server.replica.ReplicatedCatalog;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Describes the risks that servers see. Each method returns an empty text if there is none. */
@@ -20,6 +29,66 @@ public final class ServerRisks {
   private static final int NAMED = 3;
 
   private ServerRisks() {}
+
+  /**
+   * Returns the sources for a {@link RiskMonitor}.
+   *
+   * @param limit of the state, bytes
+   */
+  public static Map<Risk, Supplier<String>> of(
+      AgentConfig config,
+      ServerCluster cluster,
+      ReplicatedCatalog catalog,
+      Leadership leadership,
+      long limit) {
+    Supplier<Snapshot> state = () -> catalog.published().snapshot();
+    int port = config.get(NetworkKeys.SERVER_PORT);
+    Path data = config.dataDirectory();
+    SilentAgents agents = new SilentAgents();
+    return Map.of(
+        Risk.LAG,
+            () ->
+                cluster.relay().duration().compareTo(MAX_DELAY) < 0
+                    ? lag(cluster.delay(), data)
+                    : cutOff(data, port),
+        Risk.GOSSIP, () -> gossip(state.get().registry(), config.get(NetworkKeys.GOSSIP_PORT)),
+        Risk.QUOTA,
+            () -> quota(state.get().kv(), catalog.size(), limit, !config.access().acl().enabled()),
+        Risk.DUPLICATE, () -> duplicate(cluster.names().duplicates()),
+        Risk.SILENT,
+            () ->
+                silent(
+                    agents.step(
+                        Scheduler.SYSTEM.nanos(),
+                        leadership.leads(catalog.published()),
+                        state.get(),
+                        cluster.heard()::everywhere),
+                    port));
+  }
+
+  private static String cutOff(Path data, int port) {
+    return "This server has no leader, although other servers have one. Check the free space in %s, and the link to the leader on port %d, also for large packets."
+        .formatted(data, port);
+  }
+
+  private static String duplicate(List<String> nodes) {
+    return nodes.isEmpty()
+        ? ""
+        : "A second machine uses the node name of %s, so its services are not registered. The log of that node shows both addresses. Set another node_name on one machine."
+            .formatted(named(nodes));
+  }
+
+  private static String silent(List<String> nodes, int port) {
+    return nodes.isEmpty()
+        ? ""
+        : "Gossip reaches %s, but the servers get no calls from there, so DNS may show outdated health. Check the path to port %d of the servers, and the certificates; \"discovery doctor\" on such a machine shows the cause."
+            .formatted(named(nodes), port);
+  }
+
+  private static String named(List<String> nodes) {
+    String first = nodes.stream().limit(NAMED).collect(Collectors.joining(", "));
+    return nodes.size() <= NAMED ? first : first + " and " + (nodes.size() - NAMED) + " more";
+  }
 
   /**
    * See {@link Risk#LAG}.

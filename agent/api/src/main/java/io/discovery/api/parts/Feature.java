@@ -63,8 +63,10 @@ public interface Feature {
    * What only a server knows.
    *
    * @param isFirstReachable whether no server that it can reach has a lower address
+   * @param isStalled whether it leads, but commits nothing; for one thread
    */
-  record Server(Leadership leadership, BooleanSupplier isFirstReachable) {}
+  record Server(
+      Leadership leadership, BooleanSupplier isFirstReachable, BooleanSupplier isStalled) {}
 
   /**
    * The listeners of the agent.

@@ -10,6 +10,7 @@ import io.discovery.config.schema.FollowedValues;
 import io.discovery.document.FileFormat;
 import io.discovery.document.Problem;
 import io.discovery.localstate.definition.Declaration;
+import io.discovery.localstate.definition.DefinitionPermissions;
 import io.discovery.localstate.files.DefinitionSet;
 import io.discovery.runtime.Loop;
 import io.discovery.runtime.Scheduler;
@@ -18,6 +19,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.nio.file.WatchKey;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -67,11 +69,13 @@ public final class ConfigDirectories implements AutoCloseable {
    * @param inEffect what each file declares, as far as it is in effect
    * @param quarantined the problems of each file that is refused, in part or as a whole
    * @param followed the values of the followed keys
+   * @param lastGood the versions in effect of refused files with services or checks
    */
   public record Definitions(
       SortedMap<String, Declaration> inEffect,
       SortedMap<String, List<Problem>> quarantined,
-      FollowedValues followed) {
+      FollowedValues followed,
+      List<ConfigFile> lastGood) {
     /** The policies that the files declare. */
     public PolicyFiles.Declared policies() {
       return get(AccessKeys.POLICIES);
@@ -138,7 +142,8 @@ public final class ConfigDirectories implements AutoCloseable {
         new DefinitionSet(new DefinitionSet.Settings(settleRemoved, Set.copyOf(schema.names())));
     this.followed = new FollowedFiles(schema, WatchedPath.order(roots));
     this.states = new FileStates(roots, schema, format);
-    this.latest = new Definitions(Collections.emptySortedMap(), quarantined, followed.inEffect());
+    this.latest =
+        new Definitions(Collections.emptySortedMap(), quarantined, followed.inEffect(), List.of());
   }
 
   /**
@@ -348,12 +353,26 @@ public final class ConfigDirectories implements AutoCloseable {
     DefinitionChanges.between(notified ? latest.inEffect() : null, output.inEffect())
         .forEach(DefinitionLog::log);
     notified = true;
-    latest = new Definitions(output.inEffect(), quarantined, values);
+    latest = new Definitions(output.inEffect(), quarantined, values, lastGood());
     try {
       listener.changed(latest);
     } catch (RuntimeException e) {
       LOG.log(Level.ERROR, "listener failed; this is a bug, please report it", e);
     }
+  }
+
+  private List<ConfigFile> lastGood() {
+    List<ConfigFile> files = new ArrayList<>();
+    set.lastGood()
+        .forEach(
+            (path, good) ->
+                files.add(
+                    new ConfigFile(
+                        Path.of(path),
+                        false,
+                        good.trust().equals(DefinitionPermissions.FULL),
+                        good.bytes())));
+    return files;
   }
 
   private DefinitionSet.Output take(DefinitionSet.Input input) {

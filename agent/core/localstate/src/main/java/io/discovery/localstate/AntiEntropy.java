@@ -118,6 +118,10 @@ final class AntiEntropy {
     conflicts.desiredChanged(subject);
     notices.desiredChanged(subject);
     dirty.add(subject);
+    if (subject instanceof SyncItem.OfService s) {
+      // Its checks are desired only together with it.
+      desired.checksOf(s.id()).forEach(id -> dirty.add(new SyncItem.OfCheck(id)));
+    }
   }
 
   /** Whether the item may still differ in the catalog. */
@@ -302,13 +306,21 @@ final class AntiEntropy {
 
   private void submit(StepContext step) {
     new RegistrationBatches(this, desired, step).fill();
-    if (desired.complete()) {
+    if (desired.complete() && !mayBelongToAnother()) {
       for (SyncItem subject : dirty()) {
         if (!isFull()) {
           remove(subject, step);
         }
       }
     }
+  }
+
+  /**
+   * Whether the node has another address, and the servers have not accepted this agent for it yet.
+   */
+  private boolean mayBelongToAnother() {
+    Node known = catalog.node();
+    return !undeclared.begun() && known != null && !known.address().equals(node.address());
   }
 
   List<SyncItem> dirty() {

@@ -169,6 +169,15 @@ final class Checks {
     }
   }
 
+  /** Ends a run without a result. The check keeps its status. */
+  void notRun(long run) {
+    CheckDefinition ran = schedule.finished(run);
+    CheckState state = ran == null ? null : states.get(ran.id());
+    if (state != null && state.run == run) {
+      state.run = 0;
+    }
+  }
+
   private static void found(CheckState state, CheckStatus status, String output, StepContext step) {
     step.found(state.definition.id(), status, output, state.flapping.now());
   }

@@ -81,6 +81,9 @@ public sealed interface Input {
   /** A run of a check ended. */
   record Finished(long run, CheckStatus status, String output) implements Input {}
 
+  /** A run failed for a fault of the agent, which says nothing about the service. */
+  record NotRun(long run) implements Input {}
+
   /**
    * The catalog entry of this node.
    *

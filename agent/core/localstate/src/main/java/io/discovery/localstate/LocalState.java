@@ -180,6 +180,7 @@ public final class LocalState {
       case Input.Reloaded _ -> ownership.reloaded(step);
       case Input.PuppetRun run -> announcements.puppetRun(run.live(), step);
       case Input.Finished f -> checks.finished(f.run(), f.status(), f.output(), step);
+      case Input.NotRun n -> checks.notRun(n.run());
       case Input.CatalogEntry view -> update(view, step);
       case Input.AliasedNodeEntry n -> aliases.update(n.name(), n.node().orElse(null));
       case Input.Members members -> antiEntropy.members(members.count());

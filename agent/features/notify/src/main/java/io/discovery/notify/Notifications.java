@@ -37,6 +37,7 @@ public final class Notifications implements MetricValues.Source, AutoCloseable {
    * @param node name of its node
    * @param hasJoined whether it is a member of a cluster
    * @param speaks whether it is the first of the servers that it can reach
+   * @param isStalled whether it leads, but commits nothing
    */
   public record Server(
       String node,
@@ -44,7 +45,8 @@ public final class Notifications implements MetricValues.Source, AutoCloseable {
       CatalogAccess catalog,
       Leadership leadership,
       BooleanSupplier hasJoined,
-      BooleanSupplier speaks) {}
+      BooleanSupplier speaks,
+      BooleanSupplier isStalled) {}
 
   /**
    * The result of a test message.

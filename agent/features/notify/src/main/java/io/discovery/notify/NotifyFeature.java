@@ -37,7 +37,8 @@ public final class NotifyFeature implements Feature {
                 agent.catalog(),
                 server.leadership(),
                 () -> !agent.servers().cluster().isEmpty(),
-                server.isFirstReachable())));
+                server.isFirstReachable(),
+                server.isStalled())));
   }
 
   private record OnServer(Host host, Notifications notifications) implements Running {

@@ -32,7 +32,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -47,6 +49,7 @@ final class NotifyLoop {
 
   private static final int STEPS_PER_HOLD = 10;
   private static final long HEARTBEAT_MILLIS = 60_000;
+  private static final Duration MAX_WAIT = Duration.ofSeconds(15);
 
   /** Most messages of {@link #own} that wait for their delivery. */
   private static final int MAX_OWN = 16;
@@ -60,6 +63,7 @@ final class NotifyLoop {
   private final Loop loop = Scheduler.SYSTEM.loop("notify", this::run);
   private final Deliveries deliveries;
   private final LeaderWatch leaderWatch;
+  private final LeaderWatch commitWatch;
   private final UnreportedWatch unreportedWatch;
   private final LatestMessages latest = new LatestMessages();
 
@@ -93,6 +97,7 @@ final class NotifyLoop {
     used = settings;
     deliveries = new Deliveries(channels, loop::wake);
     leaderWatch = new LeaderWatch(server.node());
+    commitWatch = LeaderWatch.ofCommits(server.node());
     unreportedWatch = new UnreportedWatch(server.node());
   }
 
@@ -197,7 +202,9 @@ final class NotifyLoop {
     deliveries.start(now, present, waiting);
 
     List<Incident> ownOpen =
-        Stream.of(leaderWatch.open(), unreportedWatch.open()).filter(Objects::nonNull).toList();
+        Stream.of(leaderWatch.open(), commitWatch.open(), unreportedWatch.open())
+            .filter(Objects::nonNull)
+            .toList();
     List<Incident> open = new ArrayList<>(ownOpen);
     open.addAll(alerts.incidents().values());
     waiting.forEach(latest::add);
@@ -214,6 +221,10 @@ final class NotifyLoop {
     boolean hasLeader = published.knownLeader() || !server.hasJoined().getAsBoolean();
     boolean speaks = server.speaks().getAsBoolean();
     addOwn(present, leaderWatch.step(now, hasLeader, speaks, timing, present.contacts()));
+    addOwn(
+        present,
+        commitWatch.step(
+            now, !server.isStalled().getAsBoolean(), true, timing, present.contacts()));
     if (published.knownLeader()) {
       long version = published.snapshot().alerts().version();
       addOwn(
@@ -299,8 +310,8 @@ final class NotifyLoop {
       return false;
     }
     // A new leader may not have applied yet what its predecessor has delivered.
-    var _ = CommandFailure.await(server.leadership().confirmed(published));
-    if (now >= heartbeatAt) {
+    var _ = await(server.leadership().confirmed(published));
+    if (now >= heartbeatAt && commitWatch.open() == null) {
       heartbeatAt = now + HEARTBEAT_MILLIS;
       present.heartbeatUrl().ifPresent(this::startHeartbeat);
     }
@@ -333,7 +344,24 @@ final class NotifyLoop {
   }
 
   private Command.Result submit(Command command) {
-    return CommandFailure.await(server.catalog().submit(command)).result();
+    return await(server.catalog().submit(command)).result();
+  }
+
+  /** A leader waits for a majority without a limit, and this loop must go on to report that. */
+  private static <T extends @Nullable Object> T await(CompletionStage<T> stage) {
+    CompletableFuture<T> result = stage.toCompletableFuture().copy();
+    Scheduler.Timer late =
+        Scheduler.SYSTEM.after(
+            MAX_WAIT,
+            () ->
+                result.completeExceptionally(
+                    new CommandFailure(
+                        CommandFailure.Kind.INDETERMINATE, "writes are not committed")));
+    try {
+      return CommandFailure.await(result);
+    } finally {
+      late.cancel();
+    }
   }
 
   private void startHeartbeat(HttpUrl url) {

@@ -9,9 +9,12 @@ import java.util.Locale;
  */
 public enum Risk {
   CERTIFICATES("certificates expire"),
+  DESCRIPTORS("an agent has run out of file descriptors"),
+  DUPLICATE("two machines have the same node name"),
   GOSSIP("gossip is blocked"),
   LAG("a server does not keep up"),
-  QUOTA("the state is nearly full");
+  QUOTA("the state is nearly full"),
+  SILENT("agents do not reach the servers");
 
   /** The service of the checks. */
   public static final String SERVICE = "discovery-risks";

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Determines which definitions of all files are in effect. This is a deterministic state machine:
@@ -26,11 +27,11 @@ import java.util.TreeMap;
  * log.
  *
  * <p>A file that cannot be read or parsed is quarantined, and its last good version stays in
- * effect. After a restart there is no such version. If only checks of services are invalid then,
- * these checks are critical and the other definitions are in effect. If two definitions have the
- * same id, the earlier one keeps it; at a cold start that is the one with the first path in order.
- * A problem is reported once it has lasted for {@link #SETTLE_BAD}, because a file may be invalid
- * for a moment while it is written or moved.
+ * effect. If there is no such version, and only checks of services are invalid, these checks are
+ * critical and the other definitions are in effect. If two definitions have the same id, the
+ * earlier one keeps it; at a cold start that is the one with the first path in order. A problem is
+ * reported once it has lasted for {@link #SETTLE_BAD}, because a file may be invalid for a moment
+ * while it is written or moved.
  *
  * <p>During a Puppet run, definitions that were removed from files stay in effect until the run
  * ends. Puppet purges files before it writes new ones, so a definition that moves to another file
@@ -172,6 +173,9 @@ public final class DefinitionSet {
   private static final class FileState {
     Declared good = Declared.NOTHING;
 
+    /** The last accepted content, if it has definitions. */
+    PathState.@Nullable Contents accepted;
+
     /**
      * Whether {@code good} is the valid part of a refused version, because there is no good
      * version.
@@ -245,6 +249,18 @@ public final class DefinitionSet {
         Math.min(wakeAt, claims.wakeAt()));
   }
 
+  /** The last good contents of the files that are refused now, by path. */
+  public SortedMap<String, PathState.Contents> lastGood() {
+    SortedMap<String, PathState.Contents> found = new TreeMap<>();
+    files.forEach(
+        (path, file) -> {
+          if (!file.bad.isEmpty() && file.accepted != null) {
+            found.put(path, file.accepted);
+          }
+        });
+    return found;
+  }
+
   private void observe(long now, String path, PathState pathState) {
     FileState file = files.computeIfAbsent(path, added -> new FileState());
     file.gone = pathState instanceof PathState.Gone;
@@ -270,6 +286,8 @@ public final class DefinitionSet {
           }
           case ParseResult.Accepted<Declared> accepted -> {
             file.partial = false;
+            file.accepted =
+                accepted.value().declaration().equals(Declaration.NONE) ? null : contents;
             file.bad = List.of();
             file.notices = accepted.notices();
             hold(now, path, file, accepted.value());

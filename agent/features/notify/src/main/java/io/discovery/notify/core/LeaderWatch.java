@@ -6,11 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports that a server has no leader, which no leader can report. Its incident is only in memory.
- * Belongs to one thread.
+ * Reports that a server has no working leader, which the log cannot carry. Its incident is only in
+ * memory. Belongs to one thread.
  */
 public final class LeaderWatch {
+  private record Texts(String kind, String problem, List<String> notes, String recovery) {}
+
   private final String server;
+  private final Texts texts;
   private boolean leaderless;
   private long since;
   private @Nullable Incident reported;
@@ -19,7 +22,38 @@ public final class LeaderWatch {
    * @param server name of this server's node
    */
   public LeaderWatch(String server) {
+    this(
+        server,
+        new Texts(
+            "leader",
+            " has no leader: the servers have lost their majority, or this server is cut off from"
+                + " them",
+            List.of(
+                "Without a leader, DNS answers with the last known health, writes fail, and no"
+                    + " other failure is reported.",
+                "Run discovery members and discovery operator raft list-peers -stale on "
+                    + server
+                    + ", then start or reconnect the missing servers."),
+            " has a leader again after "));
+  }
+
+  private LeaderWatch(String server, Texts texts) {
     this.server = server;
+    this.texts = texts;
+  }
+
+  /** For a server that leads, but whose entries no majority stores. */
+  public static LeaderWatch ofCommits(String server) {
+    return new LeaderWatch(
+        server,
+        new Texts(
+            "commits",
+            " is the leader, but cannot commit writes: most servers do not store them",
+            List.of(
+                "Meanwhile DNS answers with the last known health, and no other failure is"
+                    + " reported.",
+                "Check the disks of the servers. The log of each affected server has a warning."),
+            " is no longer stalled after "));
   }
 
   /**
@@ -34,33 +68,13 @@ public final class LeaderWatch {
     leaderless = !hasLeader;
     Incident open = reported;
     if (open == null && leaderless && speaks && now - since >= timing.withoutLeader()) {
-      String id = now + ".leader." + Integer.toHexString(server.hashCode());
-      reported =
-          incident(
-              id,
-              since,
-              server
-                  + " has no leader: the servers have lost their majority, or this server"
-                  + " is cut off from"
-                  + " them",
-              now,
-              1,
-              contacts);
-      return new Notification(
-          reported,
-          Event.PROBLEM,
-          List.of(),
-          List.of(
-              "Without a leader, DNS answers with the last known health, writes fail, and no other"
-                  + " failure is reported.",
-              "Run discovery members and discovery operator raft list-peers -stale on "
-                  + server
-                  + ", then start or reconnect the missing servers."));
+      String id = now + "." + texts.kind() + "." + Integer.toHexString(server.hashCode());
+      reported = incident(id, since, server + texts.problem(), now, 1, contacts);
+      return new Notification(reported, Event.PROBLEM, List.of(), texts.notes());
     }
     if (open != null && hasLeader && now - since >= timing.hold()) {
       reported = null;
-      String summary =
-          server + " has a leader again after " + Phrases.duration(since - open.sinceMillis());
+      String summary = server + texts.recovery() + Phrases.duration(since - open.sinceMillis());
       return new Notification(
           incident(open.id(), open.sinceMillis(), summary, now, 2, open.contacts()),
           Event.RECOVERY,

@@ -1,0 +1,83 @@
+package io.discovery.agent.risks;
+
+import io.discovery.catalog.FeatureLevel;
+import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.Versioned;
+import io.discovery.catalog.registry.Check;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.NodeEntry;
+import io.discovery.catalog.registry.Registry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Finds the machines that gossip reaches, but whose agents call no server. The results of their
+ * checks do not arrive, and they cannot report that themselves. Belongs to one thread.
+ */
+final class SilentAgents {
+  /** Longer than a restart, or the move to another server. */
+  private static final long SILENCE_NANOS = Duration.ofSeconds(45).toNanos();
+
+  /**
+   * The silence may be this much longer for each node, as all agents connect anew after a restart
+   * of the servers.
+   */
+  private static final long HANDSHAKE_NANOS = Duration.ofMillis(30).toNanos();
+
+  /** Pause between two questions to the other servers, whose answers name all agents. */
+  private static final long PAUSE_NANOS = Duration.ofSeconds(15).toNanos();
+
+  private Map<String, Long> silentSince = Map.of();
+  private List<String> found = List.of();
+  private long askAt;
+
+  /**
+   * Returns their node names, sorted.
+   *
+   * @param heard returns the ids and folded names of the agents that have called lately
+   */
+  List<String> step(long now, boolean leads, Snapshot state, Supplier<Set<String>> heard) {
+    // Older servers do not tell whom they hear.
+    if (!leads || state.featureLevel() < FeatureLevel.RISKS) {
+      silentSince = Map.of();
+      found = List.of();
+    } else if (now >= askAt) {
+      askAt = now + PAUSE_NANOS;
+      compare(now, state.registry(), heard.get());
+    }
+    return found;
+  }
+
+  private void compare(long now, Registry registry, Set<String> heard) {
+    Map<String, Long> silent = new TreeMap<>();
+    registry
+        .nodes()
+        .forEach(
+            (name, node) -> {
+              if (!heard.contains(name)
+                  && !heard.contains(node.node().value().id())
+                  && reportsHealth(node)) {
+                silent.put(name, silentSince.getOrDefault(name, now));
+              }
+            });
+    silentSince = silent;
+    long longest = SILENCE_NANOS + registry.nodes().size() * HANDSHAKE_NANOS;
+    found =
+        silent.entrySet().stream()
+            .filter(each -> now - each.getValue() >= longest)
+            .map(Map.Entry::getKey)
+            .toList();
+  }
+
+  private static boolean reportsHealth(NodeEntry node) {
+    Versioned<Check> alive = node.checks().get(Check.SERF_HEALTH);
+    return alive != null
+        && alive.value().status() == CheckStatus.PASSING
+        && node.checks().values().stream()
+            .anyMatch(each -> each.value().definitionDigest() != Check.NO_DEFINITION);
+  }
+}

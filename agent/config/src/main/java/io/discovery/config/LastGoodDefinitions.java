@@ -1,0 +1,75 @@
+package io.discovery.config;
+
+import io.discovery.document.DocumentException;
+import io.discovery.os.FileFailure;
+import io.discovery.os.PrivateFile;
+import io.discovery.runtime.Loop;
+import io.discovery.runtime.Scheduler;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Stores the last good versions of refused definition files, in the format of {@link
+ * LastGoodConfiguration}. A broken file would otherwise go unnoticed until an upgrade restarts all
+ * agents, and takes its services out of DNS.
+ */
+public final class LastGoodDefinitions {
+  private static final System.Logger LOG = System.getLogger("io.discovery.config");
+
+  private final Path file;
+
+  /** A disk that hangs must not stop the thread that reads the definitions. */
+  private final Loop loop = Scheduler.SYSTEM.loop("last-good", this::write);
+
+  private volatile List<ConfigFile> wanted = List.of();
+
+  public LastGoodDefinitions(Path data) {
+    file = data.resolve("last-good-definitions.jsonl");
+  }
+
+  /** Returns what the last process has stored. Blocks. */
+  public List<ConfigFile> read() {
+    try {
+      wanted = Files.exists(file) ? LastGoodConfiguration.files(file) : List.of();
+    } catch (IOException | DocumentException | InvalidPathException e) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "last good definitions not usable file=" + file + "; delete that file");
+    }
+    return wanted;
+  }
+
+  /** Replaces the stored versions in the background. One thread. */
+  public void keep(List<ConfigFile> files) {
+    if (!files.equals(wanted)) {
+      wanted = files;
+      loop.wake();
+    }
+  }
+
+  private Duration write() {
+    List<ConfigFile> files = wanted;
+    try {
+      if (files.isEmpty()) {
+        Files.deleteIfExists(file);
+      } else {
+        PrivateFile.replace(file, LastGoodConfiguration.text(files, ConfigFile::trusted));
+      }
+    } catch (IOException e) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "last good definitions not kept file=%s why=%s; correct the refused files before the agent restarts"
+              .formatted(file, FileFailure.why(e)));
+    }
+    return Loop.UNTIL_WOKEN;
+  }
+
+  /** Ends the writing. */
+  public void close() {
+    loop.close();
+  }
+}

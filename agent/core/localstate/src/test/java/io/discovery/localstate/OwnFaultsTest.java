@@ -1,0 +1,85 @@
+package io.discovery.localstate;
+
+import static io.discovery.localstate.SimulatedMachine.SECOND;
+import static io.discovery.localstate.SimulatedMachine.declares;
+import static io.discovery.localstate.SimulatedMachine.service;
+import static io.discovery.localstate.SimulatedMachine.tcp;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.discovery.catalog.Command;
+import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.catalog.registry.Node;
+import io.discovery.localstate.definition.Declaration;
+import io.discovery.localstate.intervention.Intervention;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Faults of the agent that must not change what DNS answers. */
+class OwnFaultsTest {
+  private final SimulatedMachine m = SimulatedMachine.ready();
+
+  private CheckStatus inCatalog() {
+    m.commit();
+    return m.catalog.registry().instances("web").getFirst().status();
+  }
+
+  @Test
+  void aCheckThatCannotRunKeepsItsStatus_andRunsAgain() {
+    m.file("web.json", declares(service("web", tcp("web_tcp", "web"))));
+    m.finds("web_tcp", CheckStatus.PASSING, "");
+    for (int i = 0; i < 60; i++) {
+      m.pass(SECOND);
+      List.copyOf(m.running.keySet())
+          .forEach(run -> m.take(new Input.NotRun(m.running.remove(run).number())));
+    }
+    assertEquals(CheckStatus.PASSING, inCatalog());
+    m.pass(10 * SECOND);
+    m.finds("web_tcp", CheckStatus.CRITICAL, "");
+    assertEquals(CheckStatus.CRITICAL, inCatalog());
+  }
+
+  private void startAs(Node node, Duration settleNew, Intervention... stored) {
+    m.state = new LocalState(new Settings(node, Declaration.NONE, settleNew, 1));
+    m.take(new Input.Restored(List.of(), List.of(), List.of(stored), 1));
+    m.take(new Input.FilesInEffect(new TreeMap<>(m.files)));
+  }
+
+  @Test
+  void aMachineWithTheNameOfAnotherRemovesNothingUntilItIsAccepted() {
+    m.file("web.json", declares(service("web")));
+    m.commit();
+    m.files.clear();
+    startAs(Node.ofAgent(SimulatedMachine.NAME, "id-2", "10.0.0.2"), Duration.ZERO);
+    m.observe();
+    for (int i = 0; i < 20; i++) {
+      assertEquals(1, m.submitted.size());
+      Output.Submission next = m.submitted.remove();
+      assertInstanceOf(Command.Register.class, next.command());
+      m.take(new Input.Settled(next.number(), new CommandOutcome.Failed("the name is taken")));
+      m.pass(5 * SECOND);
+    }
+    m.commit();
+    assertEquals(List.of(), m.catalog.registry().instances("web"));
+  }
+
+  @Test
+  void aStoredMaintenanceIsWrittenIfALateCommandHasRegisteredItsService() {
+    m.files.put("web.json", declares(service("web")));
+    Intervention.Key key = new Intervention.Key(Intervention.Kind.MAINTENANCE, "web");
+    startAs(
+        SimulatedMachine.NODE,
+        Duration.ofSeconds(3),
+        new Intervention(key, 0, "", "root", 1, Intervention.NO_EXPIRY));
+    m.observe();
+    m.commit();
+    m.apply(
+        new Command.Register(
+            SimulatedMachine.NODE, false, List.of(service("web").service()), List.of()));
+    m.observe();
+    m.pass(4 * SECOND);
+    assertEquals(CheckStatus.CRITICAL, inCatalog());
+  }
+}
