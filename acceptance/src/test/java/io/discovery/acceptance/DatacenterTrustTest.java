@@ -131,15 +131,15 @@ class DatacenterTrustTest {
   @Test
   void aTurnWaitsForTheTemplatesOfAnotherDatacenter() throws IOException {
     Path files = Distribution.directory("trust-templates");
-    try (Servers home = new Servers("trust-balancer", 1, 1)) {
+    String other =
+        "\"datacenters\": [{\"name\": \"paris\", \"servers\": [\"%s\"]}]"
+            .formatted(address("paris"));
+    try (Servers home = new Servers("trust-balancer", 1, 1, _ -> other)) {
       Agent paris = server("paris", "");
-      Agent server = home.start().ready();
-      ports.put(
-          "home",
-          Integer.valueOf(
-              server.http().get("/v1/status/leader").json().text().replaceFirst(".*:", "")));
+      home.start().ready();
+      ports.put("home", home.serverPort());
       declare(paris, "home", "");
-      declare(server, "paris", "");
+
       Agent balancer =
           home.client(
                   "lb",

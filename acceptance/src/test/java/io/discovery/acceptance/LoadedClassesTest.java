@@ -38,10 +38,10 @@ class LoadedClassesTest {
     Path clients = Distribution.directory("classes-client");
     try (Agent server = start(servers, "127.0.0.1", "\"server\": true, \"bootstrap_expect\": 1")) {
       awaitPassingCheck(server, "127.0.0.1");
-      assertClasses(servers, 8_850, 120);
+      assertClasses(servers, 8_950, 120);
       try (Agent client = start(clients, "127.0.0.2", "\"retry_join\": [\"127.0.0.1\"]")) {
         awaitPassingCheck(client, "127.0.0.2");
-        assertClasses(clients, 7_200, 120);
+        assertClasses(clients, 7_250, 120);
       }
     }
   }

@@ -48,7 +48,7 @@ class HalfConnectedTest extends Scenario {
   private static void awaitInstances(Agent at, int count) {
     Eventually.await(
         count + " instances",
-        () -> at.dig().brief("web.service.consul", "SRV"),
+        () -> at.dig().full("web.service.consul", "SRV", "+tcp", "+short").lines().toList(),
         all -> all.size() == count);
   }
 

@@ -12,6 +12,8 @@ import io.discovery.federation.Version;
 import io.discovery.os.Failures;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.Reply;
+import io.discovery.runtime.Scheduler;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +25,7 @@ final class PollSender implements TopicFollower.Sender {
   private static final int CALL_MILLIS = 300_000;
 
   private final ServerClient servers;
+  private final NewCluster newCluster = new NewCluster();
 
   /** Whether a server has not known POLL_LOCAL. All versions answer FOLLOW. */
   private volatile boolean older;
@@ -81,13 +84,23 @@ final class PollSender implements TopicFollower.Sender {
             .whenComplete(
                 (updates, failure) -> {
                   if (failure == null) {
-                    result.complete(updates);
+                    deliver(poll, updates, result);
                   } else if (Failures.cause(failure) instanceof ResponsePart.TooLong) {
                     result.complete(List.of(new Update.TooLarge()));
                   } else {
                     result.completeExceptionally(failure);
                   }
                 });
+  }
+
+  private void deliver(Poll poll, List<Update> updates, CompletableFuture<List<Update>> result) {
+    Duration wait = newCluster.delay(Scheduler.SYSTEM.nanos(), poll, updates);
+    if (wait.isZero()) {
+      result.complete(updates);
+      return;
+    }
+    Scheduler.Timer again = Scheduler.SYSTEM.after(wait, () -> send(poll, older, result));
+    var _ = result.whenComplete((_, _) -> again.cancel());
   }
 
   private PollCodec.Answer decode(Reply reply, boolean asFollow) {

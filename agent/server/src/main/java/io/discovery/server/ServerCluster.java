@@ -318,6 +318,18 @@ public final class ServerCluster
     return commitLag.nanos(Scheduler.SYSTEM::nanos) > LAG_NANOS;
   }
 
+  /** On the leader, returns the addresses of the servers that run, but are unhealthy. */
+  public List<String> unhealthy() {
+    AutopilotLoop loop = autopilot;
+    return loop == null
+        ? List.of()
+        : loop.health().stream()
+            .filter(
+                each -> !each.healthy() && memberStatus(each.member().id()) == MemberStatus.ALIVE)
+            .map(each -> each.member().address())
+            .toList();
+  }
+
   /** Returns how far the log of this server reaches. */
   public LogIndexes indexes() {
     Consensus<Command.Result> opened = log;

@@ -25,6 +25,8 @@ public final class ServerRisks {
   /** Longer than a server takes to receive a snapshot. */
   private static final Duration MAX_DELAY = Duration.ofSeconds(15);
 
+  private static final Duration MAX_UNHEALTHY = Duration.ofSeconds(30);
+
   private static final int FULL_PERCENT = 80;
   private static final int NAMED = 3;
 
@@ -45,25 +47,39 @@ public final class ServerRisks {
     int port = config.get(NetworkKeys.SERVER_PORT);
     Path data = config.dataDirectory();
     SilentAgents agents = new SilentAgents();
+    Lasting unhealthy = new Lasting();
     return Map.of(
         Risk.LAG,
-            () ->
-                cluster.relay().duration().compareTo(MAX_DELAY) < 0
-                    ? lag(cluster.delay(), data)
-                    : cutOff(data, port),
-        Risk.GOSSIP, () -> gossip(state.get().registry(), config.get(NetworkKeys.GOSSIP_PORT)),
+        () -> replication(cluster, unhealthy, data, port),
+        Risk.GOSSIP,
+        () -> gossip(state.get().registry(), config.get(NetworkKeys.GOSSIP_PORT)),
         Risk.QUOTA,
-            () -> quota(state.get().kv(), catalog.size(), limit, !config.access().acl().enabled()),
-        Risk.DUPLICATE, () -> duplicate(cluster.names().duplicates()),
+        () -> quota(state.get().kv(), catalog.size(), limit, !config.access().acl().enabled()),
+        Risk.DUPLICATE,
+        () -> duplicate(cluster.names().duplicates()),
         Risk.SILENT,
-            () ->
-                silent(
-                    agents.step(
-                        Scheduler.SYSTEM.nanos(),
-                        leadership.leads(catalog.published()),
-                        state.get(),
-                        cluster.heard()::everywhere),
-                    port));
+        () ->
+            silent(
+                agents.step(
+                    Scheduler.SYSTEM.nanos(),
+                    leadership.leads(catalog.published()),
+                    state.get(),
+                    cluster.heard()::everywhere),
+                port));
+  }
+
+  /** The leader speaks for a server that cannot get its own report through. */
+  private static String replication(ServerCluster cluster, Lasting unhealthy, Path data, int port) {
+    List<String> others =
+        unhealthy.step(Scheduler.SYSTEM.nanos(), cluster.unhealthy(), MAX_UNHEALTHY.toNanos());
+    String own =
+        cluster.relay().duration().compareTo(MAX_DELAY) < 0
+            ? lag(cluster.delay(), data)
+            : cutOff(data, port);
+    return others.isEmpty() || !own.isEmpty()
+        ? own
+        : "The server at %s runs, but does not follow this leader. Check its disk, and the link between both, also for large packets."
+            .formatted(named(others));
   }
 
   private static String cutOff(Path data, int port) {

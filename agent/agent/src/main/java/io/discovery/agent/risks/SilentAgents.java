@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -31,7 +30,7 @@ final class SilentAgents {
   /** Pause between two questions to the other servers, whose answers name all agents. */
   private static final long PAUSE_NANOS = Duration.ofSeconds(15).toNanos();
 
-  private Map<String, Long> silentSince = Map.of();
+  private final Lasting silence = new Lasting();
   private List<String> found = List.of();
   private long askAt;
 
@@ -43,8 +42,7 @@ final class SilentAgents {
   List<String> step(long now, boolean leads, Snapshot state, Supplier<Set<String>> heard) {
     // Older servers do not tell whom they hear.
     if (!leads || state.featureLevel() < FeatureLevel.RISKS) {
-      silentSince = Map.of();
-      found = List.of();
+      found = silence.step(now, List.of(), 0);
     } else if (now >= askAt) {
       askAt = now + PAUSE_NANOS;
       compare(now, state.registry(), heard.get());
@@ -53,24 +51,16 @@ final class SilentAgents {
   }
 
   private void compare(long now, Registry registry, Set<String> heard) {
-    Map<String, Long> silent = new TreeMap<>();
-    registry
-        .nodes()
-        .forEach(
-            (name, node) -> {
-              if (!heard.contains(name)
-                  && !heard.contains(node.node().value().id())
-                  && reportsHealth(node)) {
-                silent.put(name, silentSince.getOrDefault(name, now));
-              }
-            });
-    silentSince = silent;
-    long longest = SILENCE_NANOS + registry.nodes().size() * HANDSHAKE_NANOS;
-    found =
-        silent.entrySet().stream()
-            .filter(each -> now - each.getValue() >= longest)
+    List<String> silent =
+        registry.nodes().entrySet().stream()
+            .filter(
+                each ->
+                    !heard.contains(each.getKey())
+                        && !heard.contains(each.getValue().node().value().id())
+                        && reportsHealth(each.getValue()))
             .map(Map.Entry::getKey)
             .toList();
+    found = silence.step(now, silent, SILENCE_NANOS + registry.nodes().size() * HANDSHAKE_NANOS);
   }
 
   private static boolean reportsHealth(NodeEntry node) {

@@ -32,8 +32,10 @@ class OwnFaultsTest {
     m.finds("web_tcp", CheckStatus.PASSING, "");
     for (int i = 0; i < 60; i++) {
       m.pass(SECOND);
-      List.copyOf(m.running.keySet())
-          .forEach(run -> m.take(new Input.NotRun(m.running.remove(run).number())));
+      for (long run : List.copyOf(m.running.keySet())) {
+        m.running.remove(run);
+        m.take(new Input.NotRun(run));
+      }
     }
     assertEquals(CheckStatus.PASSING, inCatalog());
     m.pass(10 * SECOND);
