@@ -1,12 +1,16 @@
 package io.discovery.os;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
 /**
  * Keeps the size of the process close to the size of its live data. The serial collector collects
  * the old generation only when the largest allowed heap is full. Written entries are kept for a
  * while for other servers, so without this class an agent would grow to gigabytes of garbage.
  *
- * <p>The agent answers nothing during a full collection. It is therefore done only when it is short
- * or when the agent is almost idle.
+ * <p>The agent answers nothing during a full collection. So it waits for the end of a burst of
+ * requests.
  *
  * <p>Used by one thread.
  */
@@ -20,23 +24,28 @@ public final class HeapTrimmer {
   /** From this size of live data on, pauses are long enough to be made rarely, bytes. */
   private static final long LARGE_LIVE_DATA = 64L << 20;
 
-  /** Up to this heap size a pause takes a tenth of a second at most, whatever is live, bytes. */
-  private static final long SHORT_PAUSE_HEAP = 96L << 20;
+  /**
+   * An agent that uses no more CPU time between two calls is almost idle: a tenth of a core, in 10
+   * ms.
+   */
+  private static final long IDLE_TICKS = 20;
 
-  /** An agent that allocates less than this between two calls is almost idle, bytes. */
-  private static final long IDLE_ALLOCATION = 2L << 20;
+  /** Calls for which a busy agent postpones a collection: two minutes. */
+  private static final int MAX_POSTPONED = 60;
+
+  /** Position of utime after the command's name in /proc/self/stat; stime follows it. */
+  private static final int USER_TICKS = 11;
 
   private long live;
-  private long before;
+  private long ticksBefore;
+  private int postponed;
 
   /** Checks the heap once, and runs a full collection if it would free much. */
   public void trimIfNeeded() {
-    long used = used();
-    if (justifiesFullCollection(used, live) && isPauseAcceptable(used, before)) {
+    if (justifiesFullCollection(used(), live) && isPauseAcceptable(cpuTicks())) {
       System.gc();
       live = used();
     }
-    before = used();
   }
 
   /**
@@ -51,12 +60,28 @@ public final class HeapTrimmer {
   }
 
   /**
-   * Returns whether a pause is short or falls into an idle time.
+   * Returns whether the agent has been almost idle since the last call, or has waited long enough
+   * for that.
    *
-   * @param before size of the used heap at the last call, bytes
+   * @param ticks CPU time of the process, in 10 ms
    */
-  static boolean isPauseAcceptable(long used, long before) {
-    return used <= SHORT_PAUSE_HEAP || Math.abs(used - before) <= IDLE_ALLOCATION;
+  boolean isPauseAcceptable(long ticks) {
+    boolean acceptable = ticks - ticksBefore <= IDLE_TICKS || postponed == MAX_POSTPONED;
+    ticksBefore = ticks;
+    postponed = acceptable ? 0 : postponed + 1;
+    return acceptable;
+  }
+
+  /** Not from {@link ProcessHandle}, which also looks up the user's name, and so may block. */
+  private static long cpuTicks() {
+    try {
+      String stat = Files.readString(Path.of("/proc/self/stat"));
+      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+      return Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[USER_TICKS + 1]);
+    } catch (IOException e) {
+      // The agent then always counts as idle.
+      return 0;
+    }
   }
 
   private static long used() {

@@ -1,7 +1,10 @@
 package io.discovery.os;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,16 +25,13 @@ class HeapTrimmerTest {
     assertEquals(worth, HeapTrimmer.justifiesFullCollection(used * MIB, kept * MIB));
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "30, 60, true",
-    // The agent is busy: a server with a large state continues to answer and collects when it is
-    // idle.
-    "300, 360, false",
-    "360, 300, false",
-    "360, 359, true",
-  })
-  void aLongPauseIsMadeOnlyWhileIdle(long before, long used, boolean harmless) {
-    assertEquals(harmless, HeapTrimmer.isPauseAcceptable(used * MIB, before * MIB));
+  @Test
+  void aCollectionWaitsForTheEndOfABurst_butNotForEver() {
+    HeapTrimmer trimmer = new HeapTrimmer();
+    assertFalse(trimmer.isPauseAcceptable(100));
+    assertTrue(trimmer.isPauseAcceptable(110));
+    for (int call = 1; call <= 61; call++) {
+      assertEquals(call == 61, trimmer.isPauseAcceptable(110 + call * 100L));
+    }
   }
 }
