@@ -140,12 +140,6 @@ class DatacenterTrustTest {
       ports.put("home", home.serverPort());
       declare(paris, "home", "");
 
-      Agent balancer =
-          home.client(
-                  "lb",
-                  "\"template_helper\": {\"rendered_dir\": \"%s/rendered\", \"state_dir\": \"%1$s\", \"socket\": \"%1$s/helper\"}"
-                      .formatted(files))
-              .ready();
       paris
           .ready()
           .http()
@@ -153,10 +147,7 @@ class DatacenterTrustTest {
               "/v1/catalog/register",
               "{\"Node\": \"b\", \"Address\": \"192.0.2.1\", \"Service\": {\"Service\": \"web\"}}")
           .requireSuccess();
-      balancer.drop(
-          "pool.yaml",
-          "templates: [{path: /x, service: web, datacenter: paris, interval: 0s, content:"
-              + " '{{#instances}}{{node}}{{/instances}}'}]");
+      startBalancer(home, files);
       confirm(files, "ab");
       Eventually.awaitTrue(
           "paris knows the balancer",
@@ -191,6 +182,19 @@ class DatacenterTrustTest {
       assertEquals("b", Files.readString(restarted));
       assertFalse(paris.logged().contains("no longer waits"));
     }
+  }
+
+  private static void startBalancer(Servers home, Path files) {
+    Agent balancer =
+        home.client(
+                "lb",
+                "\"template_helper\": {\"rendered_dir\": \"%s/rendered\", \"state_dir\": \"%1$s\", \"socket\": \"%1$s/helper\"}"
+                    .formatted(files))
+            .ready();
+    balancer.drop(
+        "pool.yaml",
+        "templates: [{path: /x, service: web, datacenter: paris, interval: 0s, content:"
+            + " '{{#instances}}{{node}}{{/instances}}'}]");
   }
 
   private static Path awaitRendered(Path files, String content) {

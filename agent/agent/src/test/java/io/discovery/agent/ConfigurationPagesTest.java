@@ -110,7 +110,7 @@ class ConfigurationPagesTest {
     return """
     | keys | a change takes effect |
     | --- | --- |
-    | `%s` | at once, like one of a [service or check](definitions.md) |
+    | `%s` | at once, as for a [service or check](definitions.md) |
     | `%s` | after `discovery reload` |
     | all others | after `discovery restart -safe` |
     """

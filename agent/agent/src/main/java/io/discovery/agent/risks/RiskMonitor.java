@@ -77,7 +77,7 @@ public final class RiskMonitor implements Loop.Step, MetricValues.Source {
   public static String descriptors() {
     return Descriptors.areExhausted()
         ? "The agent cannot open files or sockets, so its checks keep their last status. Raise"
-              + " LimitNOFILE of its unit, or fs.file-max."
+            + " LimitNOFILE of its unit, or fs.file-max."
         : "";
   }
 
