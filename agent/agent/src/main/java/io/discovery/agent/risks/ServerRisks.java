@@ -9,6 +9,7 @@ import io.discovery.catalog.leader.GossipOutage;
 import io.discovery.catalog.registry.Registry;
 import io.discovery.config.AgentConfig;
 import io.discovery.config.keys.NetworkKeys;
+import io.discovery.config.keys.ServerKeys;
 import io.discovery.runtime.Scheduler;
 import io.discovery.server.ServerCluster;
 import io.discovery.server.replica.ReplicatedCatalog;
@@ -46,7 +47,7 @@ public final class ServerRisks {
     Supplier<Snapshot> state = () -> catalog.published().snapshot();
     int port = config.get(NetworkKeys.SERVER_PORT);
     Path data = config.dataDirectory();
-    SilentAgents agents = new SilentAgents();
+    SilentAgents agents = new SilentAgents(config.get(ServerKeys.SERVICE));
     Lasting unhealthy = new Lasting();
     return Map.of(
         Risk.LAG,

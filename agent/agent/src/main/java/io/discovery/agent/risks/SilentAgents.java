@@ -33,6 +33,14 @@ final class SilentAgents {
   private final Lasting silence = new Lasting();
   private List<String> found = List.of();
   private long askAt;
+  private final String serverService;
+
+  /**
+   * @param serverService marks the servers, which have a risk of their own
+   */
+  SilentAgents(String serverService) {
+    this.serverService = serverService;
+  }
 
   /**
    * Returns their node names, sorted.
@@ -63,9 +71,10 @@ final class SilentAgents {
     found = silence.step(now, silent, SILENCE_NANOS + registry.nodes().size() * HANDSHAKE_NANOS);
   }
 
-  private static boolean reportsHealth(NodeEntry node) {
+  private boolean reportsHealth(NodeEntry node) {
     Versioned<Check> alive = node.checks().get(Check.SERF_HEALTH);
     return alive != null
+        && !node.services().containsKey(serverService)
         && alive.value().status() == CheckStatus.PASSING
         && node.checks().values().stream()
             .anyMatch(each -> each.value().definitionDigest() != Check.NO_DEFINITION);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The leader's view of four nodes, in virtual time. */
 class SilentAgentsTest {
-  private final SilentAgents agents = new SilentAgents();
+  private final SilentAgents agents = new SilentAgents("consul");
   private Snapshot state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.SUPPORTED);
   private long now;
 

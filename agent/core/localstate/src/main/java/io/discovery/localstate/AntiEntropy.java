@@ -55,7 +55,8 @@ final class AntiEntropy {
    * @param units number of items that could be sent in separate commands
    * @param appliedAt log index at which the command was applied, or -1 while unknown
    */
-  private record InFlightCommand(Set<SyncItem> subjects, int units, long appliedAt) {}
+  private record InFlightCommand(
+      Set<SyncItem> subjects, int units, boolean registers, long appliedAt) {}
 
   private final Node node;
   private final DesiredState desired;
@@ -204,7 +205,9 @@ final class AntiEntropy {
           complete(command);
         } else {
           inFlightCommands.put(
-              command, new InFlightCommand(flight.subjects(), flight.units(), done.index()));
+              command,
+              new InFlightCommand(
+                  flight.subjects(), flight.units(), flight.registers(), done.index()));
         }
       }
       case CommandOutcome.Refused no -> {
@@ -261,9 +264,13 @@ final class AntiEntropy {
     InFlightCommand flight = inFlightCommands.get(command);
     if (flight != null) {
       undeclared.unknown(flight.subjects(), step.now);
-      unseenWrites.keySet().removeIf(each -> !desired.has(each));
+
       if (flight.appliedAt() > catalog.index()) {
         flight.subjects().forEach(each -> unseenWrites.put(each, flight.appliedAt()));
+        // The view is right again about an item that came and went.
+        flight.subjects().stream()
+            .filter(each -> !flight.registers() && catalog.writtenAt(each) < 0)
+            .forEach(unseenWrites::remove);
       }
     }
     complete(command);
@@ -315,12 +322,12 @@ final class AntiEntropy {
     }
   }
 
-  /**
-   * Whether the node has another address, and the servers have not accepted this agent for it yet.
-   */
+  /** Whether the node has another address, and the servers do not accept this agent. */
   private boolean mayBelongToAnother() {
     Node known = catalog.node();
-    return !undeclared.begun() && known != null && !known.address().equals(node.address());
+    return (!undeclared.begun() || failures > 0)
+        && known != null
+        && !known.address().equals(node.address());
   }
 
   List<SyncItem> dirty() {
@@ -372,7 +379,7 @@ final class AntiEntropy {
       dirty.remove(subject);
       return;
     }
-    Command command = staleEntries.removal(subject);
+    Command command = staleEntries.removal(subject, unseenWrites.containsKey(subject));
     if (command != null && pauseOnConflict(subject, step.now)) {
       return;
     }
@@ -381,7 +388,7 @@ final class AntiEntropy {
       dirty.remove(subject);
     } else if (isSynced(subject)) {
       onSynced(subject, step);
-    } else if (!undeclared.isDue(subject)) {
+    } else if (!desired.has(subject) && !undeclared.isDue(subject)) {
       dirty.remove(subject);
       if (undeclared.leave(subject)) {
         notices.left(subject, step);
@@ -395,8 +402,7 @@ final class AntiEntropy {
    */
   boolean isSynced(SyncItem subject) {
     boolean known = undeclared.begun() || !(subject instanceof SyncItem.OfNode);
-    boolean unseen = unseenWrites.containsKey(subject) && desired.has(subject);
-    return known && !unseen && catalog.isSynced(subject, node, desired);
+    return known && !unseenWrites.containsKey(subject) && catalog.isSynced(subject, node, desired);
   }
 
   /** Handles an item that is in the catalog as desired and has no command in flight. */
@@ -426,7 +432,9 @@ final class AntiEntropy {
 
   private void submit(Command command, Set<SyncItem> subjects, int units, StepContext step) {
     long number = ++commands;
-    inFlightCommands.put(number, new InFlightCommand(Set.copyOf(subjects), units, -1));
+    inFlightCommands.put(
+        number,
+        new InFlightCommand(Set.copyOf(subjects), units, command instanceof Command.Register, -1));
     itemsInFlight.addAll(subjects);
     subjects.forEach(notices::submitted);
     conflicts.sent(subjects);

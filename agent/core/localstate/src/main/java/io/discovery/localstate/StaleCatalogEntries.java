@@ -20,12 +20,15 @@ record StaleCatalogEntries(
   /**
    * The command that removes the item. Null if the item should stay, is removed together with its
    * service, or is not in the catalog.
+   *
+   * @param unseen whether this agent has written the item, although its view may lack it
    */
-  @Nullable Command removal(SyncItem subject) {
+  @Nullable Command removal(SyncItem subject, boolean unseen) {
     return switch (subject) {
       case SyncItem.OfNode _ -> null;
       case SyncItem.OfService s -> {
-        boolean superfluous = desired.service(s.id()) == null && catalog.service(s.id()) != null;
+        boolean superfluous =
+            desired.service(s.id()) == null && (unseen || catalog.service(s.id()) != null);
         yield superfluous && undeclared.isDue(s)
             ? new Command.DeregisterService(node, s.id())
             : null;
@@ -33,7 +36,7 @@ record StaleCatalogEntries(
       case SyncItem.OfCheck c -> {
         Check found = catalog.check(c.id());
         boolean superfluous =
-            found != null && desired.check(c.id()) == null && needsOwnCommand(found);
+            desired.check(c.id()) == null && (found == null ? unseen : needsOwnCommand(found));
         boolean due = undeclared.isDue(c) || mirrored.isReplaced(c);
         yield superfluous && due ? new Command.DeregisterCheck(node, c.id()) : null;
       }

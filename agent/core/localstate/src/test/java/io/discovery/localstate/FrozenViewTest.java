@@ -7,6 +7,8 @@ import static io.discovery.localstate.SimulatedMachine.tcp;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.discovery.catalog.registry.CheckStatus;
+import io.discovery.localstate.definition.Declaration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A server whose disk hangs: its writes reach the leader, but it never sees them. */
@@ -35,5 +37,19 @@ class FrozenViewTest {
     m.commit();
     assertEquals(CheckStatus.CRITICAL, inCatalogAfterResults(CheckStatus.CRITICAL));
     assertEquals(CheckStatus.PASSING, inCatalogAfterResults(CheckStatus.PASSING));
+  }
+
+  @Test
+  void whatTheViewNeverHadIsRemovedAgain() {
+    m.file("web.json", declares(service("web", tcp("web_tcp", "web"))));
+    m.commit();
+    m.file(
+        "more.json",
+        new Declaration(List.of(service("db")), List.of(SimulatedMachine.ttl("disk", ""))));
+    assertEquals(CheckStatus.CRITICAL, inCatalogAfterResults(CheckStatus.PASSING));
+    assertEquals(1, m.catalog.registry().instances("db").size());
+    m.remove("more.json");
+    assertEquals(CheckStatus.PASSING, inCatalogAfterResults(CheckStatus.PASSING));
+    assertEquals(List.of(), m.catalog.registry().instances("db"));
   }
 }

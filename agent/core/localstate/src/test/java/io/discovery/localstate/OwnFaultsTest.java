@@ -8,9 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.discovery.catalog.Command;
+import io.discovery.catalog.registry.Check;
 import io.discovery.catalog.registry.CheckStatus;
 import io.discovery.catalog.registry.Node;
+import io.discovery.catalog.registry.Service;
 import io.discovery.localstate.definition.Declaration;
+import io.discovery.localstate.definition.ServiceDefinition;
 import io.discovery.localstate.intervention.Intervention;
 import java.time.Duration;
 import java.util.List;
@@ -82,6 +85,21 @@ class OwnFaultsTest {
             SimulatedMachine.NODE, false, List.of(service("web").service()), List.of()));
     m.observe();
     m.pass(4 * SECOND);
+    assertEquals(CheckStatus.CRITICAL, inCatalog());
+  }
+
+  @Test
+  void aCheckThatALateCommandHasWrittenIsCorrectedAfterTheWriteOfItsService() {
+    m.file("web.json", declares(service("web")));
+    m.commit();
+    Service moved = Service.of("web", "web", 81);
+    m.file("web.json", declares(new ServiceDefinition(moved, List.of())));
+    Check late =
+        new Check(
+            "web_tcp", "web_tcp", CheckStatus.PASSING, "", "", "web", "web", List.of(), "tcp", 1);
+    m.apply(new Command.Register(SimulatedMachine.NODE, false, List.of(), List.of(late)));
+    m.observe();
+    m.file("check.json", declares(tcp("web_tcp", "web")));
     assertEquals(CheckStatus.CRITICAL, inCatalog());
   }
 }
