@@ -120,7 +120,7 @@ class ValidateTest {
       String file = file("agent.json", text).toString();
       assertEquals(0, validate("--as-configuration", file), text);
       assertEquals(1, validate("--as-configuration", "--whole", file), text);
-      assertTrue(err.toString().contains("; write") || err.toString().contains(": write"), text);
+      assertTrue(err.toString().matches("(?s).*[;:] (write|set) .*"), text);
       err.getBuffer().setLength(0);
     }
     String complete = file("agent.json", CONFIGURATION).toString();

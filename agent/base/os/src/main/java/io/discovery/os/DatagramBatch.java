@@ -216,7 +216,7 @@ public final class DatagramBatch {
     }
     replyCount = 0;
     if (errno != 0) {
-      throw new IOException("a datagram was not sent: errno " + errno);
+      throw new IOException("the kernel refused to send a UDP reply; errno " + errno);
     }
   }
 

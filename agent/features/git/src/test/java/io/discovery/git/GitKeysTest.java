@@ -123,7 +123,7 @@ class GitKeysTest {
     assertEquals("[]", write("a.yaml", "name: a, source: /r, prefix: /application/"));
     assertEquals("[]", write("b.yaml", "name: b, source: /r, prefix: application-dev"));
     String problems = write("c.yaml", "name: c, source: /r, prefix: application/db");
-    assertTrue(problems.contains("overlaps that of the entry at a.yaml:1"), problems);
+    assertTrue(problems.contains("overlaps the prefix of the entry at a.yaml:1"), problems);
     assertEquals(List.of("a", "b"), names());
     assertEquals("[]", problems(observe("a.yaml", new PathState.Gone()), "c.yaml"));
     assertEquals(List.of("b", "c"), names());

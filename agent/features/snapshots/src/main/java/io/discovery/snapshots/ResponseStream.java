@@ -51,7 +51,8 @@ final class ResponseStream extends OutputStream {
       permits.acquire();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while the client was slow");
+      throw new InterruptedIOException(
+          "the transfer was interrupted while it waited for the client");
     }
     if (closed) {
       throw new IOException("the client has disconnected");

@@ -73,7 +73,8 @@ final class Upload {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while the client was slow");
+      throw new InterruptedIOException(
+          "the transfer was interrupted while it waited for the client");
     }
     if (aborted) {
       throw new EOFException("the client has disconnected");

@@ -1,21 +1,24 @@
 package io.discovery.simulator;
 
-import io.discovery.acl.Permissions;
-import io.discovery.backend.topics.CatalogTopics;
 import io.discovery.catalog.Command;
 import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
+import io.discovery.catalog.TopicView;
 import io.discovery.federation.CachedTopic;
 import io.discovery.federation.ConnectionOrder;
+import io.discovery.federation.EncodedTopic;
 import io.discovery.federation.Poll;
 import io.discovery.federation.Publisher;
 import io.discovery.federation.Scope;
 import io.discovery.federation.Update;
+import io.discovery.federation.Version;
 import io.discovery.raft.ReadConsistency;
 import io.discovery.simulator.world.World;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -45,7 +48,7 @@ final class SiteServer {
   private final World world;
   private final ConnectionOrder<Link> links = new ConnectionOrder<>();
   private @Nullable Long currentAt;
-  private final CatalogTopics topics;
+  private final Map<Topic, EncodedTopic> encoded = new HashMap<>();
 
   SiteServer(Site site, Site other, Server server, ServerProcess process) {
     this.site = site;
@@ -53,7 +56,7 @@ final class SiteServer {
     this.server = server;
     this.process = process;
     world = server.world();
-    topics = new CatalogTopics(process.catalog(), Scope.REMOTE);
+
     reader =
         new TopicReader(world, (poll, callback) -> poll(poll, links.all().iterator(), callback));
     dial();
@@ -151,7 +154,18 @@ final class SiteServer {
       return null;
     }
     Snapshot state = process.published();
-    return topic -> topics.find(state, topic, 1, since, () -> Permissions.BuiltIn.ALL);
+    return topic ->
+        new Publisher.Content(
+            new Version(1, TopicView.mark(state, topic)), 0, since, () -> encode(state, topic));
+  }
+
+  private EncodedTopic encode(Snapshot state, Topic topic) {
+    EncodedTopic next =
+        encoded
+            .getOrDefault(topic, EncodedTopic.NONE)
+            .next(Publisher.encode(TopicView.of(state, topic), Scope.REMOTE));
+    encoded.put(topic, next);
+    return next;
   }
 
   /** Answers a client agent from this server's copy. */

@@ -68,7 +68,7 @@ public final class BootstrapFile {
       try {
         BootstrapState state = BootstrapState.decode(content);
         if (!header.cluster().equals(header(state.cluster()))) {
-          throw damage("its header and its content name different clusters");
+          throw damage("the cluster ID in its header differs from that in its content");
         }
         return state;
       } catch (IllegalArgumentException e) {
@@ -82,7 +82,7 @@ public final class BootstrapFile {
         FileNames.FORMING,
         FileHeader.BYTES,
         what,
-        "It was not written by this program, or by another version of it.",
+        "Another program, or another version of discovery, wrote this file.",
         LogCorruption.RESTORE);
   }
 

@@ -66,7 +66,7 @@ final class KeyImport {
       } else if (outcome == Outcome.EQUAL) {
         run.count(KIND, key, outcome, "");
       } else if (ours != null && !ours.session().isEmpty()) {
-        run.omitted("keys that a session of discovery holds", key);
+        run.omitted("keys that are locked in the discovery cluster", key);
       } else {
         add(new Write(Operation.set(each), outcome));
       }

@@ -72,7 +72,8 @@ final class NodeImport {
     List<CheckEntry> checks =
         run.ours.get("/v1/health/node/" + ApiClient.encode(name)).list(CheckEntry.class);
     if (hasAgent(checks)) {
-      run.omitted("nodes that have an agent of discovery: define their services there", name);
+      run.omitted(
+          "nodes that already run a discovery agent; define their services on those nodes", name);
       return;
     }
     Map<String, CheckEntry> ourChecks = ImportRun.by(CheckEntry::checkId, checks);

@@ -80,7 +80,7 @@ class ImportConsulCommandTest {
     consul.put("/v1/kv/leader", "old");
     String session = ours.put("/v1/session/create", "{'Checks': []}");
     ours.put("/v1/kv/leader?acquire=" + session.replaceAll("(?s).*:\\s*\"(.*)\".*", "$1"), "new");
-    assertReports(copy(), 0, "1 keys that a session of discovery holds leader");
+    assertReports(copy(), 0, "1 keys that are locked in the discovery cluster leader");
     assertEquals("new", value("leader"));
   }
 
