@@ -159,7 +159,11 @@ class ExternalServicesTest extends Scenario {
     Finished list = client.command("external").run();
     assertEquals(1, list.status(), list::output);
     assertTrue(
-        list.err().contains("plugin.example.lan/plugin is not checked: none of dmz"), list::output);
+        list.err()
+            .contains(
+                "plugin.example.lan/plugin is not checked: no machine can run the checks: none of"
+                    + " dmz"),
+        list::output);
 
     client.drop("plugin.json", declaration("plugin", program));
     awaitAnswer("plugin", "192.0.2.2");
