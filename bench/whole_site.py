@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Measures a site of real agents, with gossip and mutual TLS, beside Consul. Needs root, nftables and python3-cryptography.
+"""Measures a site of real agents, with gossip and mutual TLS, beside Consul.
 
 Each client agent has five checked services, and asks DNS every two seconds. Health changes twice a second. There is no
-other warm-up. Everything runs in a network namespace of its own.
+other warm-up. Everything runs in a network namespace of its own. Needs root, nftables and python3-cryptography.
 """
 import argparse
 import base64
@@ -33,8 +33,9 @@ INSTANCES = 10
 SAMPLES = 31
 # CPU time and bytes are those of the end of the steady load.
 WINDOW_S = 60
-COUNTER = "table inet site { chain out { type filter hook output priority 0; %s }; }" % "".join(
-    f"meta l4proto {{tcp, udp}} th {end} 8300-8302 counter accept; " for end in ("dport", "sport"))
+COUNTER = """table inet site { chain out { type filter hook output priority 0;
+meta l4proto {tcp, udp} th dport 8300-8302 counter accept;
+meta l4proto {tcp, udp} th sport 8300-8302 counter accept; }; }"""
 
 
 def sent_bytes() -> int:
@@ -117,18 +118,20 @@ def spread(clients: list[Member], number: int) -> float:
     """Returns the time from a check's result until the DNS of all machines shows it."""
     begun = time.monotonic()
     clients[0].put(f"/v1/agent/check/{'pass' if number % 2 else 'fail'}/service:single")
-    return float(max(until((each.address, PORTS["dns"]), "single.service.consul", number % 2) for each in clients) - begun)
+    last = max(until((each.address, PORTS["dns"]), "single.service.consul", number % 2) for each in clients)
+    return float(last - begun)
 
 
 def costs(servers: list[Member], clients: list[Member]) -> dict[str, float]:
     """Measures for one window."""
     def counters() -> list[float]:
-        return [100 * sum(each.cpu() for each in servers), sent_bytes() / 1000, 100 * statistics.mean(each.cpu() for each in clients)]
+        return [100 * sum(each.cpu() for each in servers), sent_bytes() / 1000,
+                100 * statistics.mean(each.cpu() for each in clients)]
 
     before = counters()
     time.sleep(WINDOW_S)
     names = ("CPU of the servers, % of a core", "bytes between agents, kB/s", "CPU of a client agent, % of a core")
-    figures = {name: (last - first) / WINDOW_S for name, first, last in zip(names, before, counters())}
+    figures = {name: (last - first) / WINDOW_S for name, first, last in zip(names, before, counters(), strict=True)}
     return figures | {"resident memory of a client agent, MiB": statistics.median(each.rss_mib() for each in clients)}
 
 
@@ -146,7 +149,8 @@ def measure(command: str, peer: bool, options: argparse.Namespace) -> dict[str, 
     """Returns the figures of one product."""
     members: list[Member] = []
     stop = threading.Event()
-    with tempfile.TemporaryDirectory(prefix="site-", ignore_cleanup_errors=True) as home, ThreadPoolExecutor(1) as thread:
+    directory = tempfile.TemporaryDirectory(prefix="site-", ignore_cleanup_errors=True)
+    with directory as home, ThreadPoolExecutor(1) as thread:
         try:
             start(command, home, options.agents, peer, members)
             servers, clients = members[:SERVERS], members[SERVERS:]
@@ -180,7 +184,8 @@ def main() -> None:
     ours, peer = measure(options.ours, False, options), measure(options.peer, True, options)
     print("| figure | discovery | Consul | ratio |\n| --- | --- | --- | --- |")
     for name, value in ours.items():
-        print(f"| {name} | {shown(value)} | {shown(peer[name])} | {f'{value / peer[name]:.2f}' if peer[name] else ''} |")
+        ratio = f"{value / peer[name]:.2f}" if peer[name] else ""
+        print(f"| {name} | {shown(value)} | {shown(peer[name])} | {ratio} |")
 
 
 if __name__ == "__main__":

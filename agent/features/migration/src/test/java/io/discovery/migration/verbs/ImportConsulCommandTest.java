@@ -121,7 +121,10 @@ class ImportConsulCommandTest {
     consul.put("/v1/catalog/register", node.formatted("moved", ""));
     ours.put("/v1/catalog/register", "{'Node': 'moved', 'Address': '::1', 'Check': " + agent + "}");
     assertReports(
-        copy("-only=nodes"), 0, "`discovery maint` stays web", "define their services there moved");
+        copy("-only=nodes"),
+        0,
+        "`discovery maint` stays web",
+        "define their services on those nodes moved");
     assertEquals(List.of(), ours.parts().state().registry().instances("web"));
   }
 
