@@ -45,13 +45,13 @@ def dns_reply(server: tuple[str, int], name: str, kind: str, timeout: float, edn
             return None
 
 
-def dns(server, name, kind="A", timeout=0.5):
+def dns(server: tuple[str, int], name: str, kind: str = "A", timeout: float = 0.5) -> int | None:
     """Returns the number of answers, or None without a reply. The server is its address and port."""
     reply = dns_reply(server, name, kind, timeout)
     return None if reply is None else struct.unpack_from(">H", reply, 6)[0]
 
 
-def until(server, name, answers, pause=0.001):
+def until(server: tuple[str, int], name: str, answers: int, pause: float = 0.001) -> float:
     """Queries DNS until it returns this number of answers; returns that time."""
     end = time.monotonic() + TIMEOUT_S
     while time.monotonic() < end:

@@ -196,7 +196,7 @@ def killed_leaders(command, options):
             "acknowledged writes lost": lost}
 
 
-def shown(value):
+def shown(value: float) -> str:
     """Formats a number with three significant digits."""
     return f"{value:,.0f}" if value >= 100 else f"{value:.3g}"
 
