@@ -3,6 +3,7 @@ package io.discovery.server;
 import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.raft.Status;
+import io.discovery.raft.Timing;
 import io.discovery.raft.persistent.Configuration;
 import io.discovery.raft.persistent.Member;
 import io.discovery.server.consensus.IndexLag;
@@ -125,6 +126,7 @@ final class Autopilot {
   private final UUID self;
   private final String address;
   private final int expect;
+  private final Timing timing;
   private final Map<UUID, State> states = new HashMap<>();
   private final Map<UUID, IndexLag> lags = new HashMap<>();
   private long ledSince = -1;
@@ -133,10 +135,11 @@ final class Autopilot {
    * @param address address of this server
    * @param expect number of servers with which the cluster begins
    */
-  Autopilot(UUID self, String address, int expect) {
+  Autopilot(UUID self, String address, int expect, Timing timing) {
     this.self = self;
     this.address = address;
     this.expect = expect;
+    this.timing = timing;
   }
 
   /**
@@ -205,8 +208,12 @@ final class Autopilot {
     // A quiet cluster would take days to leave a stalled member behind by so many entries.
     IndexLag lag = lags.computeIfAbsent(member.id(), _ -> new IndexLag());
     lag.update(now, own ? Math.max(index, end) : index, observation.logIndex());
+    // An idle follower only answers heartbeats, and raft_multiplier makes those rarer.
+    long maxSilence =
+        Math.max(
+            observation.settings().lastContactThreshold().toNanos(), 2 * timing.heartbeatNanos());
     boolean inTime =
-        silent <= observation.settings().lastContactThreshold().toNanos()
+        silent <= maxSilence
             && end - index <= observation.settings().maxTrailingLogs()
             && lag.nanos(() -> now) <= LAG_NANOS;
     State before = states.get(member.id());

@@ -50,7 +50,9 @@ final class AutopilotLoop {
     this.connections = connections;
     this.serverMembers = serverMembers;
     this.joinRequest = joinRequest;
-    this.autopilot = new Autopilot(log.identity().server(), settings.address(), settings.expect());
+    this.autopilot =
+        new Autopilot(
+            log.identity().server(), settings.address(), settings.expect(), settings.timing());
     this.configured = settings.autopilot();
   }
 

@@ -9,6 +9,7 @@ import io.discovery.catalog.AutopilotSettings;
 import io.discovery.catalog.leader.Reconciliation.MemberStatus;
 import io.discovery.raft.Role;
 import io.discovery.raft.Status;
+import io.discovery.raft.Timing;
 import io.discovery.raft.persistent.Configuration;
 import io.discovery.raft.persistent.Member;
 import java.time.Duration;
@@ -36,7 +37,7 @@ class AutopilotTest {
   private final Map<UUID, Long> matched = new HashMap<>();
   private final Map<String, UUID> serverAt = new HashMap<>();
   private final Map<UUID, MemberStatus> memberStatuses = new HashMap<>();
-  private final Autopilot autopilot = new Autopilot(SELF, "1:1", 3);
+  private final Autopilot autopilot = new Autopilot(SELF, "1:1", 3, Timing.DEFAULT);
   private AutopilotSettings settings = AutopilotSettings.DEFAULT;
   private Role role = Role.LEADER;
   private long now;
@@ -228,5 +229,17 @@ class AutopilotTest {
         .filter(it -> !it.healthy())
         .map(it -> it.member().id())
         .toList();
+  }
+
+  @Test
+  void theSilenceBetweenTwoRareHeartbeatsIsHealthy() {
+    threeVoters();
+    lastContact.put(B, SECOND);
+    lastContact.put(C, 3 * SECOND);
+    Autopilot slow = new Autopilot(SELF, "1:1", 3, new Timing(10 * SECOND, SECOND));
+
+    assertEquals(
+        List.of(true, true, false),
+        slow.assess(now, observation()).stream().map(Autopilot.Health::healthy).toList());
   }
 }

@@ -79,7 +79,7 @@ public final class ServerRisks {
             : cutOff(data, port);
     return others.isEmpty() || !own.isEmpty()
         ? own
-        : "The server at %s runs, but does not follow this leader. Check its disk, and the link between both, also for large packets."
+        : "These servers run, but do not follow this leader: %s. Check their disks, and their links to the leader, also for large packets."
             .formatted(named(others));
   }
 

@@ -83,8 +83,8 @@ public final class ServerKeys {
       SECTION
           .duration("autopilot.last_contact_threshold", DEFAULT.lastContactThreshold())
           .doc(
-              "A server is unhealthy if the leader has not heard from it for longer than this."
-                  + " Default: 200ms.");
+              "A server is unhealthy if the leader has not heard from it for longer than this,"
+                  + " and for longer than two heartbeats. Default: 200ms.");
   private static final ConfigKey<Integer> TRAILING_LOGS =
       SECTION
           .integer(
