@@ -16,22 +16,25 @@ import java.nio.file.Path;
  */
 public final class ProcessMetrics implements MetricValues.Source {
   private static final double MILLIS = 1e3;
-  private static final double NANOS = 1e9;
+  private static final double TICKS_PER_SECOND = 100;
+
+  /** Positions in {@code stat} after the command's name; see proc_pid_stat(5). */
+  private static final int USER_TIME = 11;
+
+  private static final int SYSTEM_TIME = 12;
+  private static final int START_TIME = 19;
+
   private static final Path PROC = Path.of("/proc/self");
-  private static final String RESIDENT = "VmRSS:";
+
   private static final int KIB = 1 << 10;
 
   @Override
   public void collect(MetricValues values) {
     values.add(Metric.LOGGING_DROPPED, Logging.dropped());
-    ProcessHandle.Info process = ProcessHandle.current().info();
-    process.totalCpuDuration().ifPresent(time -> values.add(Metric.CPU, time.toNanos() / NANOS));
-    process
-        .startInstant()
-        .ifPresent(start -> values.add(Metric.START, start.toEpochMilli() / MILLIS));
     try {
-      values.add(Metric.RESIDENT, resident());
+      values.add(Metric.RESIDENT, number(PROC.resolve("status"), "VmRSS:") * KIB);
       values.add(Metric.OPEN_FILES, openFiles());
+      times(values);
     } catch (IOException e) {
       // Some containers hide these files; the other values are still useful.
     }
@@ -51,13 +54,23 @@ public final class ProcessMetrics implements MetricValues.Source {
     values.add(Metric.MEMORY_MAX, usage.getMax(), area);
   }
 
-  private static long resident() throws IOException {
-    for (String line : Files.readAllLines(PROC.resolve("status"))) {
-      if (line.startsWith(RESIDENT)) {
-        return Long.parseLong(line.replaceAll("[^0-9]", "")) * KIB;
+  /** Not from {@link ProcessHandle}, which also looks up the user's name, and so may block. */
+  private static void times(MetricValues values) throws IOException {
+    String stat = Files.readString(PROC.resolve("stat"));
+    String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+    long ticks = Long.parseLong(fields[USER_TIME]) + Long.parseLong(fields[SYSTEM_TIME]);
+    values.add(Metric.CPU, ticks / TICKS_PER_SECOND);
+    long boot = number(Path.of("/proc/stat"), "btime");
+    values.add(Metric.START, boot + Long.parseLong(fields[START_TIME]) / TICKS_PER_SECOND);
+  }
+
+  private static long number(Path file, String name) throws IOException {
+    for (String line : Files.readAllLines(file)) {
+      if (line.startsWith(name)) {
+        return Long.parseLong(line.replaceAll("[^0-9]", ""));
       }
     }
-    throw new IOException("no " + RESIDENT + " in " + PROC);
+    throw new IOException("no " + name + " in " + file);
   }
 
   private static int openFiles() throws IOException {
