@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
  * catalog must match the local state.
  */
 class HistoriesEndInAgreementTest {
-  private static final int HISTORIES = 600;
+  private static final int HISTORIES = Integer.getInteger("local.histories", 600);
   private static final int STEPS = 150;
 
   /** Port of the services that other clients register; this machine never uses it. */
