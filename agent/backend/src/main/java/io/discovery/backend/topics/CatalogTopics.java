@@ -29,9 +29,16 @@ public final class CatalogTopics {
    */
   private static final int MAX_BYTES = 8 << 20;
 
+  private static final int ENTRY_BYTES = 200;
+
   private record Key(Topic topic, Permissions visible) {}
 
-  private record Encoded(Version version, EncodedTopic content) {}
+  private record Encoded(Version version, EncodedTopic content) {
+    /** Also counts the entry itself, so that entries without bytes are bounded, too. */
+    int size() {
+      return ENTRY_BYTES + content.bytes().length;
+    }
+  }
 
   private final CatalogAccess catalog;
   private final Scope scope;
@@ -68,25 +75,33 @@ public final class CatalogTopics {
     Key key = new Key(topic, visible.readsRegistry() ? Permissions.BuiltIn.ALL : visible);
     Encoded known = encoded.get(key);
     if (known == null || !known.version().equals(version)) {
-      bytes -= known == null ? 0 : known.content().bytes().length;
+      bytes -= known == null ? 0 : known.size();
       EncodedTopic before = known == null ? EncodedTopic.NONE : known.content();
-      known = new Encoded(version, before.next(encode(state, topic, visible, scope)));
-      bytes += known.content().bytes().length;
+      known = new Encoded(version, next(before, view(state, topic, visible)));
+      bytes += known.size();
     }
     encoded.putLast(key, known);
     while (bytes > MAX_BYTES) {
-      bytes -= encoded.pollFirstEntry().getValue().content().bytes().length;
+      bytes -= encoded.pollFirstEntry().getValue().size();
     }
     return known.content();
   }
 
+  /** A content that is too large would displace all others, and be encoded for each subscriber. */
+  private EncodedTopic next(EncodedTopic before, Snapshot view) {
+    byte[] content = Publisher.encode(view, scope);
+    return content.length > scope.maxAnswerBytes ? EncodedTopic.TOO_LARGE : before.next(content);
+  }
+
   /** Encodes what a subscriber may read of a topic. */
   public static byte[] encode(Snapshot state, Topic topic, Permissions visible, Scope scope) {
-    return Publisher.encode(
-        visible.readsRegistry()
-            ? TopicView.of(state, topic)
-            : Visibility.of(state, topic, visible).snapshot(),
-        scope);
+    return Publisher.encode(view(state, topic, visible), scope);
+  }
+
+  private static Snapshot view(Snapshot state, Topic topic, Permissions visible) {
+    return visible.readsRegistry()
+        ? TopicView.of(state, topic)
+        : Visibility.of(state, topic, visible).snapshot();
   }
 
   /** Calls {@code wake} once, when a topic of the poll has changed since that state. */

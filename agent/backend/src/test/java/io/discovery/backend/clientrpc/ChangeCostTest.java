@@ -3,6 +3,7 @@ package io.discovery.backend.clientrpc;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.acl.Permissions;
@@ -10,6 +11,7 @@ import io.discovery.backend.LargeCatalog;
 import io.discovery.backend.forwarding.ResponsePart;
 import io.discovery.backend.topics.PollCodec;
 import io.discovery.catalog.Command;
+import io.discovery.catalog.Snapshot;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
 import io.discovery.catalog.registry.Check;
@@ -90,10 +92,15 @@ class ChangeCostTest {
     return Objects.requireNonNull(Objects.requireNonNull(cache.find(WEB)).peek()).encoded().bytes();
   }
 
+  private Snapshot view() {
+    return Objects.requireNonNull(Objects.requireNonNull(cache.find(WEB)).peek()).view();
+  }
+
   private void assertCurrent() {
     assertArrayEquals(
         Publisher.encode(TopicView.of(catalog.published().snapshot(), WEB), Scope.LOCAL),
         content());
+    assertEquals(TopicCache.decode(content()), view());
   }
 
   private void subscribe(int instances) {
@@ -164,5 +171,35 @@ class ChangeCostTest {
     assertFalse(isDifference(body));
     receive(again, body);
     assertCurrent();
+  }
+
+  @Test
+  void aSubscriberDecodesOnlyTheInstanceThatHasChanged() {
+    subscribe(100);
+    Snapshot before = view();
+    register(7, CheckStatus.CRITICAL);
+    Poll poll = nextPoll();
+    receive(poll, send(poll).join());
+
+    assertCurrent();
+    assertSame(before.registry().findNode("web-8"), view().registry().findNode("web-8"));
+  }
+
+  @Test
+  void aServiceThatIsTooLargeCostsOthersNothing() {
+    subscribe(100);
+    for (int node = 0; node <= Scope.LOCAL.maxAnswerBytes / 100_000; node++) {
+      Service large = Service.of("large", "large", 80, "x".repeat(100_000));
+      var _ =
+          catalog.submit(
+              new Command.Register(
+                  Node.ofAgent("n" + node, "", "10.2.0.1"), false, List.of(large), List.of()));
+    }
+    Poll.Wanted wanted = new Poll.Wanted(new Topic.OfService("large"), Version.NONE);
+    byte[] refusal = send(new Poll(Scope.LOCAL, List.of(wanted), false)).join();
+    assertEquals(List.of(new Update.TooLarge()), PollCodec.decodeAnswer(refusal).updates());
+
+    register(0, CheckStatus.CRITICAL);
+    assertTrue(isDifference(send(nextPoll()).join()));
   }
 }

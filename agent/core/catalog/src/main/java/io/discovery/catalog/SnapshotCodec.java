@@ -177,12 +177,7 @@ public final class SnapshotCodec {
      *     place
      */
     public void accept(byte[] bytes) {
-      SnapshotRecord record;
-      try {
-        record = SnapshotRecord.parseFrom(bytes);
-      } catch (InvalidProtocolBufferException e) {
-        throw new IllegalArgumentException("snapshot record is damaged: " + e.getMessage(), e);
-      }
+      SnapshotRecord record = parse(bytes);
       if ((header == null) != (record.getContentCase() == SnapshotRecord.ContentCase.HEADER)) {
         throw new IllegalArgumentException("a snapshot has exactly one header, at its beginning");
       }
@@ -221,6 +216,25 @@ public final class SnapshotCodec {
             throw new IllegalArgumentException("snapshot contains a record of a newer version");
       }
       seen += record.hasHeader() ? 0 : 1;
+    }
+
+    private static SnapshotRecord parse(byte[] bytes) {
+      try {
+        return SnapshotRecord.parseFrom(bytes);
+      } catch (InvalidProtocolBufferException e) {
+        throw new IllegalArgumentException("snapshot record is damaged: " + e.getMessage(), e);
+      }
+    }
+
+    /** Replaces a decoded record. Returns false if other records may depend on the difference. */
+    boolean replace(byte[] decoded, byte[] bytes) {
+      SnapshotRecord old = parse(decoded);
+      SnapshotRecord next = parse(bytes);
+      if (old.hasHeader() && next.hasHeader()) {
+        header = next.getHeader();
+        return AclCodec.begin(old.getHeader()).equals(AclCodec.begin(header));
+      }
+      return registry.replace(old, next);
     }
 
     private void key(SnapshotRecord record) {

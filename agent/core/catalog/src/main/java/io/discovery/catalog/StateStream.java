@@ -101,6 +101,39 @@ public final class StateStream {
       return reader.finish();
     }
 
+    /**
+     * Changes to another stream by decoding only the records that differ. That succeeds if only
+     * results of checks have changed.
+     *
+     * @param decoded the complete stream that this decoder has read
+     * @return false if a new decoder must read the other stream; this one is then useless
+     * @throws IllegalArgumentException if a record is damaged
+     */
+    public boolean update(byte[] decoded, byte[] next) {
+      ByteBuffer before = ByteBuffer.wrap(decoded);
+      ByteBuffer after = ByteBuffer.wrap(next);
+      int from = 0;
+      int to = 0;
+      while (from < decoded.length && to <= next.length - Integer.BYTES) {
+        int oldLength = before.getInt(from);
+        int length = after.getInt(to);
+        from += Integer.BYTES;
+        to += Integer.BYTES;
+        if (length < 0 || length > next.length - to) {
+          return false;
+        }
+        if (!Arrays.equals(decoded, from, from + oldLength, next, to, to + length)
+            && !reader.replace(
+                Arrays.copyOfRange(decoded, from, from + oldLength),
+                Arrays.copyOfRange(next, to, to + length))) {
+          return false;
+        }
+        from += oldLength;
+        to += length;
+      }
+      return from == decoded.length && to == next.length;
+    }
+
     byte[] tail() {
       return tail;
     }

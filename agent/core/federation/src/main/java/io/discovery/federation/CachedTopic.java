@@ -1,6 +1,7 @@
 package io.discovery.federation;
 
 import io.discovery.catalog.Snapshot;
+import io.discovery.catalog.StateStream;
 import io.discovery.catalog.Topic;
 import io.discovery.catalog.TopicView;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,9 @@ public final class CachedTopic {
   /** Whether the next poll asks for the whole content, because a difference did not fit. */
   boolean needsWhole;
 
+  /** Has read the encoded content. */
+  private StateStream.Decoder decoder = new StateStream.Decoder();
+
   CachedTopic(Topic.Subscribable topic, Poller poller, long now) {
     this.poller = poller;
     this.topic = topic;
@@ -64,5 +68,18 @@ public final class CachedTopic {
     return now == null
         ? new Poll.Wanted(topic, Version.NONE)
         : new Poll.Wanted(topic, now.version(), needsWhole ? 0 : now.encoded().checksum());
+  }
+
+  /**
+   * Decodes what becomes the next content; throws {@link IllegalArgumentException}. Each subscriber
+   * of a large service does this for each change.
+   */
+  Snapshot decode(byte[] next) {
+    Content now = content;
+    if (now == null || !decoder.update(now.encoded().bytes(), next)) {
+      decoder = new StateStream.Decoder();
+      decoder.accept(next, 0, next.length);
+    }
+    return decoder.finish();
   }
 }

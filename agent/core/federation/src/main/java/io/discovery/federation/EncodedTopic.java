@@ -22,6 +22,9 @@ public final class EncodedTopic {
   /** No content. Its checksum is 0, which is also what the released versions send. */
   public static final EncodedTopic NONE = of(new byte[0]);
 
+  /** Stands for a content that no answer can hold, so that its bytes need not be kept. */
+  public static final EncodedTopic TOO_LARGE = of(new byte[0]);
+
   /** A subscriber that has missed more changes gets the whole content. */
   private static final int MAX_STEPS = 64;
 
@@ -56,6 +59,10 @@ public final class EncodedTopic {
   /** Returns the whole content, which must not be changed. */
   public byte[] bytes() {
     return bytes;
+  }
+
+  boolean exceeds(int maxBytes) {
+    return equals(TOO_LARGE) || bytes.length > maxBytes;
   }
 
   long checksum() {

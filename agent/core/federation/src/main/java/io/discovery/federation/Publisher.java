@@ -74,7 +74,7 @@ public final class Publisher {
       return new Update.Postponed();
     }
     EncodedTopic encoded = content.encoded().get();
-    if (encoded.bytes().length > maxBytes) {
+    if (encoded.exceeds(maxBytes)) {
       return new Update.TooLarge();
     }
     byte[] difference = encoded.since(wanted.base());

@@ -131,7 +131,7 @@ public final class TopicCache {
     }
     Snapshot view;
     try {
-      view = decode(encoded.bytes());
+      view = cached.decode(encoded.bytes());
     } catch (IllegalArgumentException e) {
       remove(cached, INVALID + e.getMessage(), outcome);
       return;

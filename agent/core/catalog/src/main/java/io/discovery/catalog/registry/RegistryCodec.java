@@ -287,6 +287,24 @@ public final class RegistryCodec {
           services.plus(folded, new ServiceEntry(m.getName(), entry.instances(), m.getIndex()));
     }
 
+    /** Replaces a decoded record as a change of health does. Returns false for any other change. */
+    public boolean replace(SnapshotRecord old, SnapshotRecord next) {
+      if (old.hasCheck()
+          && next.hasCheck()
+          && old.getCheck().getNode().equals(next.getCheck().getNode())
+          && old.getCheck().getCheck().getId().equals(next.getCheck().getCheck().getId())) {
+        check(next);
+        return true;
+      }
+      if (old.hasServiceIndex()
+          && next.hasServiceIndex()
+          && old.getServiceIndex().getName().equals(next.getServiceIndex().getName())) {
+        serviceIndex(next.getServiceIndex());
+        return true;
+      }
+      return false;
+    }
+
     private NodeEntry on(String node) {
       NodeEntry entry = nodes.get(FoldedNames.fold(node));
       if (entry == null) {
