@@ -73,7 +73,7 @@ public final class ConsulMirror implements LeaderTask.Work, Feature.Running {
       LOG.log(System.Logger.Level.ERROR, "mirror of Consul has failed, and is repeated", e);
       return IDLE;
     }
-    return TICK;
+    return settings == null && term == null && termNumber == published.term() ? IDLE : TICK;
   }
 
   @Override

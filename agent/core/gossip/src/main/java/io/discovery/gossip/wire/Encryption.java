@@ -3,11 +3,13 @@ package io.discovery.gossip.wire;
 import io.discovery.gossip.keys.Key;
 import io.discovery.gossip.keys.Keyring;
 import java.security.GeneralSecurityException;
+import java.security.Provider;
 import java.util.Arrays;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * AES in Galois/Counter Mode: a version, a nonce, the ciphertext and its tag. In version 0, which
@@ -21,6 +23,11 @@ final class Encryption {
   private static final int PADDED = 0;
   private static final int PLAIN = 1;
   private static final int BLOCK = 16;
+
+  private static final String ALGORITHM = "AES/GCM/NoPadding";
+
+  /** Searching for it takes longer than encrypting a packet. */
+  private static volatile @Nullable Provider provider;
 
   private Encryption() {}
 
@@ -80,12 +87,15 @@ final class Encryption {
 
   private static Cipher cipher(int mode, Key key, byte[] nonce, int at, byte[] around)
       throws GeneralSecurityException {
-    Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+    Provider known = provider;
+    Cipher cipher =
+        known == null ? Cipher.getInstance(ALGORITHM) : Cipher.getInstance(ALGORITHM, known);
     cipher.init(
         mode,
         new SecretKeySpec(key.bytes(), "AES"),
         new GCMParameterSpec(8 * TAG, nonce, at, NONCE));
     cipher.updateAAD(around);
+    provider = cipher.getProvider();
     return cipher;
   }
 
