@@ -209,8 +209,9 @@ final class AgentStartup implements AutoCloseable {
     ServerBackend server =
         config.server() ? ServerBackend.open(config, data, tls, parts, exit::failed) : null;
     Vertx vertx = loading.join();
-    HeapTrimmer trimmer = new HeapTrimmer();
-    vertx.setPeriodic(HeapTrimmer.CHECK_INTERVAL_MILLIS, _ -> trimmer.trimIfNeeded());
+    Loop trimmer = Scheduler.SYSTEM.loop("heap", new HeapTrimmer()::trimIfNeeded);
+    parts.started(trimmer::close);
+    trimmer.wake();
     return server == null ? new ClientBackend(config, data, tls, parts, vertx) : server;
   }
 

@@ -1,10 +1,7 @@
 package io.discovery.os;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,21 +14,11 @@ class HeapTrimmerTest {
     "0, 30, true",
     "20, 60, false",
     "20, 70, true",
-    // Live data of this size makes each pause almost a second long.
+    // Live data of this size makes each collection about a second long.
     "256, 1000, false",
     "256, 1600, true",
   })
   void moreLiveDataRequiresMoreGarbage(long kept, long used, boolean worth) {
     assertEquals(worth, HeapTrimmer.justifiesFullCollection(used * MIB, kept * MIB));
-  }
-
-  @Test
-  void aCollectionWaitsForTheEndOfABurst_butNotForEver() {
-    HeapTrimmer trimmer = new HeapTrimmer();
-    assertFalse(trimmer.isPauseAcceptable(100));
-    assertTrue(trimmer.isPauseAcceptable(110));
-    for (int call = 1; call <= 61; call++) {
-      assertEquals(call == 61, trimmer.isPauseAcceptable(110 + call * 100L));
-    }
   }
 }
