@@ -20,4 +20,15 @@ public record Limits(
     int chunkBytes) {
   /** The limits of the product. */
   public static final Limits DEFAULT = new Limits(10_000, 16L << 20, 10_000, 8L << 20, 256 << 10);
+
+  /**
+   * Returns limits with up to twice the entries between two snapshots. Writes wait if a majority
+   * takes a snapshot at the same time.
+   *
+   * @param seed differs between servers
+   */
+  public Limits staggered(long seed) {
+    long entries = snapshotEntries + Math.floorMod(seed, snapshotEntries);
+    return new Limits(trailingEntries, trailingBytes, entries, snapshotBytes, chunkBytes);
+  }
 }

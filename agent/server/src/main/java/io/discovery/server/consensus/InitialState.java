@@ -1,5 +1,7 @@
 package io.discovery.server.consensus;
 
+import io.discovery.raft.Limits;
+import io.discovery.raft.SafetyRules;
 import io.discovery.raft.Settings;
 import io.discovery.raft.Timing;
 import io.discovery.raft.log.ServerIdentity;
@@ -27,7 +29,14 @@ public record InitialState(
   }
 
   Settings settings(UUID self) {
-    return Settings.of(
-        self, initial.apply(self), new SecureRandom().nextLong(Long.MAX_VALUE), timing, features);
+    long seed = new SecureRandom().nextLong(Long.MAX_VALUE);
+    return new Settings(
+        self,
+        initial.apply(self),
+        seed,
+        timing,
+        Limits.DEFAULT.staggered(seed),
+        features,
+        SafetyRules.OF_RAFT);
   }
 }

@@ -121,14 +121,15 @@ class ConsensusTest {
   void snapshotsShortenTheLogAndAreRestored() throws IOException {
     WordStateMachine words = new WordStateMachine();
     try (Consensus<String> consensus = open(words)) {
-      for (int round = 0; round < 12; round++) {
+      for (int round = 0; round < 24; round++) {
         CompletionStage<ProposalResult<String>> last = propose(consensus, "round " + round);
         for (int i = 0; i < 2000; i++) {
           last = propose(consensus, "w" + i);
         }
         applied(last);
       }
-      assertEquals(2, words.snapshots.get());
+      int taken = words.snapshots.get();
+      assertTrue(taken >= 2 && taken <= 4, "one for each 10,000 to 20,000 entries: " + taken);
     }
     WordStateMachine again = new WordStateMachine();
     try (Consensus<String> _ = open(again)) {
