@@ -64,7 +64,7 @@ def until(server: tuple[str, int], name: str, answers: int, pause: float = 0.001
 class Agent:
     """A single server in an empty directory; discovery and Consul get the same configuration."""
 
-    def __init__(self, command):
+    def __init__(self, command: str) -> None:
         self.command = command
         self.home = tempfile.mkdtemp(prefix="first-light-")
         self.definitions = os.path.join(self.home, "conf.d")
@@ -78,6 +78,7 @@ class Agent:
             "bind_addr": "127.0.0.1",
             "data_dir": os.path.join(self.home, "data"),
             "performance": {"raft_multiplier": 1},
+            "disable_update_check": True,
             "enable_local_script_checks": True,
             "ports": self.ports,
         }
@@ -86,7 +87,7 @@ class Agent:
             json.dump(config, file)
         self.process = None
 
-    def start(self):
+    def start(self) -> float:
         """Starts the agent; returns the time of the exec."""
         log = open(os.path.join(self.home, "agent.log"), "ab")
         begun = time.monotonic()
@@ -96,7 +97,7 @@ class Agent:
         log.close()
         return begun
 
-    def stop(self):
+    def stop(self) -> float:
         """Stops the agent as an operator would; returns how long that took."""
         begun = time.monotonic()
         self.process.send_signal(signal.SIGINT)
@@ -113,7 +114,7 @@ class Agent:
         finally:
             connection.close()
 
-    def put(self, path, body=None):
+    def put(self, path: str, body: str | None = None) -> str:
         """Sends a PUT request; fails unless it succeeds."""
         status, text = self.http("PUT", path, body, timeout=10)
         if status != 200:
@@ -128,7 +129,7 @@ class Agent:
         """Queries DNS until it returns this number of answers; returns that time."""
         return until(("127.0.0.1", self.ports["dns"]), name, answers)
 
-    def ready(self):
+    def ready(self) -> "Agent":
         """Waits until the agent accepts writes."""
         end = time.monotonic() + TIMEOUT_S
         while time.monotonic() < end:

@@ -47,6 +47,7 @@ class Member:
             "ports": ports,
             # Consul's default is for slow machines, discovery's for production.
             "performance": {"raft_multiplier": 1},
+            "disable_update_check": True,
         }
         if server:
             config["bootstrap_expect"] = servers

@@ -61,7 +61,7 @@ def services(number: int) -> list[dict[str, object]]:
 def start(command: str, home: str, count: int, peer: bool, members: list[Member]) -> None:
     """Starts servers and client agents one after the other, and adds them to the list."""
     authority = Authority(Path(ROOT, "target/certificates-site"), 4096)
-    common: dict[str, object] = {"encrypt": base64.b64encode(os.urandom(32)).decode(), "disable_update_check": True}
+    common: dict[str, object] = {"encrypt": base64.b64encode(os.urandom(32)).decode()}
     if peer:
         # discovery answers from memory, too.
         common["dns_config"] = {"use_cache": True}
