@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The distribution works in any directory. */
 class DistributionTest {
@@ -121,6 +123,18 @@ class DistributionTest {
       return Files.readString(Path.of("/proc", "" + agent.process().pid(), "maps")).contains(cache);
     } catch (IOException e) {
       return false;
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-Xmx256m, G1 Young Generation", "-XX:+UseSerialGC, MarkSweepCompact"})
+  void aServerCollectsConcurrentlyUnlessItsOptionsSayOtherwise(String options, String collector)
+      throws IOException {
+    try (Servers servers =
+        new Servers("collector-" + collector.charAt(0), 1, 1).withJavaOptions(options)) {
+      servers.start();
+      String metrics = servers.leader().http().get("/v1/agent/metrics").body();
+      assertTrue(metrics.contains(collector), metrics);
     }
   }
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 
 /**
  * Creates the ahead-of-time caches (JEP 514, and the method profiles of JEP 515) by running the
- * agent for a few seconds: first the agents, then another command with an agent that already starts
+ * agent for a few seconds: first the agents, then other commands with an agent that already starts
  * from its cache.
  */
 final class Training {
@@ -33,7 +33,17 @@ final class Training {
     Path commandCache = caches.resolve("verbs.aot");
     try (var agent = new TrainedAgent(home, work.resolve("verbs"), null)) {
       agent.awaitLeader();
-      agent.command(List.of("members"), recording(commandCache, ""));
+      agent
+          .definitions()
+          .write(
+              "web.json",
+"""
+{"service": {"name": "web", "port": 80, "check": {"ttl": "1h"}}}
+""");
+      Path definition = agent.definitions().directory().resolve("web.json");
+      agent.command(
+          List.of("members"),
+          recording(commandCache, " -m discovery/io.discovery.cli.TrainingVerbs " + definition));
     }
     require(commandCache, work);
   }
