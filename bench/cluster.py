@@ -63,7 +63,7 @@ def tls_keys(number: int) -> dict[str, object]:
 class Cluster:
     """Servers that have a leader."""
 
-    def __init__(self, command, home, tls=False):
+    def __init__(self, command: str, home: str, tls: bool = False) -> None:
         ports = free_ports() | ({"https": free_port()} if tls else {})
         self.scheme = "https" if tls else "http"
         self.members = [Member(command, home, number, ports, SERVERS, keys=tls_keys(number) if tls else None)
@@ -83,7 +83,7 @@ class Cluster:
             time.sleep(0.02)
         raise RuntimeError("no leader")
 
-    def load(self, where, connections, request, seconds):
+    def load(self, where: str, connections: int, request: str, seconds: int) -> tuple[float, float, float]:
         """Returns requests per second, the 99th percentile in ms, and the CPU time of all servers per request, µs. The target is a path or a script."""
         target = getattr(self, where)
         with tempfile.NamedTemporaryFile("w", suffix=".lua") as script:
@@ -151,7 +151,7 @@ class Cluster:
         gap = max(later - earlier for earlier, later in zip(times, times[1:]))
         return gap, sum(survivor.get(key) is None for key in acknowledged)
 
-    def close(self):
+    def close(self) -> None:
         """Ends all servers."""
         for each in self.members:
             each.kill()
