@@ -124,7 +124,7 @@ final class EncodedAnswer {
       describe(response, published, lastContactMillis);
       return ResponseWriter.stream(request, content);
     }
-    boolean gzip = content.bytes().length > 0 && ResponseWriter.wantsGzip(request);
+    boolean gzip = content.bytes().length > 0 && ResponseWriter.mustCompress(request);
     Buffer body = gzip ? gzipped() : plain;
     var inputs =
         new SharedHeaders.Inputs(HttpDate.now(), published.knownLeader(), lastContactMillis, gzip);

@@ -39,6 +39,7 @@ final class ForwardedExchange implements Request, Response, ResponsePart.Continu
 
   private final ForwardedRequest request;
   private final Context loop;
+  private final SentAnswers sent;
   private final CompletableFuture<ForwardedResponse> answer = new CompletableFuture<>();
   private final List<ForwardedRequest.Header> headers = new ArrayList<>();
   private final Deque<Piece> pieces = new ArrayDeque<>();
@@ -50,7 +51,8 @@ final class ForwardedExchange implements Request, Response, ResponsePart.Continu
   /** Completes with the next part; null while no part is requested. */
   private @Nullable CompletableFuture<ResponsePart> nextPart;
 
-  ForwardedExchange(ForwardedRequest request, Context loop) {
+  ForwardedExchange(ForwardedRequest request, Context loop, SentAnswers sent) {
+    this.sent = sent;
     this.request = request;
     this.loop = loop;
     var _ =
@@ -171,10 +173,33 @@ final class ForwardedExchange implements Request, Response, ResponsePart.Continu
   }
 
   @Override
-  public Future<Void> end(Buffer last) {
+  public boolean encodesWholeBody() {
+    return getHeader(SentAnswers.BASE) != null;
+  }
+
+  private Buffer encode(Buffer body) {
+    String base = getHeader(SentAnswers.BASE);
+    String encoding = HttpHeaders.CONTENT_ENCODING.toString();
+    // An older server of another datacenter compresses by itself.
+    if (base == null
+        || body.length() == 0
+        || headers.stream().anyMatch(each -> each.name().equalsIgnoreCase(encoding))) {
+      return body;
+    }
+    byte[] bytes = sent.encode(body.getBytes(), base, this);
+    if (ResponseWriter.wantsGzip(this)) {
+      putHeader(encoding, ResponseWriter.GZIP);
+      bytes = ResponseWriter.compressed(bytes);
+    }
+    return ResponseWriter.wrapped(bytes);
+  }
+
+  @Override
+  public Future<Void> end(Buffer rest) {
     if (closed) {
       return Future.failedFuture(CANCELLED);
     }
+    Buffer last = answer.isDone() ? rest : encode(rest);
     // The bytes are not copied: many responses may share them.
     Promise<Void> taken = Promise.promise();
     int at = 0;

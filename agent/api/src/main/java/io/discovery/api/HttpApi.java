@@ -70,6 +70,7 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
   private static final int READ_ONLY_CONNECTIONS = 240;
 
   private final Context loop;
+  private final SentAnswers sentAnswers = new SentAnswers();
   private final AgentParts agent;
   private final List<Route> routes;
   private final RouteMatcher table;
@@ -261,7 +262,7 @@ public final class HttpApi implements RequestForwarder, MetricValues.Source {
   /** Answers a request that a client has sent to another agent. */
   @Override
   public CompletableFuture<ForwardedResponse> ask(ForwardedRequest request) {
-    ForwardedExchange exchange = new ForwardedExchange(request, loop);
+    ForwardedExchange exchange = new ForwardedExchange(request, loop, sentAnswers);
     loop.runOnContext(_ -> dispatcher.handle(exchange, () -> {}));
     return exchange.answer();
   }

@@ -36,6 +36,7 @@ final class RequestForwarding {
   private static final byte[] NOTHING = {};
 
   private final AgentParts agent;
+  private final ReceivedAnswers answers = new ReceivedAnswers();
 
   /** Bytes that the clients have not received yet. */
   private long bytesInFlight;
@@ -111,7 +112,8 @@ final class RequestForwarding {
     }
   }
 
-  private void ask(Route row, HttpExchange exchange, byte[] body, Destination to) {
+  private static List<ForwardedRequest.Header> headers(
+      Route row, HttpExchange exchange, Destination to) {
     Request request = exchange.request();
     List<ForwardedRequest.Header> headers = new ArrayList<>();
     for (String name : Stream.concat(HEADERS.stream(), row.headers().stream()).toList()) {
@@ -124,6 +126,17 @@ final class RequestForwarding {
     headers.add(new ForwardedRequest.Header(Authentication.TOKEN.toString(), to.secret()));
     if (to.ofAgent()) {
       headers.add(new ForwardedRequest.Header(Authentication.AGENT_TOKEN, "true"));
+    }
+    return headers;
+  }
+
+  private void ask(Route row, HttpExchange exchange, byte[] body, Destination to) {
+    Request request = exchange.request();
+    List<ForwardedRequest.Header> headers = headers(row, exchange, to);
+    boolean blocks = request.method().equals("GET") && exchange.query().has("index");
+    ReceivedAnswers.Body base = blocks ? answers.base(request.uri()) : null;
+    if (base != null) {
+      headers.add(new ForwardedRequest.Header(SentAnswers.BASE, base.ticket()));
     }
     // The server records the request.
     exchange.setAudited(false);
@@ -150,7 +163,10 @@ final class RequestForwarding {
                 received.completeExceptionally(failure);
               }
             });
-    exchange.after(received, forwarded -> answer(exchange, forwarded));
+    boolean gzip = ResponseWriter.mustCompress(request);
+    exchange.after(
+        base == null ? received : received.thenCompose(it -> answers.decode(it, base, gzip)),
+        forwarded -> answer(exchange, forwarded));
   }
 
   private void answer(HttpExchange exchange, ForwardedResponse forwarded) {

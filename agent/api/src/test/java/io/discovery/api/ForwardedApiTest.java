@@ -82,4 +82,17 @@ class ForwardedApiTest {
       agent.catalog.awaitNoWatch();
     }
   }
+
+  @Test
+  void blockingQueriesGetWholeBodiesAlthoughDifferencesAreForwarded() throws Exception {
+    try (RunningApi agent = new RunningApi()) {
+      for (int node = 0; node < 30; node++) {
+        agent.catalog.submit(
+            new Command.Register(
+                Node.ofAgent("n" + node, "", "10.0.0.2"), false, List.of(), List.of()));
+        assertEquals(
+            agent.get("/v1/catalog/nodes").body(), agent.get("/v1/catalog/nodes?index=1").body());
+      }
+    }
+  }
 }

@@ -48,4 +48,9 @@ public interface Response {
    * Replaces the task of an earlier call.
    */
   void onClose(Runnable gone);
+
+  /** Whether a body that is given in one piece is compressed here, or replaced by a difference. */
+  default boolean encodesWholeBody() {
+    return false;
+  }
 }

@@ -47,7 +47,7 @@ public final class ResponseWriter {
       return;
     }
     byte[] bytes = content.bytes();
-    boolean gzip = bytes.length > 0 && wantsGzip(request);
+    boolean gzip = bytes.length > 0 && mustCompress(request);
     if (gzip) {
       response.putHeader(HttpHeaders.CONTENT_ENCODING, GZIP);
       bytes = compressed(bytes);
@@ -105,6 +105,11 @@ public final class ResponseWriter {
       response.putHeader(POLICY, "sandbox");
       response.putHeader(SNIFF, "nosniff");
     }
+  }
+
+  /** Whether the caller of {@link Response#end} has to compress a whole body. */
+  public static boolean mustCompress(Request request) {
+    return wantsGzip(request) && !request.response().encodesWholeBody();
   }
 
   public static boolean wantsGzip(Request request) {

@@ -81,7 +81,7 @@ public final class CatalogTopics {
       bytes += known.size();
     }
     encoded.putLast(key, known);
-    while (bytes > MAX_BYTES) {
+    while (bytes > MAX_BYTES && encoded.size() > 1) {
       bytes -= encoded.pollFirstEntry().getValue().size();
     }
     return known.content();

@@ -7,13 +7,18 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
- * The difference of two {@link io.discovery.catalog.StateStream}s, as instructions that build the
- * second from the first. Each begins with an int: after a positive one follow that many new bytes;
- * after a negative one follows the offset from which that many bytes are copied; 0 is the end.
+ * The difference of two {@link io.discovery.catalog.StateStream}s or JSON texts, as instructions
+ * that build the second from the first. Each begins with an int: after a positive one follow that
+ * many new bytes; after a negative one follows the offset from which that many bytes are copied; 0
+ * is the end.
  */
-final class RecordDiff {
+public final class RecordDiff {
+  /** Bounds the number of records, bytes. */
+  private static final int MIN_JSON_RECORD = 40;
+
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
   /** The copy that is not written yet, because the next record may extend it. */
@@ -24,12 +29,23 @@ final class RecordDiff {
   private RecordDiff() {}
 
   static byte[] between(byte[] old, byte[] next) {
+    return between(old, next, RecordDiff::records);
+  }
+
+  private static byte[] between(byte[] old, byte[] next, Function<byte[], List<ByteBuffer>> split) {
     Map<ByteBuffer, Integer> offsets = new HashMap<>();
-    for (ByteBuffer record : records(old)) {
+    for (ByteBuffer record : split.apply(old)) {
       offsets.putIfAbsent(record, record.position());
     }
     RecordDiff diff = new RecordDiff();
-    for (ByteBuffer record : records(next)) {
+    for (ByteBuffer record : split.apply(next)) {
+      // A record that occurs often must not interrupt a copy.
+      int end = diff.copyFrom + diff.copyLength;
+      if (ByteBuffer.wrap(old, end, Math.min(record.remaining(), old.length - end))
+          .equals(record)) {
+        diff.copy(end, record.remaining());
+        continue;
+      }
       Integer offset = offsets.get(record);
       if (offset == null) {
         diff.insert(next, record.position(), record.remaining());
@@ -39,6 +55,27 @@ final class RecordDiff {
     }
     diff.insert(next, 0, 0);
     return diff.out.toByteArray();
+  }
+
+  /** Works for any bytes, and is short for JSON in which few objects differ. */
+  public static byte[] betweenJson(byte[] old, byte[] next) {
+    return between(old, next, RecordDiff::objects);
+  }
+
+  private static List<ByteBuffer> objects(byte[] json) {
+    List<ByteBuffer> records = new ArrayList<>();
+    int from = 0;
+    int brace = 0;
+    for (int at = 1; at <= json.length; at++) {
+      boolean closes = json[at - 1] == '}';
+      // Counted from the last brace, so that both texts are split alike after a change.
+      if ((closes && at - brace >= MIN_JSON_RECORD) || at == json.length) {
+        records.add(ByteBuffer.wrap(json, from, at - from));
+        from = at;
+      }
+      brace = closes ? at : brace;
+    }
+    return records;
   }
 
   private static List<ByteBuffer> records(byte[] stream) {
@@ -82,7 +119,7 @@ final class RecordDiff {
    * @throws IllegalArgumentException if it does not fit, or the result has more than {@code
    *     maxBytes}
    */
-  static byte[] apply(byte[] old, ByteBuffer diff, int maxBytes) {
+  public static byte[] apply(byte[] old, ByteBuffer diff, int maxBytes) {
     ByteArrayOutputStream next = new ByteArrayOutputStream(old.length + diff.remaining());
     try {
       for (int length = diff.getInt(); length != 0; length = diff.getInt()) {
