@@ -56,7 +56,7 @@ Integer[1, 50].each |$n| { discovery::service { "web${n}": port => %d } }
     assertTrue(
         output.contains("service_db.json]/content: change from") && output.contains("service.port"),
         output);
-    assertEquals(3, callsSinceLast(), "all, all but the bad one, and the bad one");
+    assertEquals(2, callsSinceLast(), "all, and all but the bad one");
     assertTrue(Files.readString(host.etc().resolve("puppet.d/service_db.json")).contains("5432"));
     assertTrue(
         Files.readString(host.etc().resolve("puppet.d/service_web50.json")).contains("8081"));
