@@ -36,6 +36,7 @@ class HalfConnectedTest extends Scenario {
             new Servers("half-connected", 3, 3, _ -> WEB).on(network).withRaftMultiplier(10));
     IntStream.range(0, 3).forEach(_ -> servers.start());
     servers.client("mute", WEB);
+    awaitInstances(servers.all().getLast(), 4);
     leader = servers.leader();
     follower = servers.all().get(slot(leader) % 3);
     awaitInstances(follower, 4);

@@ -2,6 +2,7 @@ package io.discovery.server;
 
 import io.discovery.catalog.FoldedNames;
 import io.discovery.raft.Status;
+import io.discovery.raft.Timing;
 import io.discovery.raft.persistent.Member;
 import io.discovery.rpc.Call;
 import io.discovery.rpc.PeerIdentity;
@@ -35,13 +36,15 @@ public final class HeardAgents {
   private static final int MAX_AGENTS = 10_000;
 
   private final ServerCluster cluster;
+  private final long heartbeatMillis;
 
   private record LastCall(String name, long at) {}
 
   /** By the id of the agent; the oldest first. */
   private final LinkedHashMap<UUID, LastCall> calls = new LinkedHashMap<>();
 
-  HeardAgents(ServerCluster cluster) {
+  HeardAgents(ServerCluster cluster, Timing timing) {
+    heartbeatMillis = TimeUnit.NANOSECONDS.toMillis(timing.heartbeatNanos());
     this.cluster = cluster;
   }
 
@@ -80,7 +83,12 @@ public final class HeardAgents {
     for (Member each : status == null ? List.<Member>of() : status.configuration().members()) {
       long silent = cluster.lastContactMillis(each.id());
       if (!each.id().equals(cluster.self()) && silent >= 0 && silent < RECENT_MILLIS) {
-        answers.add(ask(each.address(), silent < CALL_MILLIS ? BUSY_CALL_MILLIS : CALL_MILLIS));
+        answers.add(
+            ask(
+                each.address(),
+                silent < Math.max(CALL_MILLIS, 2 * heartbeatMillis)
+                    ? BUSY_CALL_MILLIS
+                    : CALL_MILLIS));
       }
     }
     Set<String> heard = new HashSet<>(here().getNodesList());

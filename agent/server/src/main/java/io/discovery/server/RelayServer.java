@@ -34,6 +34,9 @@ public final class RelayServer implements AutoCloseable {
   private volatile String address = "";
   private volatile long since;
 
+  /** Searches in a row that have found no server. */
+  private int failures;
+
   RelayServer(ServerCluster cluster) {
     this.cluster = cluster;
   }
@@ -84,6 +87,11 @@ public final class RelayServer implements AutoCloseable {
             .filter(this::isCurrent)
             .findFirst()
             .orElse("");
+    failures = found.isEmpty() ? failures + 1 : 0;
+    if (failures == 1) {
+      // One late answer must not end the relay, nor the risk that reports it.
+      return PAUSE;
+    }
     if (address.isEmpty()) {
       since = Scheduler.SYSTEM.nanos();
     }

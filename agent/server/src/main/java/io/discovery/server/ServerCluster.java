@@ -75,7 +75,7 @@ public final class ServerCluster
   private final JoinRequest joinRequest;
   private final ConnectedAgents agents;
   private final ServerMembers serverMembers = new ServerMembers();
-  private final HeardAgents heard = new HeardAgents(this);
+  private final HeardAgents heard;
   private final IndexLag commitLag = new IndexLag();
   private final RelayServer relay = new RelayServer(this);
   private final NodeNames names = new NodeNames(Scheduler.SYSTEM::nanos);
@@ -115,6 +115,7 @@ public final class ServerCluster
     connections = new PeerConnections(raft, settings.bindAddress(), this::identity, settings.tls());
     peers = new ClusterPeers(self, directory.path(), connections, policy, settings.timing());
     agents = new ConnectedAgents(settings, connections, () -> server);
+    heard = new HeardAgents(this, settings.timing());
     this.rpc = rpc;
     leader = new LeaderProxy(Scheduler.SYSTEM, self, settings.address(), peers);
     joinRequest =
