@@ -186,12 +186,11 @@ final class ForwardedExchange implements Request, Response, ResponsePart.Continu
         || headers.stream().anyMatch(each -> each.name().equalsIgnoreCase(encoding))) {
       return body;
     }
-    byte[] bytes = sent.encode(body.getBytes(), base, this);
-    if (ResponseWriter.wantsGzip(this)) {
+    boolean gzip = ResponseWriter.wantsGzip(this);
+    if (gzip) {
       putHeader(encoding, ResponseWriter.GZIP);
-      bytes = ResponseWriter.compressed(bytes);
     }
-    return ResponseWriter.wrapped(bytes);
+    return ResponseWriter.wrapped(sent.encode(body.getBytes(), base, this).encoded(gzip));
   }
 
   @Override

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards requests that an agent without a catalog cannot answer, and returns the responses
@@ -134,39 +135,45 @@ final class RequestForwarding {
     Request request = exchange.request();
     List<ForwardedRequest.Header> headers = headers(row, exchange, to);
     boolean blocks = request.method().equals("GET") && exchange.query().has("index");
-    ReceivedAnswers.Body base = blocks ? answers.base(request.uri()) : null;
+    ReceivedAnswers.Body base = blocks ? answers.acquire(request.uri()) : null;
     if (base != null) {
       headers.add(new ForwardedRequest.Header(SentAnswers.BASE, base.ticket()));
     }
     // The server records the request.
     exchange.setAudited(false);
-    CompletableFuture<ForwardedResponse> answer =
-        to.forwarder()
-            .ask(
-                new ForwardedRequest(
-                    request.method(),
-                    request.uri(),
-                    headers,
-                    body,
-                    Objects.requireNonNullElse(request.originNode(), agent.node()),
-                    "",
-                    to.caller(),
-                    null));
+    String node = Objects.requireNonNullElse(request.originNode(), agent.node());
+    var asked =
+        new ForwardedRequest(
+            request.method(), request.uri(), headers, body, node, "", to.caller(), null);
+    CompletableFuture<ForwardedResponse> answer;
+    try {
+      answer = to.forwarder().ask(asked);
+    } catch (RuntimeException e) {
+      release(base);
+      throw e;
+    }
     exchange.response().onClose(() -> answer.cancel(false));
     CompletableFuture<ForwardedResponse> received = new CompletableFuture<>();
     var _ =
         answer.whenComplete(
             (forwarded, failure) -> {
+              release(base);
               if (failure == null) {
                 received.complete(forwarded);
               } else if (!answer.isCancelled()) {
                 received.completeExceptionally(failure);
               }
             });
-    boolean gzip = ResponseWriter.mustCompress(request);
+    boolean passedOn = exchange.response().encodesWholeBody();
     exchange.after(
-        base == null ? received : received.thenCompose(it -> answers.decode(it, base, gzip)),
+        base == null ? received : received.thenCompose(it -> answers.decode(it, base, passedOn)),
         forwarded -> answer(exchange, forwarded));
+  }
+
+  private void release(ReceivedAnswers.@Nullable Body base) {
+    if (base != null) {
+      answers.release(base);
+    }
   }
 
   private void answer(HttpExchange exchange, ForwardedResponse forwarded) {

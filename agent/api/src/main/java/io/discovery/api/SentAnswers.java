@@ -2,12 +2,16 @@ package io.discovery.api;
 
 import io.discovery.api.http.HttpLimits;
 import io.discovery.api.http.Response;
+import io.discovery.backend.forwarding.ResponsePart;
 import io.discovery.federation.RecordDiff;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.UUID;
 
 /**
@@ -27,7 +31,7 @@ final class SentAnswers {
   /** Largest body that is kept, bytes: a service with some thousand instances. */
   static final int MAX_BODY = 8 << 20;
 
-  /** Most bytes of the bodies that one side keeps. */
+  /** Most bytes of the bodies that one side keeps, without their compressed forms. */
   static final long MAX_BYTES = HttpLimits.ANSWERS_IN_FLIGHT / 4;
 
   private static final int MIN_BODY = 1 << 10;
@@ -35,49 +39,71 @@ final class SentAnswers {
   /** Bodies that were not used for so many others are dropped, although there is room. */
   static final int MAX_BODIES = 1_024;
 
-  private record Difference(String from, String to, byte[] bytes) {}
+  private static final class Kept {
+    final String ticket = UUID.randomUUID().toString();
+    final SharedBody body;
 
-  /** The most recently sent one is last. */
-  private final SequencedMap<String, byte[]> bodies = new LinkedHashMap<>();
+    /**
+     * The last base, and what was sent for it. The queries that one change ends mostly have the
+     * same.
+     */
+    String base = "";
 
-  private final Map<ByteBuffer, String> tickets = new HashMap<>();
-  private long bytes;
+    SharedBody forBase;
 
-  /** The queries that one change ends mostly need the same. */
-  private Difference last = new Difference("", "", new byte[0]);
-
-  /** Returns the body or its difference from the base, and sets the headers that say which. */
-  byte[] encode(byte[] body, String base, Response response) {
-    if (body.length < MIN_BODY || body.length > Math.min(MAX_BODY, MAX_BYTES / 2)) {
-      return body;
+    Kept(byte[] bytes) {
+      body = new SharedBody(bytes);
+      forBase = body;
     }
-    byte[] old = bodies.get(base);
-    String ticket = keep(body);
-    response.putHeader(TICKET, ticket);
-    if (old == null) {
-      return body;
-    }
-    if (!last.from().equals(base) || !last.to().equals(ticket)) {
-      last = new Difference(base, ticket, RecordDiff.betweenJson(old, body));
-    }
-    if (last.bytes().length > body.length / 2) {
-      return body;
-    }
-    response.putHeader(BASE, base);
-    return last.bytes();
   }
 
-  private String keep(byte[] body) {
-    String ticket =
-        tickets.computeIfAbsent(ByteBuffer.wrap(body), _ -> UUID.randomUUID().toString());
-    byte[] known = bodies.get(ticket);
-    bodies.putLast(ticket, known == null ? body : known);
-    bytes += known == null ? body.length : 0;
-    while (bytes > MAX_BYTES || bodies.size() > MAX_BODIES) {
-      byte[] oldest = bodies.pollFirstEntry().getValue();
-      tickets.remove(ByteBuffer.wrap(oldest));
-      bytes -= oldest.length;
+  /** The most recently sent one is last. */
+  private final SequencedMap<String, Kept> byTicket = new LinkedHashMap<>();
+
+  private final Map<ByteBuffer, Kept> byContent = new HashMap<>();
+
+  /** Tickets with a successor. They go first, so that a flapping service displaces no quiet one. */
+  private final SequencedSet<String> replaced = new LinkedHashSet<>();
+
+  private long bytes;
+
+  /** Returns the body or its difference from the base, and sets the headers that say which. */
+  SharedBody encode(byte[] body, String base, Response response) {
+    if (body.length < MIN_BODY || body.length > Math.min(MAX_BODY, MAX_BYTES / 2)) {
+      return new SharedBody(body);
     }
-    return ticket;
+    Kept old = byTicket.get(base);
+    Kept next = keep(body);
+    response.putHeader(TICKET, next.ticket);
+    if (old == null) {
+      return next.body;
+    }
+    if (!next.ticket.equals(base) && byTicket.containsKey(base)) {
+      replaced.add(base);
+    }
+    if (!next.base.equals(base)) {
+      byte[] difference = RecordDiff.betweenJson(old.body.plain(), body);
+      // It always fits into one part, which the receiver need not collect.
+      boolean pays = difference.length <= Math.min(body.length, ResponsePart.LONGEST) / 2;
+      next.forBase = pays ? new SharedBody(difference) : next.body;
+      next.base = base;
+    }
+    if (!next.forBase.equals(next.body)) {
+      response.putHeader(BASE, base);
+    }
+    return next.forBase;
+  }
+
+  private Kept keep(byte[] body) {
+    Kept kept = byContent.computeIfAbsent(ByteBuffer.wrap(body), _ -> new Kept(body));
+    bytes += byTicket.putLast(kept.ticket, kept) == null ? body.length : 0;
+    replaced.remove(kept.ticket);
+    while (bytes > MAX_BYTES || byTicket.size() > MAX_BODIES) {
+      String ticket = replaced.isEmpty() ? byTicket.firstEntry().getKey() : replaced.removeFirst();
+      byte[] dropped = Objects.requireNonNull(byTicket.remove(ticket)).body.plain();
+      byContent.remove(ByteBuffer.wrap(dropped));
+      bytes -= dropped.length;
+    }
+    return kept;
   }
 }

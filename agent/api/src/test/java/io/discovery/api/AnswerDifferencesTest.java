@@ -13,8 +13,11 @@ import io.discovery.catalog.registry.Service;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,12 +39,16 @@ class AnswerDifferencesTest {
   private static ForwardedResponse ask(RunningApi server, ForwardedRequest.Header... headers) {
     ForwardedResponse response =
         server
-            .answering
+            .api()
             .ask(new ForwardedRequest("GET", WEB, List.of(headers), new byte[0], "client"))
             .join();
-    byte[] body = response.body().whole(Integer.MAX_VALUE).toCompletableFuture().join();
+    byte[] body = bytes(response);
     return new ForwardedResponse(
         response.status(), response.headers(), new ResponsePart(body, null), "");
+  }
+
+  private static byte[] bytes(ForwardedResponse response) {
+    return response.body().whole(Integer.MAX_VALUE).toCompletableFuture().join();
   }
 
   private static Set<String> names(ForwardedResponse response) {
@@ -53,13 +60,13 @@ class AnswerDifferencesTest {
   /** Compares the result with what a released agent gets, and returns the bytes that were sent. */
   private int follow(RunningApi server, String encoding) {
     var accepted = new ForwardedRequest.Header("Accept-Encoding", encoding);
-    ReceivedAnswers.Body base = client.base(WEB);
+    ReceivedAnswers.Body base = client.acquire(WEB);
     ForwardedResponse sent =
         ask(server, accepted, new ForwardedRequest.Header(SentAnswers.BASE, base.ticket()));
-    ForwardedResponse decoded =
-        client.decode(sent, base, encoding.equals("gzip")).toCompletableFuture().join();
+    ForwardedResponse decoded = client.decode(sent, base, false).toCompletableFuture().join();
     ForwardedResponse whole = ask(server, accepted);
-    assertArrayEquals(whole.body().content(), decoded.body().content());
+    client.release(base);
+    assertArrayEquals(whole.body().content(), bytes(decoded));
     assertEquals(names(whole), names(decoded));
     return sent.body().content().length;
   }
@@ -99,5 +106,22 @@ class AnswerDifferencesTest {
         int _ = follow(server, encoding);
       }
     }
+  }
+
+  @Test
+  void aThirdLongBodyIsPassedOnWithoutWaitingForItsEnd() {
+    var ticket = new ForwardedRequest.Header(SentAnswers.TICKET, "t");
+    var endless =
+        new ForwardedResponse(
+            200, List.of(ticket), new ResponsePart(new byte[1], CompletableFuture::new), "");
+    List<CompletableFuture<ForwardedResponse>> decoded =
+        Stream.generate(
+                () -> client.decode(endless, client.acquire(WEB), false).toCompletableFuture())
+            .limit(3)
+            .toList();
+
+    assertEquals(
+        List.of(false, false, true), decoded.stream().map(CompletableFuture::isDone).toList());
+    assertEquals(List.of(), decoded.getLast().join().headers());
   }
 }

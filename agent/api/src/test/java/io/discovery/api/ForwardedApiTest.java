@@ -43,6 +43,10 @@ class ForwardedApiTest {
   @Nested
   class Errors extends ErrorsTest {}
 
+  /** Over two hops, as from a client agent to another datacenter. */
+  @Nested
+  class Differences extends AnswerDifferencesTest {}
+
   @Nested
   class Limits extends LimitsTest {}
 
