@@ -20,6 +20,9 @@ public final class HeapTrimmer {
 
   private long live;
 
+  /** Size of the heap after the last collection, bytes. */
+  private long capacity = Runtime.getRuntime().totalMemory();
+
   /**
    * Runs a collection if it would free much, and returns the pause before the next call. Blocks,
    * also while a concurrent collector works.
@@ -27,9 +30,12 @@ public final class HeapTrimmer {
   public Duration trimIfNeeded() {
     // G1 frees much of the garbage only in the collections that follow.
     live = Math.min(live, used());
-    if (justifiesFullCollection(used(), live)) {
+    // G1 also enlarges the heap of a busy agent whose garbage dies young.
+    long grown = Runtime.getRuntime().totalMemory() - capacity;
+    if (justifiesFullCollection(Math.max(used(), live + grown), live)) {
       System.gc();
       live = used();
+      capacity = Runtime.getRuntime().totalMemory();
     }
     return CHECK_INTERVAL;
   }
