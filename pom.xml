@@ -459,15 +459,10 @@
         <artifactId>jakarta.activation-api</artifactId>
         <version>${jakarta-activation.version}</version>
       </dependency>
-      <!-- JGit asks for older versions of these three. -->
+      <!-- JGit asks for older versions of these two. -->
       <dependency>
         <groupId>org.apache.sshd</groupId>
         <artifactId>sshd-osgi</artifactId>
-        <version>${sshd.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.sshd</groupId>
-        <artifactId>sshd-sftp</artifactId>
         <version>${sshd.version}</version>
       </dependency>
       <dependency>
@@ -495,6 +490,11 @@
       <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>

@@ -23,11 +23,18 @@
     <dependency>
       <groupId>org.eclipse.jgit</groupId>
       <artifactId>org.eclipse.jgit.ssh.apache</artifactId>
+      <exclusions>
+        <!-- A source cannot be an sftp:// URL. -->
+        <exclusion>
+          <groupId>org.apache.sshd</groupId>
+          <artifactId>sshd-sftp</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Apache SSHD needs it for Ed25519 keys. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
+      <artifactId>bcprov-jdk18on</artifactId>
       <scope>runtime</scope>
     </dependency>
     <!-- Failures reach the agent's log as exceptions; the libraries' own log is dropped. -->

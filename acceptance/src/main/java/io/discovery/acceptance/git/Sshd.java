@@ -50,6 +50,14 @@ public final class Sshd implements AutoCloseable {
     trust("host");
   }
 
+  /** Replaces the client's key by one that ssh-keygen creates with these options. */
+  void replaceClientKey(String options) {
+    Command.of("sh", "-c", "rm client && ssh-keygen -q -f client -N '' " + options)
+        .in(home)
+        .run()
+        .requireSuccess();
+  }
+
   /** Writes known_hosts with the key "host", which is right, or "client", which is wrong. */
   void trust(String key) throws IOException {
     Files.writeString(

@@ -19,6 +19,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The whole way: Puppet declares a source, two servers follow it over SSH, and Hiera reads the
@@ -118,6 +120,35 @@ class GitOverSshTest extends Scenario {
   @Order(7)
   void theLogHasNoSecret() {
     assertFalse(servers.leader().logged().contains(SECRET));
+  }
+
+  /** The distribution has only those parts of SSHD and Bouncy Castle that these keys need. */
+  @ParameterizedTest
+  @Order(8)
+  @ValueSource(
+      strings = {
+        "-t rsa",
+        "-t rsa -m PEM",
+        "-t rsa -m PKCS8",
+        "-t ecdsa",
+        "-t ecdsa -m PEM",
+        "-t ecdsa -m PKCS8"
+      })
+  void eachKindOfKeyIsAccepted(String options) throws IOException {
+    sshd.trust("host");
+    sshd.replaceClientKey(options);
+    String _ = repository.push("echo 'motd: key %s' > common.yaml".formatted(options));
+    client.command("git", "sync").run().requireSuccess();
+    awaitValue(client, "motd: key " + options + "\n");
+  }
+
+  @ParameterizedTest
+  @Order(9)
+  @ValueSource(strings = {"-t ed25519", "-t ecdsa -m PEM", "-t ecdsa -m PKCS8"})
+  void aKeyWithAPassphraseIsRefused(String options) {
+    sshd.replaceClientKey(options + " -N " + SECRET);
+    String error = client.command("git", "sync").run().err();
+    assertTrue(error.contains("a private key without a passphrase"), error);
   }
 
   private Agent follower() {

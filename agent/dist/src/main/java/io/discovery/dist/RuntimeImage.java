@@ -33,8 +33,12 @@ final class RuntimeImage {
 
   private static final List<String> OPTIONS =
       List.of(
-          // The modules of Debian's JDK contain 600 MB of separate debug symbols.
-          "--exclude-files=**.debuginfo",
+          // The modules of Debian's JDK contain 600 MB of separate debug symbols. The other two
+          // files are for development tools.
+          "--exclude-files=**.debuginfo,/java.base/lib/classlist,/java.base/lib/jrt-fs.jar",
+          // The agent's messages are in English. Only the tools of a build read the other files.
+          "--exclude-resources=regex:/java.*/resources/.*_(de|es|fr|it|ja|ko|pt_BR|sv|zh_..)[.].*,"
+              + "/discovery/META-INF/native-image/**,/discovery/**.proto",
           "--no-header-files",
           "--no-man-pages",
           "--compress=zip-6",
