@@ -100,7 +100,7 @@ final class Comparisons {
   private String whyNoSelector(Operand selector, Operand value) {
     List<String> path = selector.path();
     if (find(value.path()) != null) {
-      return "%s is not a field of the elements, but %s is: swap the two operands"
+      return "%s is not a field; %s is a field, so swap the two operands"
           .formatted(selector.written(), value.written());
     }
     if (path.isEmpty()) {

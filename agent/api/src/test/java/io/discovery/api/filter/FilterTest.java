@@ -137,8 +137,8 @@ class FilterTest {
           Port == x          | "Port" cannot be "x": write a whole number
           Down == yes        | "Down" cannot be "yes": write true or false
           "Name" == x        | "Name" is a value: write the selector without quotation marks
-          "x" == Name        | "x" is not a field of the elements, but Name is: swap the two operands
-          Tags in a          | a is not a field of the elements, but Tags is: swap the two operands
+          "x" == Name        | "x" is not a field; Name is a field, so swap the two operands
+          Tags in a          | a is not a field; Tags is a field, so swap the two operands
           1 == 1             | 1 is a value, but a selector is expected there: write one of Name, Port
           """)
   void aWrongSelectorOrValueIsRefusedWithItsRemedy(String expression, String why) {

@@ -23,7 +23,7 @@ final class SyntaxProblems {
             "write an object, or remove it",
             "complete it; a tool should write a temporary file and then rename it",
             "remove it; write remarks under `notes`",
-            "begin with {; name a YAML file *.yaml, and an HCL file *.hcl");
+            "begin the file with `{`, or rename it to *.yaml or *.hcl if it is in that format");
 
     static final Remedies OF_REQUEST =
         new Remedies(

@@ -39,12 +39,12 @@ class JsonDocumentTest {
               "f:2:1: JSON has no comments ('#'); remove it; write remarks under `notes`"),
           new Refused(
               "service {\n name = \"web\"\n}",
-              "f:1:1: this is not JSON; begin with {; name a YAML file *.yaml, and an HCL"
-                  + " file *.hcl"),
+              "f:1:1: this is not JSON; begin the file with `{`, or rename it to *.yaml or *.hcl"
+                  + " if it is in that format"),
           new Refused(
               "---\nservice: web\n",
-              "f:1:2: this is not JSON; begin with {; name a YAML file *.yaml, and an HCL"
-                  + " file *.hcl"),
+              "f:1:2: this is not JSON; begin the file with `{`, or rename it to *.yaml or *.hcl"
+                  + " if it is in that format"),
           new Refused("{\"a\": yes}", "f:1:7: not a JSON value; put text in double quotes"),
           new Refused("{\"a\": NaN}", "f:1:10: not a JSON value; put text in double quotes"),
           new Refused(

@@ -36,11 +36,11 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
             Permission.SERVICE_READ,
             this::status,
             "Rolling restarts, open turns and pauses.")
-        .get("node/", Permission.NODE_READ, this::node, "A node's open turns to restart.")
+        .get("node/", Permission.NODE_READ, this::node, "Lists a node's unfinished restart turns.")
         .put("pause", Permission.OPERATOR_WRITE, this::pause, "Pauses rolling restarts.")
         .put("resume", Permission.OPERATOR_WRITE, this::resume, "Resumes paused rolling restarts.")
         .put("allow", Permission.OPERATOR_WRITE, this::allow, "Lets an intended outage through.")
-        .put("release/", Permission.NODE_WRITE, this::release, "Ends a node's turns to restart.");
+        .put("release/", Permission.NODE_WRITE, this::release, "Ends a node's restart turns.");
   }
 
   /** Whether the client may learn about the turns of all nodes. */

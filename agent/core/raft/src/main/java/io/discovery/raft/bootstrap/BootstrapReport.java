@@ -165,8 +165,8 @@ final class BootstrapReport {
         (gone.isEmpty()
                     ? "if one of them never returns, and none of %s belongs to a cluster"
                     : String.join(", ", gone)
-                        + ": its data directory was created again, so this cluster can neither be"
-                        + " formed nor abandoned automatically; if none of %s belongs to a cluster")
+                        + ": its data directory was created again, so this cluster cannot"
+                        + " form. If none of %s belongs to a cluster")
                 .formatted(String.join(", ", at))
             + ", stop the agents there, remove raft/forming in their data directories, and start"
             + " them");

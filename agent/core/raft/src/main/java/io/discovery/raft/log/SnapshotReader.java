@@ -131,7 +131,7 @@ final class SnapshotReader extends InputStream {
           || ByteBuffer.wrap(next.content()).getLong() != total
           || position != file.size()) {
         throw SnapshotFormat.damage(
-            name, position, "the end does not match the length of the content");
+            name, position, "its size differs from the size that is recorded in it");
       }
       ended = true;
       return false;
