@@ -38,7 +38,7 @@ final class RuntimeImage {
           "--exclude-files=**.debuginfo,/java.base/lib/classlist,/java.base/lib/jrt-fs.jar",
           // The agent's messages are in English. Only the tools of a build read the other files.
           "--exclude-resources=regex:/java.*/resources/.*_(de|es|fr|it|ja|ko|pt_BR|sv|zh_..)[.].*,"
-              + "/discovery/META-INF/native-image/**,/discovery/**.proto",
+              + "/discovery/META-INF/native-image/**,/discovery/**/pom.xml,/discovery/**.proto",
           "--no-header-files",
           "--no-man-pages",
           "--compress=zip-6",

@@ -15,6 +15,10 @@ final class Training {
   /** Variable whose options the launcher passes to the JVM. */
   private static final String JVM_OPTIONS = "DISCOVERY_JAVA_OPTS";
 
+  /** A verb ends before profiles could help, and they take space on every host. */
+  private static final String NO_PROFILES =
+      " -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining";
+
   private Training() {}
 
   /**
@@ -43,7 +47,9 @@ final class Training {
       Path definition = agent.definitions().directory().resolve("web.json");
       agent.command(
           List.of("members"),
-          recording(commandCache, " -m discovery/io.discovery.cli.TrainingVerbs " + definition));
+          recording(
+              commandCache,
+              NO_PROFILES + " -m discovery/io.discovery.cli.TrainingVerbs " + definition));
     }
     require(commandCache, work);
   }
