@@ -115,9 +115,9 @@ public record PeerIdentity(
     UUID theirs = other.cluster;
     return ours == null || theirs == null || ours.equals(theirs)
         ? null
-        : ("server %s is in cluster %s, but server %s is in cluster %s. Find out which of the two"
-                + " servers is in the wrong cluster, then stop it and empty its data directory")
-            .formatted(server, ours, other.server, theirs);
+        : ("%s is in cluster %s, but %s is in cluster %s. Find out which of the two"
+                + " is in the wrong cluster, then stop it and empty its data directory")
+            .formatted(roleAndName(), ours, other.roleAndName(), theirs);
   }
 
   /** Returns whether one of the two has no cluster yet, so that they can only call each other. */
