@@ -125,4 +125,59 @@ class GossipOutageTest {
     members = List.of("d");
     assertEquals(Set.of(), criticalWithin(100));
   }
+
+  /** Gossip has given up the first agent, and has not come to the others yet. */
+  private void beginOutage() {
+    isolated = true;
+    failed.add("a");
+    assertEquals(Set.of(), criticalWithin(2));
+  }
+
+  @Test
+  void machinesThatDieBeforeIsolatedGossipProbesThemLeaveUntilTheyCallAgain() {
+    beginOutage();
+    heard.remove("b");
+    assertEquals(Set.of(), criticalWithin(5));
+    assertEquals(Set.of("b"), criticalWithin(2));
+    heard.remove("c");
+    assertEquals(Set.of("b", "c"), criticalWithin(7));
+    heard.addAll(ALL);
+    assertEquals(Set.of(), criticalWithin(1));
+  }
+
+  @Test
+  void manyThatFallSilentAtOnceStay() {
+    beginOutage();
+    heard.removeAll(List.of("b", "c"));
+    assertEquals(Set.of(), criticalWithin(30));
+  }
+
+  @Test
+  void aSilentAgentStaysIfGossipWorksAgain() {
+    beginOutage();
+    isolated = false;
+    heard.remove("b");
+    assertEquals(Set.of(), criticalWithin(30));
+  }
+
+  @Test
+  void theNextLeaderDoesNotBringBackADeadMachine() {
+    beginOutage();
+    heard.remove("b");
+    assertEquals(Set.of("b"), criticalWithin(7));
+    reconciliation = new Reconciliation(Duration.ofDays(3));
+    outage = new GossipOutage();
+    assertEquals(Set.of("b"), criticalWithin(1));
+  }
+
+  @Test
+  void gossipAloneDecidesAgainAMinuteAfterTheOutage() {
+    beginOutage();
+    heard.remove("b");
+    failed.clear();
+    assertEquals(Set.of("b"), criticalWithin(60));
+    assertTrue(outage.isActive());
+    assertEquals(Set.of(), criticalWithin(1));
+    assertFalse(outage.isActive());
+  }
 }

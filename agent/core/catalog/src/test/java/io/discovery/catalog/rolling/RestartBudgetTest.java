@@ -243,4 +243,50 @@ class RestartBudgetTest {
     assertEquals(Apply.CONFLICT, apply(new RollingCommands.Declare("a", 0, List.of())).result());
     assertEquals(List.of("a"), holders());
   }
+
+  private Turn turn(String node) {
+    return state.rolling().of(node).turns().getFirst();
+  }
+
+  private RestartBudget budget() {
+    return new RestartBudget(state, "web");
+  }
+
+  @Test
+  void serversOfLevel11KeepBudgetAndPauseExceptForAnInstanceThatIsDown() {
+    state = Apply.configured(Snapshot.EMPTY, 1, FeatureLevel.EXTERNAL);
+    pool("web", "2", "a", "b", "c");
+    apply(new RollingCommands.Pause(new Decision("", "kim", "")));
+    List.of("a", "b", "c").forEach(node -> declare(node, State.WAITING, "web"));
+    assertEquals(List.of(), holders());
+    apply(new RollingCommands.Resume(new Decision("", "kim", "")));
+    assertEquals(List.of("a", "b"), holders());
+    register("c", "web", "2", CheckStatus.CRITICAL);
+    assertEquals(List.of("a", "b", "c"), holders());
+  }
+
+  @Test
+  void aPeerThatFailsAfterTheGrantStopsATurnUnlessItIsExemptOrTheOutageIsAllowed() {
+    pool("web", "1", "a", "b");
+    declare("a", State.WAITING, "web");
+    assertTrue(budget().stillAdmits("a", turn("a")));
+    register("b", "web", "1", CheckStatus.CRITICAL);
+    assertFalse(budget().stillAdmits("a", turn("a")));
+    declare("b", State.WAITING, "web");
+    assertTrue(budget().stillAdmits("b", turn("b")));
+    apply(new RollingCommands.Allow(new Decision("web", "kim", ""), 5000));
+    assertTrue(budget().stillAdmits("a", turn("a")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, is critical", "5, 2 more are unavailable"})
+  void theObstacleNamesThreeInstancesOrThePause(int critical, String end) {
+    pool("web", "1", "a");
+    IntStream.range(0, critical).forEach(i -> register("n" + i, "web", "1", CheckStatus.CRITICAL));
+    declare("a", State.WAITING, "web");
+    String obstacle = budget().obstacle("a", turn("a"));
+    assertTrue(obstacle.endsWith(end), obstacle);
+    apply(new RollingCommands.Pause(new Decision("web", "kim", "freeze")));
+    assertTrue(budget().obstacle("a", turn("a")).contains("kim: freeze"));
+  }
 }
