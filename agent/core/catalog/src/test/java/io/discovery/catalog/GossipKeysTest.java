@@ -3,8 +3,11 @@ package io.discovery.catalog;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class GossipKeysTest {
@@ -47,5 +50,20 @@ class GossipKeysTest {
       now = applied.next();
     }
     assertEquals(KEYS, now.gossipKeys());
+  }
+
+  @Test
+  void unencryptedMessagesAreAcceptedUntilTheFirstRotationIsComplete() {
+    assertFalse(GossipKeys.NONE.accepts(KEY));
+    for (GossipKeys each : List.of(KEYS, KEYS.advance(10))) {
+      assertTrue(each.accepts(""));
+      assertTrue(each.accepts(KEY));
+    }
+    assertFalse(KEYS.advance(10).advance(11).accepts(""));
+  }
+
+  @Test
+  void aKeyOfAnotherLengthIsRefused() {
+    assertThrows(IllegalArgumentException.class, () -> GossipKeys.NONE.rotateTo("AAAA", 1));
   }
 }

@@ -3,6 +3,7 @@ package io.discovery.catalog;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -328,5 +329,14 @@ class RestoreTest {
     history.apply(commands.get(0));
     history.apply(commands.get(1));
     assertEquals(before.length, RestoreSource.bytes(history.now().at(9, 9)).length);
+  }
+
+  @Test
+  void theDigestCoversEarlierParts() {
+    String start = PendingRestore.initialDigest("r");
+    byte[] last = {3};
+    assertNotEquals(
+        PendingRestore.digest(PendingRestore.digest(start, new byte[] {1}), last),
+        PendingRestore.digest(PendingRestore.digest(start, new byte[] {2}), last));
   }
 }

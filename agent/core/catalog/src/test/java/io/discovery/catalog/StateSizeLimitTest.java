@@ -1,5 +1,6 @@
 package io.discovery.catalog;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -130,6 +131,71 @@ class StateSizeLimitTest {
     for (long present : List.of(0L, withReserve)) {
       String refusal = String.valueOf(restoreRefusal(heap, present, heap * 6 / 10));
       assertTrue(refusal.contains("raise -Xmx in DISCOVERY_JAVA_OPTS on all servers"), refusal);
+    }
+  }
+
+  private static Command transaction(Command change) {
+    Operation.Subject key = new Operation.Subject.Key("k");
+    Operation.Expected anything = new Operation.Expected.Anything();
+    return new Command.Transaction(
+        List.of(
+            new Operation(key, anything, null),
+            new Operation(key, anything, new Command.KvDeleteTree("old")),
+            new Operation(key, anything, change)));
+  }
+
+  /** Whether the command is accepted when the registry exceeds the limit by so many bytes. */
+  private boolean accepts(Command command, long excess) {
+    return LIMIT.refusal(command, state, new StateSize(0, MIB + excess, 0, 0)) == null;
+  }
+
+  static List<Command> growingWrites() {
+    return List.of(
+        new Command.KvPut("k", new byte[2], 0, OptionalLong.empty()),
+        new Command.KvAcquire("k", new byte[1025], 0, "s"),
+        new Command.KvRelease("k", new byte[1025], 0, "s"),
+        History.register(
+            "n0", Service.of("s", "s", 80), History.check("new", "", CheckStatus.PASSING)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("growingWrites")
+  void growthStopsAtTheLimitAlsoInATransaction(Command write) {
+    assertNull(submit(register(0, "", "", "", "")));
+    assertNull(submit(new Command.KvPut("k", new byte[1], 0, OptionalLong.empty())));
+    for (Command each : List.of(write, transaction(write))) {
+      assertTrue(accepts(each, -1));
+      assertFalse(accepts(each, 0));
+    }
+  }
+
+  @Test
+  void sessionsAndSmallLocksMayExceedTheLimitByAnEighth() {
+    assertNull(submit(new Command.KvPut("k", new byte[1], 0, OptionalLong.empty())));
+    Command lock = new Command.KvAcquire("k", new byte[1024], 0, "s");
+    for (Command each :
+        List.of(
+            lock,
+            transaction(lock),
+            new Command.KvRelease("k", new byte[1024], 0, "s"),
+            new Command.SessionCreate(History.session("s", "n0")))) {
+      assertTrue(accepts(each, MIB / 8 - 1), each::toString);
+      assertFalse(accepts(each, MIB / 8), each::toString);
+    }
+  }
+
+  @Test
+  void operatorsCanReduceAndSecureAStateOfAnySize() {
+    for (Command each :
+        List.of(
+            transaction(new Command.DeregisterNode("n")),
+            new Command.TokenDelete("t"),
+            new QueryCommands.Delete("q"),
+            new Command.SessionExpire("s", 1, 1),
+            new Command.GossipKeysSet(0, GossipKeys.NONE),
+            new Command.RestoreBegin("r"),
+            new Command.RestoreEnd("r", 1, ""))) {
+      assertTrue(accepts(each, MIB), each::toString);
     }
   }
 }

@@ -244,4 +244,21 @@ class GitSourceTest {
     SnapshotCodec.records(state).forEachRemaining(reader::accept);
     return reader.finish();
   }
+
+  @Test
+  void aKeyThatACommitRemovesIsDeletedAndItsWatchersAreWoken() {
+    commit(key("a", "1"), key("b", "2"));
+    assertEquals(Set.of(new Topic.Key("a")), commit(key("a", null)).changed());
+    assertEquals(Map.of("b", "2"), store());
+  }
+
+  @Test
+  void theLimitOfSourcesRefusesOnlyNewOnes() {
+    for (int i = 0; i < GitState.MAX_SOURCES; i++) {
+      assertInstanceOf(
+          Command.Result.Done.class, history.apply(stage("s" + i, 0, key("a", "1"))).result());
+    }
+    assertInstanceOf(Command.Result.Refused.class, history.apply(stage("new", 0)).result());
+    assertInstanceOf(Command.Result.Done.class, history.apply(publish("s0", 1, false)).result());
+  }
 }

@@ -242,4 +242,30 @@ class PreparedQueryTest {
     QueryTemplate labels = new QueryTemplate(true, "^(\\w{1,63})-(\\w{1,63})-(\\w{1,63})$", false);
     assertFalse(labels.variables("", "a-b-c").groups().isEmpty());
   }
+
+  @Test
+  void namesAreUniqueInAnyCase() {
+    done(new QueryCommands.Create(query("q", "web")));
+    assertTrue(
+        refusal(new QueryCommands.Create(query("Q", "db").withId("other")))
+            .contains("existing query name"));
+    assertEquals("web", serviceOf("q"));
+  }
+
+  @Test
+  void onlyOneTemplateHasNoNameButManyQueries() {
+    PreparedQuery all = query("", "web", "", TEMPLATE, "");
+    done(new QueryCommands.Create(all));
+    assertTrue(refusal(new QueryCommands.Create(all.withId("a"))).contains("empty name"));
+    done(new QueryCommands.Create(query("", "db").withId("b")));
+    done(new QueryCommands.Create(query("", "db").withId("c")));
+  }
+
+  @Test
+  void aChangedFileIsNotDeclaredYet() {
+    declare("s1", ofFile("q", "web"));
+    assertFalse(
+        QueryChange.isDeclared(
+            history.now(), new QueryCommands.Declare("s1", List.of(ofFile("q", "db")), List.of())));
+  }
 }
