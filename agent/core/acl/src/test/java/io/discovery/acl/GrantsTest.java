@@ -1,8 +1,12 @@
 package io.discovery.acl;
 
+import static io.discovery.acl.SampleState.after;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.discovery.catalog.Command;
+import io.discovery.catalog.acl.AclGrants;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.acl.AclState;
 import io.discovery.catalog.acl.AclToken;
@@ -10,6 +14,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What certificates, users and agents may do. */
 class GrantsTest {
@@ -66,5 +72,76 @@ class GrantsTest {
     assertFalse(
         resolve(settings, new Credential.Agent(host, "web", List.of(AclToken.ANONYMOUS_SECRET)))
             .isKnown());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void everyLocalUserReadsButOnlyAPrivilegedOneWrites(boolean privileged) {
+    Caller user = new Caller.LocalUser("kim", privileged);
+    Permissions permitted = Objects.requireNonNull(Grants.identity(user, CERTNAMES)).withoutAcls();
+    assertTrue(permitted.allows(Requirement.read(Resource.KEY, "a")));
+    assertEquals(privileged, permitted.allows(WRITE_KEY));
+    assertEquals(
+        privileged, resolve(CERTNAMES, new Credential.Agent(user, "n", List.of())).isKnown());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,false,true", "true,false,false", "false,true,false", "true,true,false"})
+  void anyCertificateIsTrustedOnlyWithoutCertnamesAndAcls(
+      boolean certnames, boolean acls, boolean trusted) {
+    AccessSettings settings = new AccessSettings(true, certnames, acls, true);
+    assertEquals(
+        trusted ? Identity.TRUSTED : null,
+        Grants.identity(new Caller.Certificate("web", "", ""), settings));
+  }
+
+  @Test
+  void withAclsATrustedAgentMayBootstrapButNeedsATokenToWrite() {
+    AccessSettings acls = new AccessSettings(true, true, true, false);
+    assertTrue(Grants.ofAgent(CERTNAMES, Identity.TRUSTED).effective().allows(WRITE_KEY));
+    assertFalse(Grants.ofAgent(acls, Identity.TRUSTED).effective().allows(WRITE_KEY));
+    assertTrue(Grants.ofAgent(acls, Identity.TRUSTED).mayBootstrap());
+    assertFalse(Grants.ofAgent(acls, certificate("web.example.test")).mayBootstrap());
+  }
+
+  @Test
+  void aPermissiveClusterToleratesWhatItDoesNotPermit() {
+    Grant grant = Grants.ofAgent(CERTNAMES.withEnforcing(false), certificate("web.example.test"));
+    assertTrue(grant.effective().allows(WRITE_KEY));
+    assertFalse(grant.permitted().allows(WRITE_KEY));
+  }
+
+  @Test
+  void theDefaultPolicyAllowOpensNothingForAnAgentWithACertname() {
+    Credential web = new Credential.Agent(new Caller.Certificate("web", "", ""), "web", List.of());
+    Permissions permitted = resolve(new AccessSettings(true, true, true, true), web).withAcls();
+    assertFalse(permitted.allows(WRITE_KEY));
+    assertTrue(permitted.allows(Requirement.write(Resource.NODE, "web")));
+  }
+
+  @Test
+  void anAgentTokenAdmitsOnlyItsNodeAndOnlyUntilItExpires() {
+    Identity admitted = agentWithTokenOfWeb("web", 99);
+    assertTrue(admitted.withAcls().allows(Requirement.write(Resource.NODE, "web")));
+    assertEquals("t", admitted.accessor());
+    assertEquals(100, admitted.expiresAt());
+    assertFalse(agentWithTokenOfWeb("web", 100).isKnown());
+    assertFalse(agentWithTokenOfWeb("db", 99).isKnown());
+  }
+
+  private static Identity agentWithTokenOfWeb(String node, long now) {
+    AclGrants grants =
+        new AclGrants(
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(new AclGrants.NodeIdentity("web", "dc1")),
+            List.of());
+    AclToken token = new AclToken("t", AclToken.hash("secret"), "", grants, false, 0, 100);
+    Credential agent =
+        new Credential.Agent(
+            new Caller.Host("192.0.2.7", false), node, List.of("deleted", "secret"));
+    return new IdentityResolver("dc1", Set.of(), new AccessSettings(true, false, true, false))
+        .resolve(agent, after(SampleState.STATE, new Command.TokenCreate(token)).acl(), now);
   }
 }

@@ -2,6 +2,7 @@ package io.discovery.acl;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.discovery.catalog.acl.AclRule;
@@ -123,5 +124,14 @@ class RuleSetTest {
           rules.allows(new Requirement.Any(Resource.KEY, Level.WRITE)),
           given::toString);
     }
+  }
+
+  /** Clients with equal permissions share answers. "Aa" and "BB" have the same hash code. */
+  @Test
+  void onlyTheSameRulesAndDefaultAreEqual() {
+    RuleSet rules = new RuleSet(List.of(prefix("Aa", Level.READ)), false);
+    assertEquals(rules, new RuleSet(rules.rules(), rules.defaultAllow()));
+    assertNotEquals(rules, new RuleSet(rules.rules(), true));
+    assertNotEquals(rules, new RuleSet(List.of(prefix("BB", Level.READ)), false));
   }
 }
