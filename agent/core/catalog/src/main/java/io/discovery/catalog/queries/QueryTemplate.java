@@ -157,11 +157,11 @@ public record QueryTemplate(boolean enabled, String regexp, boolean removeEmptyT
         at = flags;
         continue;
       }
-      size++;
+      int end = endOfToken(at);
+      size += regexp.startsWith("\\Q", at) ? Math.max(1, end - at - "\\Q\\E".length()) : 1;
       if (c == '(') {
         groupStarts.push(size);
       }
-      int end = endOfToken(at);
       if (c == ')' && !groupStarts.isEmpty()) {
         last = size - groupStarts.pop() + 1;
       } else if ("*+?".indexOf(c) < 0 && !regexp.startsWith("\\Q\\E", at)) {
@@ -189,6 +189,10 @@ public record QueryTemplate(boolean enabled, String regexp, boolean removeEmptyT
     if (regexp.startsWith("\\Q", from)) {
       int end = regexp.indexOf("\\E", from);
       return end < 0 ? regexp.length() : end + 2;
+    }
+    if (regexp.startsWith("\\x{", from)) {
+      int end = regexp.indexOf('}', from);
+      return end < 0 ? regexp.length() : end + 1;
     }
     if (regexp.charAt(from) != '[') {
       return from + (regexp.charAt(from) == '\\' ? 2 : 1);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,7 +58,8 @@ class QueryTemplateTest {
         "(a{99}[\\])]){99}",
         "(a{99}[[:alpha:])]){99}",
         "(a{99}\\)){99}",
-        "[a](a{99}){99}"
+        "[a](a{99}){99}",
+        "(\\Qdatabase\\E){999}"
       })
   void rangesFlagsAndClassesDoNotHideNestedRepetitions(String regexp) {
     QueryTemplate template = new QueryTemplate(true, regexp, false);
@@ -72,6 +74,12 @@ class QueryTemplateTest {
     QueryTemplate template = new QueryTemplate(true, regexp, false);
     assertTrue(
         assertThrows(QueryTemplate.Invalid.class, () -> template.variables("", "")).isSyntax());
+  }
+
+  @Test
+  void theDigitsOfACodePointAreNoRepetition() {
+    QueryTemplate template = new QueryTemplate(true, "(\\x{5000}|db)", false);
+    assertEquals("db", template.variables("", "db").interpolate("${match(1)}"));
   }
 
   @ParameterizedTest
