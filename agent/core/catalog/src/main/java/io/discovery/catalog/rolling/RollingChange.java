@@ -213,7 +213,7 @@ public final class RollingChange {
 
   private Command.Result pause(Decision decision) {
     if (next.pauses().size() >= RollingState.MAX_PAUSES) {
-      return new Command.Result.Refused("too many services are paused; resume some, or pause all");
+      return new Command.Result.Refused("too many services are paused; resume some first");
     }
     next = next.plus(new RollingState.Pause(decision, at.clusterTime()));
     // An allowance goes before a pause, so the later decision must end the earlier one.
