@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Locale;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,15 +28,10 @@ class DatacenterSimulationTest {
 
   @Test
   @Tag("seeds")
-  void noWriteCrossesWronglyAndNoAnswerIsOlderThanItSays() {
-    DatacenterRun.Counts all = new DatacenterRun.Counts(0, 0, 0, 0, 0);
-    for (long seed = FIRST; seed < FIRST + RUNS; seed++) {
-      try {
-        all = all.plus(DatacenterRun.run(seed, DatacenterRun.Bug.NONE));
-      } catch (Violation e) {
-        throw new Violation("seed " + seed + ": " + e.getMessage(), e);
-      }
-    }
+  void noWriteCrossesWronglyAndNoAnswerIsOlderThanItSays() throws InterruptedException {
+    DatacenterRun.Counts[] counts = new DatacenterRun.Counts[Math.toIntExact(RUNS)];
+    ParallelRuns.each(RUNS, i -> () -> counts[(int) i] = run(FIRST + i));
+    DatacenterRun.Counts all = Stream.of(counts).reduce(DatacenterRun.Counts::plus).orElseThrow();
     System.out.printf(
         Locale.ROOT, "%.1f cluster-hours: %s%n", all.clusterMillis() / MILLIS_PER_HOUR, all);
     assertTrue(
@@ -46,6 +42,15 @@ class DatacenterSimulationTest {
         all.toString());
   }
 
+  private static DatacenterRun.Counts run(long seed) {
+    try {
+      return DatacenterRun.run(seed, DatacenterRun.Bug.NONE);
+    } catch (Violation e) {
+      throw new Violation("seed " + seed + ": " + e.getMessage(), e);
+    }
+  }
+
+  @Tag("extended")
   @ParameterizedTest
   @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
   void aPlantedBugIsFound(DatacenterRun.Bug bug) {
