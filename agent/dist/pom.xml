@@ -140,6 +140,9 @@
             <configuration>
               <executable>${java.command}</executable>
               <arguments>
+                <!-- jlink ends before the optimising compiler pays off. -->
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
                 <argument>-classpath</argument>
                 <argument>${project.build.outputDirectory}:${project.basedir}/../testing/freeports/target/classes:${project.build.directory}/jars/*</argument>
                 <argument>io.discovery.dist.Assemble</argument>

@@ -100,9 +100,11 @@ modules() { dirname {agent/*,agent/*/*,spec,acceptance}/pom.xml; }
 # Compiles and packages. The tests of a module can start when its target/test.args exists.
 start_build() { # option-of-maven...
     ! all_is_built || return 0
-    rm -f "$ALL_BUILT" {agent/*,agent/*/*,spec,acceptance}/target/test.args
+    forget_build
     job build "$@"
 }
+
+forget_build() { rm -f "$ALL_BUILT" {agent/*,agent/*/*,spec,acceptance}/target/test.args; }
 
 build() {
     touch "$LOGS/build-began"

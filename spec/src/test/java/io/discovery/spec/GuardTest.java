@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code -Dguard.cases=N} sets the number of cases for each version, {@code -Dguard.first=N} the
  * first seed.
  */
+@Tag("extended")
 class GuardTest {
   private static final int CASES = Integer.getInteger("guard.cases", 10);
   private static final int FIRST = Integer.getInteger("guard.first", 1);

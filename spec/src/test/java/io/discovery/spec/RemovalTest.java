@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ensure => absent} of the class; an acceptance test runs its command on real servers. */
+@Tag("extended")
 class RemovalTest {
   @TempDir private Path home;
 

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 class TextsTest {
   private static final Pattern HOST = Pattern.compile("https?://([A-Za-z0-9.-]+)");
   private static final Pattern MACHINE_PATH =
-      Pattern.compile("(^|[^A-Za-z0-9_.-])/(work|home|Users|farm)/");
+      Pattern.compile("/(?<![A-Za-z0-9_.-]/)(work|home|Users|farm)/");
   private static final Pattern UNFINISHED =
-      Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX" + "X)\\b");
+      Pattern.compile("(?=[TFX])\\b(TO" + "DO|FIX" + "ME|XX" + "X)\\b");
 
   /** The files in which a machine configures its package registries. */
   private static final List<Path> REGISTRY_SETTINGS =

@@ -40,12 +40,12 @@ public final class ParallelRuns {
   }
 
   /**
-   * The number of seeds of a test: {@code -Dsimulator.runs}, or else {@code -Dsimulator.percent} of
-   * the usual number.
+   * The number of seeds of a test: {@code -Dsimulator.runs}, or else {@code -Dsimulator.percent}
+   * (5) of the number in {@code ./test all}.
    */
   public static long runs(long usual) {
     return Long.getLong(
-        "simulator.runs", Math.ceilDiv(usual * Long.getLong("simulator.percent", 100), 100));
+        "simulator.runs", Math.ceilDiv(usual * Long.getLong("simulator.percent", 5), 100));
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Plants bugs and verifies that the simulation detects each of them, the rare ones with their
  * {@link ProvokingFaults}. {@code -Dsimulator.first=N} sets the first seed.
  */
+@Tag("extended")
 class PlantedBugTest {
   /**
    * The number of runs in which each bug must be detected. Most need a few; about two runs in a

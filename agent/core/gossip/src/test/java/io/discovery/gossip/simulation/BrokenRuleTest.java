@@ -3,10 +3,12 @@ package io.discovery.gossip.simulation;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Shows that the simulation detects every planted bug. */
+@Tag("extended")
 class BrokenRuleTest {
   /** Number of runs in which each bug must be detected. The runs are the same every time. */
   private static final long RUNS = 200;

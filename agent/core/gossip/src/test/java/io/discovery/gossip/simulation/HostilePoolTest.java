@@ -24,7 +24,7 @@ class HostilePoolTest {
    * {@code -Dgossip.attacks=100000} runs more attacks, {@code -Dgossip.first} starts at another
    * seed.
    */
-  private static final long ATTACKS = Long.getLong("gossip.attacks", 100);
+  private static final long ATTACKS = Long.getLong("gossip.attacks", 20);
 
   private static final long FIRST = Long.getLong("gossip.first", 0);
 

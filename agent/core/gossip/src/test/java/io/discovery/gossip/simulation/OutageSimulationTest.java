@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@link OutageRun}; {@code -Dgossip.runs} and {@code -Dgossip.first} select the seeds. */
 class OutageSimulationTest {
-  private static final long RUNS = Long.getLong("gossip.runs", 100);
+  private static final long RUNS = Long.getLong("gossip.runs", 60);
   private static final long FIRST = Long.getLong("gossip.first", 0);
 
   @Test

@@ -10,7 +10,7 @@ class SimulationTest {
   /**
    * {@code -Dgossip.runs=100000} makes more runs, {@code -Dgossip.first} starts at another seed.
    */
-  private static final long RUNS = Long.getLong("gossip.runs", 300);
+  private static final long RUNS = Long.getLong("gossip.runs", 60);
 
   private static final long FIRST = Long.getLong("gossip.first", 0);
 

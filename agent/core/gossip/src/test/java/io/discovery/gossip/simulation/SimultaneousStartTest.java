@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @Tag("seeds")
 class SimultaneousStartTest {
   private static final int MEMBERS = Integer.getInteger("gossip.joins", 21);
-  private static final int RUNS = Integer.getInteger("gossip.runs", 300);
+  private static final int RUNS = Integer.getInteger("gossip.runs", 60);
   private static final double LOSS = 0.01;
 
   /** All machines start within this time. */

@@ -8,9 +8,11 @@ import io.discovery.simulator.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plants bugs and verifies that the simulation detects each of them. */
+@Tag("extended")
 class BootstrapBugTest {
   /** The number of runs in which each bug must be detected; the seeds are always the same. */
   private static final int RUNS = 300;
