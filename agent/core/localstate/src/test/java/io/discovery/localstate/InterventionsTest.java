@@ -248,4 +248,40 @@ class InterventionsTest {
     m.take(new Input.Report(m.ticket(), WEB.checkId(), CheckStatus.PASSING, ""));
     assertTrue(Objects.requireNonNull(m.refusal).message().endsWith("associated TTL"));
   }
+
+  @Test
+  void maintenanceWithoutAnEndOutlastsTheOneThatItReplaces() {
+    SimulatedMachine m = serving();
+    begin(m, maintenance(WEB, 1));
+    Intervention endless = new Intervention(WEB, 0, "", "bob", ONE_O_CLOCK, Intervention.NO_EXPIRY);
+    begin(m, endless);
+    m.pass(120 * SECOND);
+    assertEquals(List.of(endless), m.view.interventions());
+    assertTrue(m.logged("intervention begun").getLast().contains("by bob"));
+  }
+
+  @Test
+  void maintenanceOfARemovedServiceCanBeEndedOnce() {
+    SimulatedMachine m = serving();
+    begin(m, maintenance(WEB, 30));
+    m.remove("web.json");
+    m.take(new Input.EndIntervention(m.ticket(), WEB));
+    assertEquals(List.of(), stored(m));
+    assertEquals(1, m.logged("intervention ended").size());
+    m.take(new Input.EndIntervention(m.ticket(), WEB));
+    assertTrue(Objects.requireNonNull(m.refusal).unknown());
+  }
+
+  @Test
+  void maintenanceOfAServiceThatIsMissingAfterARestartEndsAnHourLater() {
+    SimulatedMachine m = serving();
+    begin(m, maintenance(WEB, 600));
+    m.files.clear();
+    restart(m, ONE_O_CLOCK);
+    m.commit();
+    m.pass(3599 * SECOND);
+    assertEquals(1, stored(m).size());
+    m.pass(SECOND);
+    assertEquals(List.of(), stored(m));
+  }
 }

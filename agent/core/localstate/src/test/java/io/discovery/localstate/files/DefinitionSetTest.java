@@ -238,6 +238,35 @@ class DefinitionSetTest {
     assertEquals(List.of(), completeScan(1).reports());
   }
 
+  @Test
+  void onlyRefusedFilesThatHadDefinitionsHaveALastGoodVersion() {
+    PathState good = service("web", 80);
+    observe(0, "broken.json", good);
+    observe(0, "valid.json", service("db", 80));
+    observe(0, "settings.json", text("{\"node_name\": \"web1\"}"));
+    for (String path : List.of("broken.json", "settings.json", "new.json")) {
+      observe(1, path, text("{"));
+    }
+    assertEquals(Map.of("broken.json", good), set.lastGood());
+  }
+
+  @Test
+  void theLastGoodVersionOfADeletedFileDoesNotReturn() {
+    observe(0, "a.json", service("web", 80));
+    observe(1, "a.json", GONE);
+    observe(2, "a.json", text("{"));
+    assertEquals(Map.of(), set.lastGood());
+  }
+
+  @Test
+  void aServiceCanLeaveItsFileAndReturn() {
+    PathState both = text("{\"services\": [{\"name\": \"web\"}, {\"name\": \"db\"}]}");
+    observe(0, "a.json", both);
+    assertEquals(-1, portOf(observe(1, "a.json", service("web", 80)), "db"));
+    assertEquals(0, portOf(observe(2, "a.json", both), "db"));
+    assertEquals(Map.of(), observe(3, "a.json", GONE).inEffect());
+  }
+
   private Output observe(long now, String path, PathState pathState) {
     SortedMap<String, PathState> one = new TreeMap<>();
     one.put(path, pathState);

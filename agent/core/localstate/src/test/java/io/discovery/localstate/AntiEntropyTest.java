@@ -1,0 +1,127 @@
+package io.discovery.localstate;
+
+import static io.discovery.catalog.registry.CheckStatus.CRITICAL;
+import static io.discovery.catalog.registry.CheckStatus.PASSING;
+import static io.discovery.localstate.SimulatedMachine.SECOND;
+import static io.discovery.localstate.SimulatedMachine.declares;
+import static io.discovery.localstate.SimulatedMachine.service;
+import static io.discovery.localstate.SimulatedMachine.tcp;
+import static io.discovery.localstate.SimulatedMachine.ttl;
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.discovery.catalog.Command;
+import io.discovery.catalog.acl.Reservation;
+import io.discovery.catalog.registry.Service;
+import io.discovery.localstate.definition.Declaration;
+import io.discovery.localstate.definition.ServiceDefinition;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The size and number of commands, and what follows their refusal or failure. */
+class AntiEntropyTest {
+  private final SimulatedMachine m = SimulatedMachine.ready();
+
+  private static final String RESERVED = "web" + Reservation.REFUSAL + "frontends";
+
+  private void answer(CommandOutcome outcome) {
+    m.take(new Input.Settled(m.submitted.remove().number(), outcome));
+  }
+
+  /** The ids of the services in each command that has no answer yet. */
+  private List<List<String>> batches() {
+    return m.submitted.stream()
+        .map(each -> ((Command.Register) each.command()).services())
+        .map(services -> services.stream().map(Service::id).toList())
+        .toList();
+  }
+
+  private void declareServices(int count) {
+    m.file(
+        "many.json",
+        new Declaration(
+            IntStream.range(0, count)
+                .mapToObj(i -> service("s" + i, ttl("c" + i, "s" + i)))
+                .toList(),
+            List.of()));
+  }
+
+  @Test
+  void manyServicesAreSentOnceInLimitedBatchesTogetherWithTheirChecks() {
+    int perBatch = AntiEntropy.MAX_BATCH / 2;
+    declareServices(perBatch + 1);
+    assertEquals(List.of(perBatch, 1), batches().stream().map(List::size).toList());
+    assertEquals(1, ((Command.Register) m.submitted.getLast().command()).checks().size());
+  }
+
+  @Test
+  void aRefusedBatchIsRepeatedInALimitedNumberOfSingleCommands() {
+    int count = AntiEntropy.MAX_IN_FLIGHT + 3;
+    declareServices(count);
+    answer(new CommandOutcome.Refused("invalid"));
+    assertEquals(AntiEntropy.MAX_IN_FLIGHT, m.submitted.size());
+    assertTrue(batches().stream().allMatch(ids -> ids.size() == 1));
+    m.commit();
+    assertEquals(count, requireNonNull(m.entry()).services().size());
+  }
+
+  @Test
+  void aRefusedServiceDoesNotBlockOthersAndIsRetriedAfterThirtySeconds() {
+    declareServices(2);
+    answer(new CommandOutcome.Refused("invalid"));
+    String refused = batches().getFirst().getFirst();
+    answer(new CommandOutcome.Refused("invalid"));
+    assertTrue(m.warnings.getLast().contains("why=invalid"));
+    m.commit();
+    assertEquals(1, requireNonNull(m.entry()).services().size());
+    m.pass(29 * SECOND);
+    m.commit();
+    assertFalse(m.hasService(refused));
+    m.pass(SECOND);
+    assertEquals(List.of(List.of(refused)), batches());
+  }
+
+  @Test
+  void aServiceWhoseChangeAReservationRefusesCanStillBecomeCritical() {
+    m.file("web.json", declares(service("web", ttl("a", "web"))));
+    m.take(new Input.Report(m.ticket(), "a", PASSING, ""));
+    m.commit();
+    m.file(
+        "web.json",
+        declares(new ServiceDefinition(Service.of("web", "web", 81), List.of(tcp("a", "web")))));
+    answer(new CommandOutcome.Refused(RESERVED));
+    assertEquals(List.of(List.of()), batches(), "the check is sent without its service");
+    m.commit();
+    assertEquals(CRITICAL, m.status("a"));
+    assertTrue(
+        m.state.serviceReport(m.now, "web").declared().getFirst().problem().contains(RESERVED));
+  }
+
+  @Test
+  void aRefusedCheckIsRetriedAsSoonAsItsServiceChangesInTheCatalog() {
+    m.file("web.json", declares(service("web")));
+    m.commit();
+    m.file("check.json", declares(ttl("a", "web")));
+    answer(new CommandOutcome.Refused("unknown service"));
+    assertEquals(List.of(), batches());
+    m.file("web.json", declares(new ServiceDefinition(Service.of("web", "web", 81), List.of())));
+    m.commit();
+    assertEquals(CRITICAL, m.status("a"));
+  }
+
+  @Test
+  void anUnreachableCatalogIsLoggedOnceForEachOutage() {
+    for (int outage = 1; outage <= 2; outage++) {
+      declareServices(outage);
+      for (int attempt = 0; attempt < 3; attempt++) {
+        answer(new CommandOutcome.Failed("no leader"));
+        assertEquals(outage, m.logged("catalog not reachable why=no leader").size());
+        m.pass(SECOND);
+      }
+      m.commit();
+    }
+  }
+}
