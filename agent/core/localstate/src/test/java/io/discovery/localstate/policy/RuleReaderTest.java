@@ -81,4 +81,22 @@ class RuleReaderTest {
     assertRefused(
         "key a { policy = \"read\" }".repeat(RuleReader.MAX_RULES + 1), "split the policy");
   }
+
+  @Test
+  void anUnknownKeyInsideARuleIsRefused() {
+    assertRefused("key a { policy = \"write\" except = \"a/secret\" }", "key.except");
+  }
+
+  @Test
+  void listIsSuggestedOnlyForKeys() {
+    assertRefused("key a { policy = \"all\" }", "\"list\"");
+    assertRefused("node a { policy = \"all\" }", "\"read\", \"write\"");
+  }
+
+  @Test
+  void aPolicyMayHaveTheMaximumNumberOfRules() {
+    assertEquals(
+        RuleReader.MAX_RULES,
+        read("key a { policy = \"read\" }".repeat(RuleReader.MAX_RULES)).size());
+  }
 }

@@ -1,0 +1,4 @@
+@NullMarked
+package io.discovery.localstate.query;
+
+import org.jspecify.annotations.NullMarked;
