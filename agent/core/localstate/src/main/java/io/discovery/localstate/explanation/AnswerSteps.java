@@ -1,6 +1,5 @@
 package io.discovery.localstate.explanation;
 
-import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.acl.AclRule.Resource;
 import io.discovery.catalog.queries.QuerySelection;
 import io.discovery.catalog.registry.Instance;
@@ -85,9 +84,8 @@ final class AnswerSteps {
       meta("it", query.serviceMeta(), service.meta(), steps);
       return steps;
     }
-    String wanted = FoldedNames.fold(question.tag());
-    if (!wanted.isEmpty()) {
-      boolean has = service.tags().stream().anyMatch(tag -> FoldedNames.fold(tag).equals(wanted));
+    if (!question.tag().isEmpty()) {
+      boolean has = question.matchesTag(service);
       steps.add(
           required(
               service, question.tag(), has, "ask without the tag, or add it to the definition"));

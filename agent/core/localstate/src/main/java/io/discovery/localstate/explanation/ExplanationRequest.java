@@ -2,6 +2,7 @@ package io.discovery.localstate.explanation;
 
 import io.discovery.catalog.FoldedNames;
 import io.discovery.catalog.queries.QuerySelection;
+import io.discovery.catalog.registry.Service;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +79,13 @@ public record ExplanationRequest(
 
   private static String withoutDot(String name) {
     return name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
+  }
+
+  /** Whether the service has the requested tag, or none is requested. */
+  boolean matchesTag(Service instance) {
+    String wanted = FoldedNames.fold(tag);
+    return wanted.isEmpty()
+        || instance.tags().stream().map(FoldedNames::fold).anyMatch(wanted::equals);
   }
 
   /** The same request with the tag and datacenter of separate parameters, where given. */

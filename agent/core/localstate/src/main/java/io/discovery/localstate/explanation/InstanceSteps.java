@@ -46,6 +46,7 @@ final class InstanceSteps {
                 each ->
                     selection.selects(rules.judged(each))
                         && rules.matches(each)
+                        && question.matchesTag(each.service().value())
                         && evidence.dns().target(each).ipv4());
     answer = new AnswerSteps(question, evidence.dns(), anyIpv4);
   }

@@ -179,6 +179,21 @@ class InstanceStepsTest {
     assertStep(Link.ADDRESS, Finding.NOTE, "A queries");
   }
 
+  @Test
+  void anInstanceWithoutTheAskedTagDoesNotDisplaceAHostName() {
+    DnsRules.Target name = new DnsRules.Target(false, false, "db.example", true);
+    dns =
+        new DnsRules(
+            false,
+            (_, _) -> true,
+            false,
+            each -> each.effectiveAddress().equals("db.example") ? name : IPV4);
+    question = new ExplanationRequest("web", "Blue", "", "");
+    register("a", web("db.example", 80, Map.of()));
+    register("untagged", Service.of("web", "web", 80));
+    assertEquals(List.of(), steps(Link.ADDRESS));
+  }
+
   @ParameterizedTest
   @CsvSource({"63, true", "64, false"})
   void aServiceNameMustFitInADnsLabel(int length, boolean answered) {
