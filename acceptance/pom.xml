@@ -11,7 +11,7 @@
   <name>discovery: acceptance tests</name>
 
   <properties>
-    <test.jvm.args>-Dacceptance.distribution=${project.basedir}/../agent/dist/target/discovery -Dacceptance.work=${project.build.directory}/acceptance</test.jvm.args>
+    <test.jvm.args>"-Dacceptance.distribution=${project.basedir}/../agent/dist/target/discovery" "-Dacceptance.work=${project.build.directory}/acceptance"</test.jvm.args>
   </properties>
 
   <dependencies>

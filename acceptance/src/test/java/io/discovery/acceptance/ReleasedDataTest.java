@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -184,7 +183,6 @@ class ReleasedDataTest extends Scenario {
   }
 
   private static Path resource(String name) {
-    return Path.of(
-        Objects.requireNonNull(ReleasedDataTest.class.getResource("/released/" + name)).getPath());
+    return Path.of("src/test/resources/released", name).toAbsolutePath();
   }
 }

@@ -2,6 +2,8 @@ package io.discovery.dist;
 
 import io.discovery.cli.Verbs;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -120,10 +122,7 @@ public final class Assemble {
   }
 
   private static Path ownClasses() {
-    return Path.of(
-        Assemble.class.getProtectionDomain().getCodeSource().getLocation().getPath(),
-        "io",
-        "discovery",
-        "dist");
+    URL classes = Assemble.class.getProtectionDomain().getCodeSource().getLocation();
+    return Path.of(URI.create(classes.toString())).resolve("io/discovery/dist");
   }
 }

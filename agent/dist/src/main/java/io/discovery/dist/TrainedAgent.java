@@ -89,11 +89,12 @@ final class TrainedAgent implements AutoCloseable {
     Map<String, String> environment =
         recorded == null
             ? Map.of()
-            : Training.recording(recorded.resolve(SERVER_CACHE), PROFILE_ONLY + trainingMain());
+            : Training.recording(
+                relative(recorded.resolve(SERVER_CACHE)), PROFILE_ONLY + trainingMain());
     this.process = start(arguments, environment, directory.resolve("agent.log"));
     if (recorded != null) {
       Map<String, String> clientEnvironment =
-          Training.recording(recorded.resolve(CLIENT_CACHE), HOTTEST_ONLY);
+          Training.recording(relative(recorded.resolve(CLIENT_CACHE)), HOTTEST_ONLY);
       clientAgent.started(
           start(clientAgent.arguments(), clientEnvironment, directory.resolve("companion.log")));
     }
@@ -101,7 +102,12 @@ final class TrainedAgent implements AutoCloseable {
 
   /** Runtime options that start both servers instead of this one alone. */
   private String trainingMain() {
-    return " -m discovery/io.discovery.cli.TrainingCluster " + second.configuration();
+    return " -m discovery/io.discovery.cli.TrainingCluster " + relative(second.configuration());
+  }
+
+  /** The path from the working directory of the processes, without the blanks of the clone's. */
+  Path relative(Path file) {
+    return directory.relativize(file.toAbsolutePath());
   }
 
   Path directory() {
@@ -233,7 +239,7 @@ final class TrainedAgent implements AutoCloseable {
     line.add(launcher.toString());
     line.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true);
-    builder.redirectOutput(log.toFile());
+    builder.directory(directory.toFile()).redirectOutput(log.toFile());
     builder.environment().putAll(environment);
     return builder.start();
   }

@@ -48,7 +48,7 @@ final class Training {
       agent.command(
           List.of("members"),
           recording(
-              commandCache,
+              agent.relative(commandCache),
               NO_PROFILES + " -m discovery/io.discovery.cli.TrainingVerbs " + definition));
     }
     require(commandCache, work);
@@ -57,10 +57,11 @@ final class Training {
   /**
    * Returns the environment in which the JVM writes a cache when it ends.
    *
+   * @param cache without blanks, at which the launcher splits the options
    * @param more further options, with a leading blank
    */
   static Map<String, String> recording(Path cache, String more) {
-    return Map.of(JVM_OPTIONS, "-XX:AOTCacheOutput=" + cache.toAbsolutePath() + more);
+    return Map.of(JVM_OPTIONS, "-XX:AOTCacheOutput=" + cache + more);
   }
 
   private static void require(Path cache, Path work) throws IOException {
