@@ -788,6 +788,18 @@
         <test.skip.outside.agent>${skipTests}</test.skip.outside.agent>
       </properties>
     </profile>
+    <!-- Without this, -Dtest with a tagged class would run nothing and report success. -->
+    <profile>
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excluded.tags>long</test.excluded.tags>
+      </properties>
+    </profile>
     <!-- For ./test coverage, which builds a copy of the project. The classes are instrumented in the build,
          so the distribution counts, too; a Java agent could not be used with its start caches. -->
     <profile>

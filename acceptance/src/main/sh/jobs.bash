@@ -9,6 +9,8 @@ readonly ALL_BUILT=acceptance/target/all-built
 # One job more than there are cores, because tests often wait.
 MAX_JOBS=$(($(nproc) + 1))
 readonly SLOWEST=10
+# An exit status of JUnit's launcher.
+readonly NO_TESTS_FOUND=2
 readonly STOP_TIMEOUT_SECONDS=10
 
 # The process ids of the jobs.
@@ -36,7 +38,7 @@ step() { # name command...
     shift
     if ! "$@" >"$log" 2>&1; then
         word=failed
-        { printf 'FAILED %s\n' "$name"; tail -n 40 "$log" | sed 's/^/    /'; } | report
+        { printf 'FAILED %s\n' "$name"; tail -n 40 "$log" | awk '{ print "    " $0 }'; } | report
     fi
     printf '%s %4d.0 s %5s  %s\n' "$word" $((SECONDS - begun)) - "$name" | report
     [ $word = passed ]
@@ -80,7 +82,8 @@ await_jobs() { await_fewer_jobs 1; }
 stop_jobs() {
     local each end=$((SECONDS + STOP_TIMEOUT_SECONDS))
     while [ ${#running[@]} -gt 0 ] && [ $SECONDS -lt $end ] && kill -- "${running[@]/#/-}" 2>/dev/null; do
-        pause
+        # While a trap interrupts `read`, bash collects ended jobs only when it waits for a process.
+        sleep 0.2
     done
     for each in "${running[@]}"; do
         kill -KILL -- "-$each" 2>/dev/null || true
@@ -155,6 +158,10 @@ tests() { # module argument...
         { launch "$@" 3>&1 1>&4 2>&4 | report; } 4>&2 && return
     else
         launch "$@" 3>&1 >>"$log" 2>&1 | report && return
+    fi
+    if [ $? = $NO_TESTS_FOUND ]; then
+        printf 'FAILED No test of %s matches %s\n' "$1" "${*:2}" | report
+        return 1
     fi
     printf 'FAILED JVM of %s%s\n' "$1" "$([ ! -e "$log" ] || printf '; see %s' "${log#"$PWD"/}")" | report
     return 1

@@ -15,7 +15,7 @@ maven() {
         levels+=" $log.log.org.apache.maven.$each=info"
     done
     # The build takes seconds: too short to benefit from the optimising compiler of the JVM.
-    local short='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
+    local short='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:InitialRAMPercentage=6 -XX:MetaspaceSize=256m'
     # Allow what Maven's libraries do, to avoid warnings of this JDK.
     local libraries='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow'
     # If Maven runs on the same JDK as the code, it compiles within its own process, and its plugins
