@@ -34,9 +34,9 @@ report_coverage() {
         fi
     done
     printf '\nLines that ran; the reports are %s:\n' target/coverage/MODULE/index.html
-    # The columns 8 and 9 are the missed and the covered lines of a class.
+    # The missed and the covered lines of a class are counted from the end, because a module's name may have commas.
     (cd "$COVERAGE" && awk -F, 'FNR > 1 { split(FILENAME, path, "/"); add(path[2]); add("all modules") }
-        function add(name) { lines[name] += $8 + $9; covered[name] += $9 }
+        function add(name) { lines[name] += $(NF - 5) + $(NF - 4); covered[name] += $(NF - 4) }
         END { for (name in lines) printf "%5.1f %% of %6d  %s\n", 100 * covered[name] / lines[name], lines[name], name }' \
         ./*/jacoco.csv | sort -n)
 }
