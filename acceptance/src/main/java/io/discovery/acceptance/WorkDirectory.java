@@ -14,11 +14,12 @@ final class WorkDirectory {
   /**
    * Creates the directory and returns it. If other users may write it or a directory above it, as
    * in a clone made with umask 002, returns a temporary directory instead, and links to it there.
+   * The same goes for a path that the scripts of the tests would have to quote.
    */
   static Path trusted(Path preferred) {
     try {
       Files.createDirectories(preferred);
-      if (FileTrust.of(preferred) == null) {
+      if (FileTrust.of(preferred) == null && preferred.toString().matches("[\\w./-]+")) {
         return preferred;
       }
       Path other = Files.createTempDirectory("discovery-acceptance-");
