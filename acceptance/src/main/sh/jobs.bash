@@ -17,13 +17,12 @@ readonly STOP_TIMEOUT_SECONDS=10
 running=()
 failed=
 
-# Starts no process, because it is called ten thousand times.
-pause() { read -r -t 0.2 -u 7 || true; }
+# Not `read -t`: in a trap that interrupts it, bash 5.2 does not notice ended jobs, and may crash.
+pause() { sleep 0.5; }
 
 begin_jobs() {
     mkdir -p target
     exec 8>target/test.lock
-    exec 7<> <(:)
     flock -n 8 || fail "Another ./test runs in this directory."
     rm -rf "$LOGS"
     mkdir -p "$LOGS"
@@ -82,8 +81,7 @@ await_jobs() { await_fewer_jobs 1; }
 stop_jobs() {
     local each end=$((SECONDS + STOP_TIMEOUT_SECONDS))
     while [ ${#running[@]} -gt 0 ] && [ $SECONDS -lt $end ] && kill -- "${running[@]/#/-}" 2>/dev/null; do
-        # While a trap interrupts `read`, bash collects ended jobs only when it waits for a process.
-        sleep 0.2
+        pause
     done
     for each in "${running[@]}"; do
         kill -KILL -- "-$each" 2>/dev/null || true
