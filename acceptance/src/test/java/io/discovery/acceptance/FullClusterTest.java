@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -80,6 +81,7 @@ class FullClusterTest {
   }
 
   @Test
+  @Tag("long")
   void aClusterFullOfInstances() throws IOException {
     int nodes;
     try (Servers servers = cluster("full-instances", INSTANCES_MIB, "")) {

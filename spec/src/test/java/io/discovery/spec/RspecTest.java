@@ -56,7 +56,7 @@ class RspecTest {
 
   /** Puppet Server compiles on JRuby, which has its own regular expressions and JSON library. */
   @Test
-  @Tag("extended")
+  @Tag("long")
   void theSuitePassesOnJRuby() throws IOException, InterruptedException {
     List<String> jruby =
         List.of(

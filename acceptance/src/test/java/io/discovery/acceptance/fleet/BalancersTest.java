@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * -Dbalancers.modules=DIRECTORY} takes other versions of them.
  */
 @Tag("container")
+@Tag("long")
 class BalancersTest extends Scenario {
   private static final String AGENT =
       "class { 'discovery': server => true, bootstrap_expect => 1 }\n";

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,7 @@ class OtherHostsTest {
   }
 
   @Test
+  @Tag("long")
   void thePackageForArm64RunsAScriptCheckAndAnswersDnsInAnEmulator() {
     Shell shell = new Shell(home);
     shell
