@@ -11,7 +11,8 @@ import picocli.CommandLine.Parameters;
 /** {@code ack}. */
 @Command(
     name = "ack",
-    description = "Acknowledges a failure: no further notification follows until it has recovered.")
+    description =
+        "Acknowledges a failure: no further notification is sent until the failure is over.")
 public final class AckCommand extends ApiVerb {
 
   @Option(

@@ -159,14 +159,14 @@ final class Deliveries {
       giveUp(
           each,
           removed.contains(each.contact())
-              ? "the contact is removed"
+              ? "the contact has been removed"
               : "the notification is a day old");
     }
   }
 
   private void giveUp(Outbox.Delivery refused, String why) {
     String contact = refused.contact();
-    lose(refused.message(), contact, "it was refused, and " + why);
+    lose(refused.message(), contact, "the receiver refused it, and " + why);
     results.add(
         new AlertCommands.Delivery(refused.message().id(), contact, true, refusals.get(contact)));
   }
@@ -178,7 +178,7 @@ final class Deliveries {
     } else if (unrepeated.add(channel)) {
       LOG.log(
           Level.WARNING,
-          "open incidents are not repeated contact=" + channel + ": " + failure.logText());
+          "open incidents cannot be sent again contact=" + channel + ": " + failure.logText());
     }
   }
 
@@ -198,7 +198,9 @@ final class Deliveries {
     (failure == null ? delivered : failed).increment();
     if (failure == null) {
       LOG.log(Level.INFO, "notification delivered " + describe(message, contact));
-      outbox.accepted(delivery).forEach(each -> giveUp(each, "a later notification is delivered"));
+      outbox
+          .accepted(delivery)
+          .forEach(each -> giveUp(each, "a later notification has been delivered"));
     } else if (finished) {
       lose(message, contact, failure.logText());
     } else if (!String.valueOf(failure.getMessage())
@@ -215,7 +217,7 @@ final class Deliveries {
   void dropped(AlertMessage message, int limit) {
     for (String contact : message.contacts()) {
       if (!outbox.isFinished(message.id(), contact)) {
-        lose(message, contact, "more than " + limit + " messages wait");
+        lose(message, contact, "more than " + limit + " messages are queued");
       }
     }
   }

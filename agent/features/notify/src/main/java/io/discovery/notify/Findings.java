@@ -62,8 +62,8 @@ final class Findings {
       return CompletableFuture.completedFuture(
           List.of(
               "cause   its agent cannot be reached by the other agents",
-              "remedy  check the machine, its network and systemctl status discovery; if it was"
-                  + " removed permanently: discovery force-leave -prune NODE"));
+              "remedy  check the machine, its network and \"systemctl status discovery\"; if the"
+                  + " machine was removed permanently, run: discovery force-leave -prune NODE"));
     }
     String node = "?node=" + PercentEncoding.encode(item.node());
     CompletableFuture<Optional<ExplanationJson>> why =
@@ -124,7 +124,8 @@ final class Findings {
             .toList();
     List<String> all = resources.stream().map(ChangedResource::resource).toList();
     return own.isEmpty()
-        ? "; no changed resource is named after the service: " + Phrases.list(all, RESOURCES_NAMED)
+        ? "; no changed resource is named after the service; the run changed "
+            + Phrases.list(all, RESOURCES_NAMED)
         : "; it changed the service's " + Phrases.list(own, RESOURCES_NAMED);
   }
 

@@ -153,7 +153,7 @@ public final class Notifications implements MetricValues.Source, AutoCloseable {
             now,
             now,
             subject,
-            "An operator has run discovery notify -test. Nothing has failed.\n",
+            "An operator has run \"discovery notify -test\". Nothing has failed.\n",
             contacts);
     // Channels do not wait for each other or for mails; the mail server gets one at a time.
     Map<String, CompletableFuture<TestResult>> started = new HashMap<>();

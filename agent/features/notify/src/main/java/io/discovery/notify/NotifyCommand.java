@@ -50,7 +50,10 @@ public final class NotifyCommand extends ApiVerb {
     StatusJson status = client().get("/v1/notify/status").as(StatusJson.class);
     boolean configured = status.configured();
     if (!configured) {
-      println("Notifications are off on " + status.server() + ": set notify on all servers.");
+      println(
+          "Notifications are off on "
+              + status.server()
+              + ": set the key \"notify\" on all servers.");
     } else if (status.incidents().isEmpty()) {
       println("No incident is open.");
     }
@@ -67,7 +70,7 @@ public final class NotifyCommand extends ApiVerb {
           out,
           "message",
           contacts.isEmpty()
-              ? "none, because it has no contacts"
+              ? "none, because the incident has no contacts"
               : each.notified() + " for " + contacts);
       Acknowledged given = each.acknowledged();
       if (given != null) {

@@ -104,8 +104,8 @@ record NotifyEndpoints(AgentParts agent, @Nullable Notifications notifications)
         applied -> {
           if (!(applied.result() instanceof Command.Result.Done)) {
             throw HttpProblem.notFound(
-                ("\"%s\" has no open incident; discovery notify lists the open incidents, and"
-                        + " discovery maint prevents new incidents")
+                ("\"%s\" has no open incident; \"discovery notify\" lists the open incidents, and"
+                     + " \"discovery maint\" prevents new incidents")
                     .formatted(name));
           }
           exchange.answer(ResponseContent.TRUE);

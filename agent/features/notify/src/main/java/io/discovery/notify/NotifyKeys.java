@@ -33,7 +33,7 @@ public final class NotifyKeys {
   public static final FollowedKey<Entries<NotifySettings>> SETTINGS =
       SECTION.entries(
           "notify",
-          "Who is notified when a service fails. Only servers read this key:"
+          "Who is notified when a service fails. Only servers read this key. See"
               + " docs/operate/notifications.md.",
           1,
           NotifyKeys::read,
@@ -70,7 +70,7 @@ public final class NotifyKeys {
       fields.refuse(
           "contacts",
           "has " + contacts.size() + " entries",
-          "write at most " + MAX_CONTACTS + ", or a mailing list");
+          "write at most " + MAX_CONTACTS + ", or use a mailing list");
     }
     for (String each : contacts) {
       if (!each.matches(Contacts.ADDRESS) && !declared.containsKey(each)) {
@@ -144,7 +144,8 @@ public final class NotifyKeys {
     if (username.isEmpty() != password.isEmpty()) {
       fields.refuse("username", "and password must be set together", "set both, or neither");
     } else if (!username.isEmpty() && encryption == Encryption.NONE && !local) {
-      fields.refuse("encryption", "would send the password unencrypted", "write starttls or tls");
+      fields.refuse(
+          "encryption", "would send the password unencrypted", "write \"starttls\" or \"tls\"");
     }
     int port =
         encryption == Encryption.TLS ? TLS_PORT : username.isEmpty() ? SMTP_PORT : SUBMISSION_PORT;
@@ -166,7 +167,7 @@ public final class NotifyKeys {
     if (args.isEmpty() != fields.has("url")) {
       fields.refuse(
           "",
-          "needs either url or args",
+          "needs either \"url\" or \"args\"",
           "write \"url\": \"https://…\" or \"args\": [\"/path/to/program\"]");
     }
     if (!fields.has("url")) {

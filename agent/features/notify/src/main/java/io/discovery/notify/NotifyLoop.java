@@ -294,7 +294,7 @@ final class NotifyLoop {
     if (level > 0 && level < FeatureLevel.ALERTS) {
       throw new CommandFailure(
           CommandFailure.Kind.UNSUPPORTED,
-          "a server runs a version without notifications; upgrade all servers");
+          "a server runs a version that does not support notifications; upgrade all servers");
     }
     if (!decisions.isEmpty()) {
       decide(present, published.snapshot().alerts().version(), decisions);

@@ -61,7 +61,7 @@ class NotifyKeysTest {
         "smtp: {host: 'mail:25'} | set the port with the key \"port\"",
         "smtp: {password: s3cr3t} | must be set together",
         "smtp: {host: h, encryption: none, username: u, password: s3cr3t} | unencrypted",
-        "channels: {chat: {}} | needs either url or args",
+        "channels: {chat: {}} | needs either \"url\" or \"args\"",
         "channels: {chat: {url: 'ftp://h/s3cr3t'}} | is not a valid URL",
         "channels: {chat: {url: 'http://h/', format: irc}} | write one of [json, slack,"
             + " alertmanager, pagerduty, teams]",

@@ -48,7 +48,10 @@ public final class ReservationsCommand extends ApiVerb {
       description = "A pp_auth_role that may register the service. May be repeated.")
   private List<String> authRoles = new ArrayList<>();
 
-  @Option(names = "-own-address", description = "An instance must have its machine's own address.")
+  @Option(
+      names = "-own-address",
+      description =
+          "The planned reservation allows only instances that have their machine's own address.")
   private boolean ownAddress;
 
   @Mixin private FormatOption format;
@@ -62,7 +65,7 @@ public final class ReservationsCommand extends ApiVerb {
                 new CertificateSelector(certnames, roles, authRoles))
             .query();
     if (services.isEmpty() && !plan.isEmpty()) {
-      throw new ApiException("A planned reservation needs a name; add -service=NAME.");
+      throw new ApiException("A planned reservation needs a service name; add -service=NAME.");
     }
     Response answer = client().get(Survey.PATH + "?pretty" + plan);
     Survey.Result result = answer.as(Survey.Result.class);

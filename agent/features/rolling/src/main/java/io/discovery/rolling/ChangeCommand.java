@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
     name = "change",
     description = {
       "Holds a turn for the changes of a Puppet run. The Puppet module runs this command.",
-      "Each line of the input is a step: change, drain, withdraw, or the run's report as JSON. The"
-          + " first two are answered with a line that begins with \"discovery:\".",
+      "Each line of the input is a step: \"change\", \"drain\", \"withdraw\", or the run's report"
+          + " as JSON. The first two are answered with a line that begins with \"discovery:\".",
       "Exits with 0 after a completed turn, with 75 if the first change is postponed, with 2 if the"
           + " agent is too old, and with 1 if the turn has failed."
     })
@@ -153,7 +153,7 @@ final class ChangeCommand extends TurnVerb {
           (turn.phase() == Phase.FAILED
                   ? "The turn has failed, and keeps its slot until the instance is repaired: "
                   : "The turn has not completed: ")
-              + turn.problemOr("see discovery rolling status"));
+              + turn.problemOr("see \"discovery rolling status\""));
       failIf(true);
     }
   }

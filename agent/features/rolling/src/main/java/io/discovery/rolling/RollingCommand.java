@@ -45,7 +45,9 @@ public final class RollingCommand extends TurnVerb {
 
   @Option(
       names = "-reboot",
-      description = "Takes the slots of all services. The default command is systemctl reboot.")
+      description =
+          "Takes a turn for a reboot, with a slot for each service of this machine. The default"
+              + " command is \"systemctl reboot\".")
   private boolean reboot;
 
   @Parameters(paramLabel = "COMMAND", description = "The program and its arguments, after --.")
@@ -65,7 +67,7 @@ public final class RollingCommand extends TurnVerb {
   @Override
   protected void run() throws InterruptedException {
     if (reboot != services().isEmpty() || (!reboot && command.isEmpty())) {
-      throw usageError("Write -service ID -- COMMAND, or -reboot, or name a subcommand.");
+      throw usageError("Specify \"-service ID -- COMMAND\", \"-reboot\" or a subcommand.");
     }
     TurnClient turn = new TurnClient(client());
     try {
@@ -116,7 +118,7 @@ public final class RollingCommand extends TurnVerb {
   private void finish(TurnClient turn, String failure) {
     // The agent may be stopped already, and needs no word: it knows the next boot.
     if (reboot && failure.isEmpty()) {
-      println("The machine reboots. It keeps its slots until its services are healthy again.");
+      println("The machine is rebooting. It keeps its slots until its services are healthy again.");
       return;
     }
     try {

@@ -158,13 +158,13 @@ final class RollingControl {
         names = "-for",
         paramLabel = "<duration>",
         defaultValue = "1h",
-        description = "How long; default 1h, at most 24h.")
+        description = "How long the outage is allowed; default 1h, at most 24h.")
     private Duration duration;
 
     @Override
     protected void run() {
       show(
-          "An outage of %s is allowed for %s. discovery rolling resume ends that earlier."
+          "An outage of %s is allowed for %s. To end it earlier, use \"discovery rolling resume\"."
               .formatted(
                   send("allow", "for=" + duration.toMillis() + "ms&"), Durations.format(duration)));
     }

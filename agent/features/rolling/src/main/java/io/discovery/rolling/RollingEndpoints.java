@@ -39,7 +39,7 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
         .get("node/", Permission.NODE_READ, this::node, "Lists a node's unfinished restart turns.")
         .put("pause", Permission.OPERATOR_WRITE, this::pause, "Pauses rolling restarts.")
         .put("resume", Permission.OPERATOR_WRITE, this::resume, "Resumes paused rolling restarts.")
-        .put("allow", Permission.OPERATOR_WRITE, this::allow, "Lets an intended outage through.")
+        .put("allow", Permission.OPERATOR_WRITE, this::allow, "Allows a planned outage.")
         .put("release/", Permission.NODE_WRITE, this::release, "Ends a node's restart turns.");
   }
 
@@ -126,7 +126,8 @@ record RollingEndpoints(AgentParts agent) implements Endpoints {
         exchange.submit(agent.catalog(), command),
         applied -> {
           if (applied.result() instanceof Command.Result.Conflict) {
-            throw HttpProblem.bad(conflict + "; discovery rolling status lists them");
+            throw HttpProblem.bad(
+                conflict + "; \"discovery rolling status\" lists the pauses and turns");
           }
           exchange.answer(ResponseContent.of(applied.result(), HttpProblem::bad));
         });

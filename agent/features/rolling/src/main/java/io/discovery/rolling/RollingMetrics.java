@@ -17,7 +17,7 @@ final class RollingMetrics {
       FeatureMetric.gauge(
           Metric.SYNC_PENDING,
           "discovery_turn_failed",
-          "1 while the turn of an instance has failed.",
+          "1 while an instance has a failed turn.",
           "service");
 
   static final List<FeatureMetric> ALL = List.of(TURN_PENDING, TURN_FAILED);

@@ -101,7 +101,7 @@ record TurnEndpoints(AgentParts agent, TurnLoop turns) implements Endpoints {
     for (String id : ids) {
       if (!view.services().containsKey(id)) {
         throw HttpProblem.bad(
-            "This agent has no service with the id \"%s\"; see %s"
+            "This agent has no service with the id \"%s\"; to find out why, run: %s"
                 .formatted(id, ShellWords.of("discovery", "why", id)));
       }
     }
@@ -153,7 +153,8 @@ record TurnEndpoints(AgentParts agent, TurnLoop turns) implements Endpoints {
     }
     List<String> ids = List.copyOf(new TreeSet<>(given));
     if (ids.size() > RollingState.MAX_TURNS) {
-      throw HttpProblem.bad("A turn has at most %d services".formatted(RollingState.MAX_TURNS));
+      throw HttpProblem.bad(
+          "A turn can cover at most %d services".formatted(RollingState.MAX_TURNS));
     }
     return ids;
   }
@@ -235,8 +236,8 @@ record TurnEndpoints(AgentParts agent, TurnLoop turns) implements Endpoints {
           case "succeed", "fail" -> turns.end(known.order(), step.equals("succeed"));
           default ->
               throw HttpProblem.bad(
-                  "Invalid step: write await, force, drain, start, postpone, succeed, fail or"
-                      + " report");
+                  "Invalid step: write \"await\", \"force\", \"drain\", \"start\", \"postpone\","
+                      + " \"succeed\", \"fail\" or \"report\"");
         });
   }
 

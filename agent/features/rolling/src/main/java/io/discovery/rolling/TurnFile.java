@@ -52,7 +52,8 @@ final class TurnFile {
     } catch (IOException | IllegalArgumentException e) {
       LOG.log(
           System.Logger.Level.ERROR,
-          "turns of rolling restarts lost file=%s why=%s; run discovery rolling release for this node"
+          ("turns of rolling restarts lost file=%s why=%s;"
+                  + " run \"discovery rolling release\" for this node")
               .formatted(file, e.getMessage()));
     }
     return new Content(boot(), List.of(), List.of());

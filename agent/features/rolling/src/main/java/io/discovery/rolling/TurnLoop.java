@@ -96,7 +96,7 @@ final class TurnLoop {
     return current.stream()
         .filter(turn -> turn.order().id().equals(id))
         .findFirst()
-        .orElseThrow(() -> HttpProblem.notFound("this agent has no such turn; begin another"));
+        .orElseThrow(() -> HttpProblem.notFound("this agent has no such turn; request a new turn"));
   }
 
   /** Passes an input to the core; completes with the turn once the step is stored. */

@@ -53,11 +53,12 @@ record TurnNotes(AgentParts agent, BiConsumer<String, String> note) {
   private void pending(String node, boolean reboot, boolean change, long since) {
     note.accept(
         change
-            ? "Puppet holds a change of %s back since %s".formatted(node, RollingJson.time(since))
-            : "a %s of %s is pending since %s"
+            ? "Puppet has held back a change on %s since %s"
+                .formatted(node, RollingJson.time(since))
+            : "a %s of %s has been pending since %s"
                 .formatted(reboot ? "reboot" : "restart", node, RollingJson.time(since)),
-        "discovery rolling status shows what holds it up; the next run of Puppet or of the command"
-            + " tries again");
+        "\"discovery rolling status\" shows what holds it up; the next run of Puppet or of the"
+            + " command tries again");
   }
 
   private void failed(String node, boolean change, String problem) {
@@ -67,7 +68,7 @@ record TurnNotes(AgentParts agent, BiConsumer<String, String> note) {
                 node,
                 change ? "has failed its turn" : "has not come back from its restart",
                 problem),
-        (change ? "revert or correct the commit, and run Puppet there" : "repair it")
+        (change ? "revert or correct the commit, and run Puppet on that machine" : "repair it")
             + "; the other machines then go on");
   }
 }

@@ -72,7 +72,9 @@ abstract class TurnVerb extends ApiVerb {
 
   @Option(
       names = "-without-leader",
-      description = "Goes on without a slot if neither the agent nor the servers can decide.")
+      description =
+          "Goes on without a slot if the agent or the servers are unable to decide whether one is"
+              + " free.")
   private boolean withoutLeader;
 
   @Mixin private RollingControl.Why why;
@@ -176,7 +178,7 @@ abstract class TurnVerb extends ApiVerb {
       turn.awaitEndOf(Phase.DRAINING, grace.plus(TemplateWait.LONGEST));
     }
     if (turn.phase() == Phase.DRAINING) {
-      throw new Undecided("the servers do not show the drain");
+      throw new Undecided("the servers have not confirmed that the instance is drained");
     }
   }
 

@@ -122,7 +122,7 @@ class RollingControlTest {
         status().subList(1, 3));
     String why = agent.get("/v1/agent/why/web");
     assertTrue(why.contains("web1 has not come back from its restart, and keeps its slot"), why);
-    assertTrue(why.contains("a restart of web3 is pending since"), why);
+    assertTrue(why.contains("a restart of web3 has been pending since"), why);
     rolling("release web1 -service web -reason hardware").succeeds();
     assertEquals(Turn.State.HELD, stateOf("web2"));
     assertFalse(status().toString().contains("web1"));

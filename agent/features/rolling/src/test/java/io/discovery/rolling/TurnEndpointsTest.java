@@ -163,7 +163,7 @@ class TurnEndpointsTest {
         await(id, Phase.PENDING).problem().contains("another instance has become unavailable"));
     assertEquals(List.of(), weight());
     assertEquals(Set.of("web"), agent.metric(RollingMetrics.TURN_PENDING).keySet());
-    assertTrue(agent.get("/v1/agent/why/web").contains("is pending since"));
+    assertTrue(agent.get("/v1/agent/why/web").contains("has been pending since"));
   }
 
   @Test

@@ -80,7 +80,7 @@ class TurnVerbsTest {
     Path ran = data.resolve("ran");
     for (String words :
         List.of("-service=web", "-- touch " + ran, "-reboot -service=web -- touch " + ran)) {
-      rolling(words).fails(2, "Write -service ID -- COMMAND");
+      rolling(words).fails(2, "Specify \"-service ID -- COMMAND\"");
     }
     rolling("-service=wbe -- touch " + ran).fails(1, "no service with the id \"wbe\"");
     assertFalse(Files.exists(ran));
@@ -137,7 +137,7 @@ class TurnVerbsTest {
     VerbRun held = changeWithin("0s", "change");
     held.fails(75, "restarts are paused", "freeze");
     assertFalse(held.out().contains(GO), held::out);
-    assertTrue(agent.get("/v1/agent/why/web").contains("Puppet holds a change of"));
+    assertTrue(agent.get("/v1/agent/why/web").contains("Puppet has held back a change on"));
     change("withdraw").succeeds();
     assertEquals("[]", openTurns());
   }

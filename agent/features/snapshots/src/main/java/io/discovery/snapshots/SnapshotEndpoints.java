@@ -240,7 +240,9 @@ final class SnapshotEndpoints implements Endpoints {
           case "end" ->
               CompletableFuture.supplyAsync(() -> target.end(id, part, digest, from), thread)
                   .whenComplete(SnapshotEndpoints::log);
-          default -> throw HttpProblem.bad("unknown ?step=: write begin, part, end or cancel");
+          default ->
+              throw HttpProblem.bad(
+                  "the parameter \"step\" must be \"begin\", \"part\", \"end\" or \"cancel\"");
         };
     exchange.answerAfter(done);
   }

@@ -26,7 +26,7 @@ public final class SnapshotKeys {
           .refuseIf(
               time -> !time.isZero() && time.toSeconds() == 0,
               "is shorter than a second",
-              "write a duration such as 24h, or 0 for none")
+              "write a duration such as 24h, or 0 to turn snapshots off")
           .doc("Time between two snapshots of a server; 0 turns them off. Default: 24h.");
 
   /**

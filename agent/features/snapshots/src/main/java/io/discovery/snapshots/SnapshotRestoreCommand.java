@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description = {
-      "Replaces the cluster's data by that of a snapshot. Everything written after the snapshot was"
-          + " saved is lost.",
+      "Replaces the cluster's data with the data in a snapshot. Everything written after the"
+          + " snapshot was saved is lost.",
       "The snapshot is a local file, or a name that \"discovery snapshot list\" shows.",
       "A damaged snapshot is refused and changes nothing."
     })

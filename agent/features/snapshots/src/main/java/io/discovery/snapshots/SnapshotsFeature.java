@@ -63,7 +63,7 @@ public final class SnapshotsFeature implements Feature {
       String overdue = agent.explainer().isServerService(service) ? snapshots.whyOverdue() : "";
       if (!overdue.isEmpty()) {
         note.accept(
-            overdue, "discovery operator snapshots shows the snapshot status of each server");
+            overdue, "\"discovery operator snapshots\" shows the snapshot status of each server");
       }
     }
 

@@ -104,7 +104,8 @@ final class ContentFields extends BasicCollector {
   void count(long more) {
     steps += more;
     if (steps > MAX_STEPS) {
-      throw new Rendering.Stuck("the template takes too long; nest fewer lists, or select less");
+      throw new Rendering.Stuck(
+          "the template takes too long to render; nest fewer lists, or select less data");
     }
   }
 

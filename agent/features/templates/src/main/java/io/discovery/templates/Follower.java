@@ -192,9 +192,9 @@ final class Follower {
                 handled || offered == null
                     ? ""
                     : status.isPaused()
-                        ? "a Puppet run has paused the file, and has not ended"
-                        : "the helper has not written the file; see journalctl -u"
-                            + " discovery-templates");
+                        ? "updates of the file are paused by a Puppet run that has not ended"
+                        : "the helper has not written the file; to see its log, run: journalctl -u"
+                              + " discovery-templates");
     Duration patience = status.isPaused() && awaited.isEmpty() ? PUPPET_PATIENCE : PATIENCE;
     silentSince = waitsFor.isEmpty() ? NEVER : Math.min(silentSince, now);
     silence = silentSince != NEVER && now - silentSince >= patience.toNanos() ? waitsFor : "";

@@ -143,7 +143,8 @@ final class OwnContent {
 
   private static void requireRoom(int characters) {
     if (characters > MAX_CHARACTERS) {
-      throw new Rendering.Stuck("the file would be longer than 4 MiB; select less");
+      throw new Rendering.Stuck(
+          "the file would be longer than 4 MiB; select less data in the template");
     }
   }
 

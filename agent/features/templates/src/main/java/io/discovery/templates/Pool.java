@@ -47,7 +47,8 @@ record Pool(String name, Member first, List<Member> members) {
         kept.add(each);
       } else {
         omitted.add(
-            "the service %s is left out: a name may have only 59 letters, digits and \"_.-\""
+            ("the service %s is left out: a name may have at most 59 characters,"
+                    + " and only letters, digits, \"_\", \".\" and \"-\"")
                 .formatted(Escape.WORD.apply(each.name)));
       }
     }

@@ -31,7 +31,10 @@ final class SourceKeys {
     Map<String, Source> sources = new TreeMap<>();
     readData(fields, "", hasOwn, sources);
     if (!sources.isEmpty() && format != null) {
-      fields.refuse("data", "is only for a content", "remove it, or the format");
+      fields.refuse(
+          "data",
+          "can be used only with \"content\"",
+          "remove \"data\", or replace \"format\" with \"content\"");
     }
     if (sources.isEmpty() || hasOwn) {
       Source own = source(fields, kinds, format == null || format.wantsHealthy(), Place.ALONE);
@@ -56,7 +59,7 @@ final class SourceKeys {
     children.forEach(
         (name, each) -> {
           if (!name.matches("\\w+")) {
-            of.refuse("data", "has an invalid name", "write names of letters, digits and _");
+            of.refuse("data", "has an invalid name", "use only letters, digits and underscores");
           }
           Source source =
               source(each, List.of(Kind.values()), true, path.isEmpty() ? top : Place.NESTED);
@@ -64,7 +67,10 @@ final class SourceKeys {
           if (source.kind() != Kind.KEY && !source.keys().tree()) {
             readData(each, path + name + ".", false, into);
           } else if (each.raw("data") != null) {
-            each.refuse("data", "is only for a list", "use a prefix with \"only\": \"folders\"");
+            each.refuse(
+                "data",
+                "can be nested only in a source that is a list",
+                "use a prefix with \"only\": \"folders\"");
           }
           each.finish();
         });
@@ -74,7 +80,7 @@ final class SourceKeys {
     List<Kind> given = allowed.stream().filter(kind -> fields.has(kind.key())).toList();
     if (given.size() != 1) {
       String keys = allowed.stream().map(Kind::key).collect(Collectors.joining(", "));
-      fields.refuse("", "needs exactly one of " + keys, "write \"service\": \"web\"");
+      fields.refuse("", "needs exactly one of these keys: " + keys, "write \"service\": \"web\"");
     }
     Kind kind = given.isEmpty() ? Kind.SERVICE : given.getFirst();
     boolean ofServices = kind == Kind.SERVICE || kind == Kind.SERVICES;
@@ -92,7 +98,8 @@ final class SourceKeys {
             kind == Kind.QUERY && fields.bool("failover", false),
             ofKeys ? keyOptions(fields, kind, place) : Source.KeyOptions.NONE);
     if (source.datacenter().equals(Source.ALL_DATACENTERS) && (ofKeys || kind == Kind.QUERY)) {
-      fields.refuse("datacenter", "can be \"*\" only for services and nodes", "name one");
+      fields.refuse(
+          "datacenter", "can be \"*\" only for services and nodes", "name one datacenter");
     }
     if (kind == Kind.SERVICES && source.tags().stream().anyMatch(Source::hasVariables)) {
       fields.refuse("tags", "can have {{…}} only for a single service", "write fixed tags");
@@ -115,7 +122,8 @@ final class SourceKeys {
     String name = TemplateKeys.shaped(fields, kind.key(), "", "\\P{Cntrl}+", "a name");
     if (kind == Kind.QUERY) {
       if (Source.hasVariables(name)) {
-        fields.refuse(kind.key(), "cannot have {{…}}", "write a fixed name, or use service");
+        fields.refuse(
+            kind.key(), "cannot have {{…}}", "write a fixed name, or use \"service\" instead");
       }
       return name;
     }
@@ -125,7 +133,10 @@ final class SourceKeys {
     // confd writes keys with a leading slash, which no key has.
     name = name.replaceFirst("^/+(?=[^/])", "");
     if (name.startsWith("{{")) {
-      fields.refuse(kind.key(), "would need all keys of the store", "begin it with a fixed folder");
+      fields.refuse(
+          kind.key(),
+          "begins with {{…}}, so all keys of the store would have to be read",
+          "begin it with a fixed folder");
     }
     // "app" means the folder and not also "app-dev". Who ends it with a sign means that beginning.
     return kind == Kind.PREFIX && name.matches(".*[\\p{L}\\p{N}}]") ? name + "/" : name;

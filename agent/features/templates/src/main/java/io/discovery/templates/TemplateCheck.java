@@ -63,7 +63,10 @@ final class TemplateCheck {
     boolean stuck = !lines.isEmpty();
     states.forEach(each -> each.omitted().forEach(why -> lines.add(each.path() + ": " + why)));
     CheckStatus status = lines.isEmpty() ? CheckStatus.PASSING : CheckStatus.WARNING;
-    String output = lines.isEmpty() ? "All files follow the catalog." : String.join("\n", lines);
+    String output =
+        lines.isEmpty()
+            ? "All rendered files are up to date with the catalog."
+            : String.join("\n", lines);
     if (!registered || !output.equals(reported) || now - reportedAt >= REPEAT.toNanos()) {
       reported = output;
       reportedAt = now;

@@ -73,7 +73,9 @@ public final class TemplateCommand extends VerbGroup implements AgentProgram.Rec
   static final class Render extends ApiVerb {
     @ParentCommand private @Nullable TemplateCommand parent;
 
-    @Option(names = "-diff", description = "Prints the difference to the present file instead.")
+    @Option(
+        names = "-diff",
+        description = "Prints a diff against the current file instead of the whole content.")
     private boolean diff;
 
     @Mixin private ConfigFormatOption format;

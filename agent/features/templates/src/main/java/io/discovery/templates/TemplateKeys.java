@@ -79,7 +79,7 @@ final class TemplateKeys {
             "content",
             "cannot be rendered: " + problem,
             "use only the names of its sources and their fields;"
-                + " docs/reference/template-language.md lists them beside those of"
+                + " docs/reference/template-language.md lists the fields and their equivalents in"
                 + " consul-template");
       }
     }
@@ -98,10 +98,14 @@ final class TemplateKeys {
     String content = SecretFields.text(fields, "content").reveal();
     if ((format == null) == content.isEmpty()) {
       fields.refuse(
-          "", "needs exactly one of format and content", "write \"format\": \"nginx_upstream\"");
+          "",
+          "needs exactly one of \"format\" and \"content\"",
+          "write \"format\": \"nginx_upstream\"");
     } else if (format == null && !OwnContent.problem(content).isEmpty()) {
       fields.refuse(
-          "content", "is no Mustache template: " + OwnContent.problem(content), "correct it");
+          "content",
+          "is not a valid Mustache template: " + OwnContent.problem(content),
+          "correct it");
     }
     Map<String, Source> sources = SourceKeys.read(fields, format);
     String name = name(fields, format, sources.get(Template.INSTANCES));
@@ -144,7 +148,7 @@ final class TemplateKeys {
       fields.refuse(
           "name",
           "is not a valid name for a pool or set",
-          "write a letter, then letters, digits and _");
+          "write a letter, then letters, digits and underscores");
     }
     return name;
   }

@@ -119,7 +119,7 @@ public final class TemplatesFeature implements Feature {
           if (!each.problem().isEmpty()) {
             note.accept(
                 each.path() + " is stuck: " + each.problem(),
-                "the last good file stays until that is repaired");
+                "the last good file stays in place until the problem is fixed");
           }
           each.omitted()
               .forEach(why -> note.accept(each.path() + ": " + why, "correct its definition"));

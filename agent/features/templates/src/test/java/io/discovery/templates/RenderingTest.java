@@ -186,10 +186,10 @@ class RenderingTest {
       quoteCharacter = '`',
       textBlock =
           """
-          'service': 'web'                                      | exactly one of format and content
-          'format': 'json'                                      | exactly one of service, query
+          'service': 'web' | exactly one of "format" and "content"
+          'format': 'json' | exactly one of these keys: service, query
           'service': 'web', 'format': 'apache'                  | write one of haproxy_backend
-          'service': 'web', 'content': '{{#a}}'                 | is no Mustache template
+          'service': 'web', 'content': '{{#a}}'                 | is not a valid Mustache template
           'service': 'web', 'content': '{{#instances}}{{adress}}{{/instances}}' | 'adress' on line 1
           'service': 'web', 'content': '{{range service}}'      | cannot be rendered
           'service': 'web', 'format': 'json', 'mode': '4755'    | mode

@@ -110,7 +110,8 @@ class TemplateKeysTest {
     for (String source : List.of("{}", "{'key': 'k', 'prefix': 'p'}")) {
       String found =
           problems("'path': '/x', 'content': 'x', 'data': {'a': " + source + "}").toString();
-      assertTrue(found.contains("exactly one of service, query, nodes, key, prefix"), found);
+      assertTrue(
+          found.contains("exactly one of these keys: service, query, nodes, key, prefix"), found);
     }
   }
 

@@ -261,7 +261,10 @@ class TemplateLoopTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"403, Permission denied", "404, a server runs a version without templates"})
+  @CsvSource({
+    "403, Permission denied",
+    "404, a server runs a version that does not support templates"
+  })
   void aLastingRefusalIsNamed_andTheFileStays(int status, String shown) throws IOException {
     aGoodFile();
     refuse(status, "Permission denied");

@@ -40,45 +40,45 @@ public final class WatchCommand extends ApiVerb {
       description = "What to watch: key, keyprefix, services, nodes, service, checks or event.")
   private String type = "";
 
-  @Option(names = "-key", paramLabel = "<key>", description = "For type key: the key.")
+  @Option(names = "-key", paramLabel = "<key>", description = "With -type=key: the key.")
   private @Nullable String key;
 
   @Option(
       names = "-prefix",
       paramLabel = "<prefix>",
-      description = "For type keyprefix: the prefix.")
+      description = "With -type=keyprefix: the prefix.")
   private @Nullable String prefix;
 
   @Option(
       names = "-service",
       paramLabel = "<name>",
       description =
-          "For type service: the name of the service; for type checks: only checks of this"
+          "With -type=service: the name of the service; with -type=checks: only checks of this"
               + " service.")
   private @Nullable String service;
 
   @Option(
       names = "-tag",
       paramLabel = "<tag>",
-      description = "For type service: only instances with this tag; may be repeated.")
+      description = "With -type=service: only instances with this tag; may be repeated.")
   private List<String> tags = new ArrayList<>();
 
   @Option(
       names = "-passingonly",
       paramLabel = "<bool>",
-      description = "For type service: only healthy instances.")
+      description = "With -type=service: only healthy instances.")
   private @Nullable String passingOnly;
 
   @Option(
       names = "-state",
       paramLabel = "<state>",
-      description = "For type checks: only checks in this state.")
+      description = "With -type=checks: only checks in this state.")
   private @Nullable String state;
 
   @Option(
       names = "-name",
       paramLabel = "<name>",
-      description = "For type event: only events with this name.")
+      description = "With -type=event: only events with this name.")
   private @Nullable String name;
 
   @Parameters(arity = "0..*", paramLabel = "COMMAND")

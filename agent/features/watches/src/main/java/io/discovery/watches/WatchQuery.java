@@ -100,7 +100,8 @@ public record WatchQuery(Type type, String target) {
           && !COMMON.contains(name)
           && !found.parameters().contains(name)) {
         throw new InvalidWatch(
-            name + " is not a parameter of a watch of type " + found.text(), "remove it");
+            "a watch of type \"" + found.text() + "\" has no parameter \"" + name + "\"",
+            "remove it");
       }
     }
     String common =
@@ -151,7 +152,8 @@ public record WatchQuery(Type type, String target) {
     String value = one(given, name);
     if (value.isEmpty()) {
       throw new InvalidWatch(
-          "a watch of type " + type.text() + " needs " + name, "write \"" + name + "\"");
+          "a watch of type \"" + type.text() + "\" needs the parameter \"" + name + "\"",
+          "write \"" + name + "\"");
     }
     return value;
   }

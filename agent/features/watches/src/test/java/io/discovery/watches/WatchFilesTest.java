@@ -93,7 +93,8 @@ class WatchFilesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "'\"type\": \"key\", \"args\": [\"x\"]' | watches[0]: a watch of type key needs key;",
+        "'\"type\": \"key\", \"args\": [\"x\"]' | watches[0]: a watch of type \"key\" needs the"
+            + " parameter \"key\";",
         "'\"type\": \"nodes\"' | watches[0]: needs exactly one of \"args\" and \"handler\"; write"
             + " \"args\":",
         "'\"type\": \"nodes\", \"args\": [\"x\"], \"scope\": \"all\"' | watches[0].scope: is"

@@ -52,8 +52,8 @@ class WatchQueryTest {
       value = {
         "'' | '' | Watch type must be specified;",
         "leaf | '' | Unsupported watch type: leaf; write one of key, keyprefix,",
-        "key | '' | a watch of type key needs key;",
-        "nodes | service=web | service is not a parameter of a watch of type nodes; remove it",
+        "key | '' | a watch of type \"key\" needs the parameter \"key\";",
+        "nodes | service=web | a watch of type \"nodes\" has no parameter \"service\"; remove it",
         "checks | service=web,state=critical | Cannot specify service and state; choose one"
       })
   void invalidParametersAreRefusedWithTheRemedy(String type, String parameters, String why) {

@@ -42,14 +42,14 @@ record PageFiles(boolean enabled) implements Endpoints {
 
   private void serve(HttpExchange exchange) {
     if (!enabled && !exchange.request().isReadOnly()) {
-      throw HttpProblem.notFound("the web page is off on this agent: set ui to true");
+      throw HttpProblem.notFound("the web page is off on this agent: set \"ui\" to true");
     }
     Matcher name = NAME.matcher(exchange.tail().isEmpty() ? "index.html" : exchange.tail());
     byte[] bytes;
     try (InputStream file =
         name.matches() ? PageFiles.class.getResourceAsStream("page/" + name.group()) : null) {
       if (file == null) {
-        throw HttpProblem.notFound("the web page has no such file; it begins at /ui/");
+        throw HttpProblem.notFound("the web page has no such file; the start page is /ui/");
       }
       bytes = file.readAllBytes();
     } catch (IOException e) {

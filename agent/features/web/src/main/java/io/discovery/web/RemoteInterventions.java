@@ -73,7 +73,7 @@ record RemoteInterventions(AgentParts agent) implements Endpoints {
             : new Requirement.Instance(name, service.value().name(), false));
     if (node == null) {
       throw HttpProblem.notFound(
-          "no node \"" + name + "\"; discovery catalog nodes lists the nodes");
+          "no node \"" + name + "\"; \"discovery catalog nodes\" lists the nodes");
     }
     if (service == null && !id.isEmpty()) {
       throw HttpProblem.notFound(

@@ -31,7 +31,7 @@ public final class LeaderWatch {
             List.of(
                 "Without a leader, DNS answers with the last known health, writes fail, and no"
                     + " other failure is reported.",
-                "Run discovery members and discovery operator raft list-peers -stale on "
+                "Run \"discovery members\" and \"discovery operator raft list-peers -stale\" on "
                     + server
                     + ", then start or reconnect the missing servers."),
             " has a leader again after "));
@@ -53,7 +53,7 @@ public final class LeaderWatch {
                 "Meanwhile DNS answers with the last known health, and no other failure is"
                     + " reported.",
                 "Check the disks of the servers. The log of each affected server has a warning."),
-            " is no longer stalled after "));
+            " is no longer stalled; the stall lasted "));
   }
 
   /**

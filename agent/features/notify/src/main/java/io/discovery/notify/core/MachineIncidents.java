@@ -208,7 +208,8 @@ final class MachineIncidents {
     }
     int all = registry.nodes().size();
     if (unreachable >= MANY && 4 * unreachable >= all) {
-      return "%d of %d machines are unreachable: probably the network".formatted(unreachable, all);
+      return "%d of %d machines are unreachable: probably the network has failed"
+          .formatted(unreachable, all);
     }
     if (unreachable == items.size()) {
       return names + verb + "unreachable";

@@ -90,7 +90,7 @@ final class MissingServices {
       if (left.isEmpty()) {
         out.end(
             incident,
-            "no service is missing on %s any more, after %s"
+            "no service is missing on %s any more; the incident lasted %s"
                 .formatted(
                     Phrases.list(incident.members(), NAMED),
                     Phrases.duration(out.now - incident.sinceMillis())),
@@ -127,8 +127,9 @@ final class MissingServices {
                             .formatted(each, Phrases.list(ids(each), MACHINES_LISTED)))
                 .toList());
     notes.add(
-        "Check on the machine that its agent runs and has joined: systemctl status discovery;"
-            + " discovery members. If the machine was retired, run puppet node clean, or "
+        "On the machine, check that the agent runs (\"systemctl status discovery\") and has joined"
+            + " (\"discovery members\"). If the machine was retired, use \"puppet node clean\", or"
+            + " run: "
             + ShellWords.of("discovery", "kv", "delete", PREFIX + certnames.getFirst()));
     return new Report(
         "%s: declared by Puppet on %s, but not registered"

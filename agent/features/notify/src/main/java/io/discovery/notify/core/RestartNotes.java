@@ -23,7 +23,8 @@ final class RestartNotes {
     Turn.Request request = turn.request();
     String restart = request.reboot() ? "reboot" : "restart";
     List<String> changed = request.run().resources();
-    return "%s has %s by %s%s.%s It keeps its slot, so other machines wait: discovery rolling status."
+    return ("%s has %s by %s%s.%s The machine keeps its slot, so other machines wait;"
+            + " see \"discovery rolling status\".")
         .formatted(
             node,
             turn.admission().compiledMillis() > 0

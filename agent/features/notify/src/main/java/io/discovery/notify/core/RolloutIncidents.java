@@ -125,6 +125,6 @@ final class RolloutIncidents {
         false,
         List.of(first.service()),
         List.of(),
-        List.of("discovery rolling status shows what holds them up."));
+        List.of("To see what holds the changes up, run: discovery rolling status"));
   }
 }

@@ -224,7 +224,7 @@ final class ServiceIncidents {
     List<String> notes = new ArrayList<>();
     if (failing.values().stream().anyMatch(each -> each.isFlapping(now, timing))) {
       notes.add(
-          "It is flapping. No further message follows until it has been stable for "
+          "The service is flapping. No further message follows until it has been stable for "
               + Phrases.duration(timing.grace())
               + ".");
     }

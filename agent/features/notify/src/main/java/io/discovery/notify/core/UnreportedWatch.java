@@ -44,13 +44,14 @@ public final class UnreportedWatch {
       reported = LeaderWatch.incident(id, since, summary, now, 1, contacts);
       List<String> notes = new ArrayList<>(unreported);
       notes.add(
-          "No further failure is reported. Run discovery notify on the leader, and read its log:"
-              + " all servers need the same notify settings, and a disk with free space.");
+          "No further failure is reported. Run \"discovery notify\" on the leader, and read the"
+              + " leader's log. All servers need the same \"notify\" settings and a disk with free"
+              + " space.");
       return new Notification(reported, Event.PROBLEM, List.of(), notes);
     }
     if (open != null && !behind && now - since >= timing.hold()) {
       reported = null;
-      String summary = server + " sees no unreported failure any more";
+      String summary = server + " no longer sees unreported failures";
       return new Notification(
           LeaderWatch.incident(open.id(), open.sinceMillis(), summary, now, 2, open.contacts()),
           Event.RECOVERY,

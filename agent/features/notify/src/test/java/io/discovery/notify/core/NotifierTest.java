@@ -175,7 +175,7 @@ class NotifierTest {
       assertEquals(NOTHING, site.pass(1));
     }
     assertEquals(
-        List.of("[WARNING] 17 of 20 machines are unreachable: probably the network"),
+        List.of("[WARNING] 17 of 20 machines are unreachable: probably the network has failed"),
         site.pass(600));
     IntStream.range(1, 17).forEach(i -> site.machine("n" + i, true));
     assertEquals(

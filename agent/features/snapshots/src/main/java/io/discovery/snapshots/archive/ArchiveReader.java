@@ -74,7 +74,7 @@ public final class ArchiveReader {
     }
     byte[] padding = in.readNBytes(MAX_PADDING + 1);
     if (padding.length > MAX_PADDING) {
-      throw damaged("more than " + MAX_PADDING + " bytes after the end of the tar archive");
+      throw damaged("more than " + MAX_PADDING + " bytes follow the end of the tar archive");
     }
     requireZeros(padding, padding.length);
     return verified();

@@ -70,7 +70,7 @@ final class Gunzip extends FilterInputStream {
      */
     void requireEnd() throws IOException {
       if (inf.getRemaining() > TRAILER || in.read() >= 0) {
-        throw ArchiveCorruption.undecodable("unexpected data after its end");
+        throw ArchiveCorruption.undecodable("unexpected data after the end of the gzip stream");
       }
     }
   }

@@ -158,7 +158,7 @@ class ArchiveTest {
   void dataAfterTheArchiveIsRefused() {
     byte[] longer = Arrays.copyOf(archive, archive.length + 1);
     longer[archive.length] = 'x';
-    assertRefused(longer, "unexpected data after its end");
+    assertRefused(longer, "unexpected data after the end of the gzip stream");
     byte[] twice = Arrays.copyOf(archive, 2 * archive.length);
     System.arraycopy(archive, 0, twice, archive.length, archive.length);
     assertRefused(twice);
@@ -258,7 +258,7 @@ class ArchiveTest {
   void aDecompressionBombIsNotReadToItsEnd() throws IOException {
     byte[] tar = UnpackedArchive.tar(UnpackedArchive.unpack(archive));
     byte[] filled = Arrays.copyOf(tar, tar.length + (64 << 20));
-    assertRefused(UnpackedArchive.gzip(filled), "bytes after the end of the tar archive");
+    assertRefused(UnpackedArchive.gzip(filled), "bytes follow the end of the tar archive");
     byte[] some = Arrays.copyOf(tar, tar.length + 9 * Tar.BLOCK);
     read(UnpackedArchive.gzip(some));
     some[some.length - 1] = 1;
